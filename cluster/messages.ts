@@ -17,6 +17,7 @@ import type { QualityReport } from '../proto/members/quality-report.js'
 import type { Voucher } from '../proto/members/voucher.js'
 import type { Certificate } from '../proto/names/certificate.js'
 import type { Claim } from '../proto/names/claim.js'
+import type { Order } from '../proto/orders/order.js'
 import type { RangeMessage } from './rules/reconciliation.js'
 
 /** A polka: the quorum of prevotes that proves a valid value. It is checked as one proof, whatever its round. */
@@ -86,6 +87,16 @@ export type PeerMessage =
   | { readonly kind: 'nym-nodes'; readonly list: NymNodeList }
   /** A member's notice that its operator has approved a proposal. The node handles it, not the driver. */
   | { readonly kind: 'approval-notice'; readonly notice: ApprovalNotice }
+  /** An order with a quorum of approvals. This and the next two go to orders/order-sync.ts, not to the driver. */
+  | { readonly kind: 'order'; readonly order: Order }
+  | { readonly kind: 'orders-digest'; readonly count: number; readonly digest: Uint8Array }
+  /** Requests the orders whose ids lie strictly between the bounds, except the known ones. */
+  | {
+      readonly kind: 'want-orders'
+      readonly after: Uint8Array | undefined
+      readonly before: Uint8Array | undefined
+      readonly known: readonly Uint8Array[]
+    }
   | EpochStatusMessage
   /** A node's report about itself, for the operators of its peers. The node handles it, not the driver. */
   | {

@@ -3,6 +3,7 @@
  */
 import type { SenderTag } from '../client/mixnet/transport.js'
 import { createDriver } from '../cluster/driver.js'
+import type { OrderBook } from '../cluster/orders/order-book.js'
 import type { Driver, Timers } from '../cluster/ports.js'
 import { equalBytes } from '../proto/basics/bytes.js'
 import type { ManifestChain } from '../proto/members/manifest.js'
@@ -36,6 +37,7 @@ import { MixnetService, type MixnetServiceDeps } from './nym-api/mixnet-service.
 import { writeNymNodeLists } from './nym-api/nym-node-lists-file.js'
 import { createNymchatService } from './nymchat/nymchat-service.js'
 import type { NodeStores } from './open-stores.js'
+import { startOrders } from './orders/start-orders.js'
 import { MemberAddresses } from './peers/member-addresses.js'
 import { PeerReports } from './peers/peer-reports.js'
 import { DeferredOverlay } from './peers/peering.js'
@@ -118,12 +120,13 @@ export function buildServices(
     eraser.onCertified(certificate)
   })
   const invitations = buildInvitationCodeStore(shared, names)
-  const messaging = buildMessaging(shared, names)
+  const orders = startOrders(shared, names, (name) => messaging.endSessions(name))
+  const messaging = buildMessaging(shared, names, orders.book)
   const eraser = buildRetirementEraser(shared, messaging, invitations)
   const polls = buildPollService(shared, names, messaging)
   const requests = buildRequestHandling(
     shared,
-    { ...names, invitations, polls },
+    { ...names, invitations, polls, orders: orders.book },
     messaging,
     () => ownMixnet.measured,
   )
@@ -133,6 +136,7 @@ export function buildServices(
     ...messaging,
     ...requests,
     invitations,
+    orders,
     eraser,
     polls,
     ownMixnet,
@@ -239,6 +243,7 @@ function buildInvitationCodeStore(
 function buildMessaging(
   { options, data, life: lifecycle, timers, elapsedMs, wayBack, onFault }: SharedContext,
   { federation, driver, late, presences }: ConsensusServices,
+  orders: OrderBook,
 ) {
   const { settings, loggers } = options
   const { store: names, mailboxDatabase: database, nymchatKey: replyKey } = data
@@ -253,6 +258,7 @@ function buildMessaging(
     database,
     federation,
     names,
+    orders,
     routes,
     timers,
     elapsedMs,
@@ -279,6 +285,7 @@ function buildMessaging(
     push: data.pushKey && options.push && { key: data.pushKey, choice: options.push },
     messages,
     names,
+    orders,
     ringAt: (node, number) => late.requestPush(node, number),
     timers,
     onFault,
@@ -287,6 +294,7 @@ function buildMessaging(
   const nymchat = createNymchatService({
     federation,
     names,
+    orders,
     driver,
     timers,
     messages,
@@ -296,14 +304,18 @@ function buildMessaging(
     reply: (senderTag, bytes) => wayBack.send(senderTag, bytes),
     log: loggers.node,
   })
-  return { routes, push, messages, shelf, rings, nymchat }
+  function endSessions(name: string): void {
+    routes.endSessionsOf(name)
+    nymchat.deleteRouteTo(name)
+  }
+  return { routes, push, messages, shelf, rings, nymchat, endSessions }
 }
 
 type MessagingServices = ReturnType<typeof buildMessaging>
 
 function buildRetirementEraser(
   { options, data, timers, onFault }: SharedContext,
-  { routes, messages, shelf, rings, nymchat }: MessagingServices,
+  { messages, shelf, rings, endSessions }: MessagingServices,
   invitations: InvitationCodeStore,
 ): RetirementEraser {
   return startRetirementEraser({
@@ -315,10 +327,7 @@ function buildRetirementEraser(
       invitations.unlinkRetiredName(() => data.store.registrationIdsOf(name))
       return Promise.all([shelf.expireFilesOf(name), rings.deleteTokensOf(name)])
     },
-    endSessions(name) {
-      routes.endSessionsOf(name)
-      nymchat.deleteRouteTo(name)
-    },
+    endSessions,
     sweep: () => invitations.sweep(messages.date()),
   })
 }
@@ -374,7 +383,7 @@ function buildOwnMixnet(
 /** Builds the request handlers, and the mixnet addresses at which requests arrive. */
 function buildRequestHandling(
   shared: SharedContext,
-  names: ConsensusServices & Pick<HandlerDeps, 'invitations' | 'polls'>,
+  names: ConsensusServices & Pick<HandlerDeps, 'invitations' | 'polls' | 'orders'>,
   messaging: MessagingServices,
   nymNodes: () => readonly MeasuredNode[],
 ) {
@@ -458,8 +467,9 @@ function createFrameHandler(
     presences,
     invitations,
     polls,
+    orders,
     ages,
-  }: ConsensusServices & Pick<HandlerDeps, 'invitations' | 'polls'>,
+  }: ConsensusServices & Pick<HandlerDeps, 'invitations' | 'polls' | 'orders'>,
   { routes, messages, shelf, rings, nymchat }: MessagingServices,
   { undecided, entrance }: Pick<HandlerDeps, 'undecided'> & { entrance: () => MixnetEndpoint },
 ): FrameHandler {
@@ -474,6 +484,7 @@ function createFrameHandler(
     rings,
     invitations,
     polls,
+    orders,
     onFault,
     get entrance() {
       return entrance()

@@ -1,6 +1,7 @@
 /** Opens the keys and databases of a data directory, and checks that they belong together. */
 import { existsSync } from 'node:fs'
 import { pathExists } from '../client/platform/files/folders.js'
+import type { OrderStore } from '../cluster/orders/order-book.js'
 import type { NymNodeList } from '../proto/members/nym-node-list.js'
 import type { Signer } from '../proto/signatures/signatures.js'
 import { readAddresses, type SavedAddresses } from './addresses/saved-addresses.js'
@@ -20,6 +21,7 @@ import { missingNodeMessage } from './membership/new-data-directory.js'
 import { OperatorApprovals } from './membership/operator-approvals.js'
 import { readNymNodeLists } from './nym-api/nym-node-lists-file.js'
 import { openReplyKey } from './nymchat/reply-key.js'
+import { openOrderStore } from './orders/order-store.js'
 import { openPushDatabase } from './push/database.js'
 import { openPushKey, type PushKey } from './push/push-key.js'
 import type { ShutdownSequence } from './shutdown.js'
@@ -34,6 +36,7 @@ export interface NodeStores {
   readonly blobDatabase: MailboxDatabase
   /** The database of push addresses and push tokens. It is created if missing. */
   readonly pushDatabase: MailboxDatabase
+  readonly orderStore: OrderStore
   readonly federation: Federation
   readonly votingKeys: VotingKeyFiles
   readonly approvals: OperatorApprovals
@@ -92,6 +95,8 @@ export function lockDirectoryAndOpenStores(
   shutdown.add(() => blobDatabase.close())
   const pushDatabase = openPushDatabase(paths.rings)
   shutdown.add(() => pushDatabase.close())
+  const orderStore = openOrderStore(paths.orders)
+  shutdown.add(() => orderStore.close())
   const isMirror = existsSync(paths.mirror)
   const nymchatKey = openReplyKey(paths, passphrase)
   const pushKey = sendsPush ? openPushKey(paths, passphrase) : undefined
@@ -100,6 +105,7 @@ export function lockDirectoryAndOpenStores(
     mailboxDatabase,
     blobDatabase,
     pushDatabase,
+    orderStore,
     federation,
     votingKeys,
     approvals,

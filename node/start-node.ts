@@ -24,12 +24,13 @@ import { encodeSnapshotWithHash } from './names/snapshot.js'
 import { openNymApi } from './nym-api/open-nym-api.js'
 import { lockDirectoryAndOpenStores, type NodeStores } from './open-stores.js'
 import { listenOnOperatorSocket } from './operator/server.js'
+import { OrderCommands } from './orders/order-commands.js'
 import { type PresenceHeartbeat, startHeartbeat } from './peers/heartbeat.js'
 import { needsOverlay, type OverlayConfig, openOverlayWithHandlers } from './peers/peering.js'
 import { createRateLimitReport } from './requests/rate-limit-report.js'
 import { finalRepliesTimeoutMs } from './settings.js'
 import { ShutdownSequence, settlesWithin } from './shutdown.js'
-import { createOperatorHandlers } from './status/operator-handlers.js'
+import { createOperatorHandlers, listAllProposals } from './status/operator-handlers.js'
 import {
   checkNodeHealth,
   collectNodeStatus,
@@ -130,7 +131,7 @@ async function buildAndStartServices(
   // inspected.
   shutdown.add(await listenOnOperatorSocket(operator))
   const http = await startHttpServerIfConfigured(options, parts, {
-    proposals: () => createMembership(parts).listProposals(),
+    proposals: () => listAllProposals(createMembership(parts), createOrderCommands(parts, data)),
     looked,
     status: () => runOrStopNodeOnFault(status),
   })
@@ -209,6 +210,7 @@ function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void
   shutdown.add(() => ownMixnet.stop())
   shutdown.add(() => quality.stop())
   shutdown.add(() => deps.proposals.stop())
+  shutdown.add(() => deps.orders.stop())
   shutdown.add(() => epochReport.stop())
   shutdown.add(() => messages.close())
   shutdown.add(() => shelf.close())
@@ -326,8 +328,17 @@ function buildOperatorHandlers(
     },
     snapshot: () => streamSnapshot(paths),
     membership: createMembership(deps),
+    orders: createOrderCommands(deps, { store: names }),
     faults: steppedClock && { ...deps, clock, overlay: late, steppedClock },
   })
+}
+
+function createOrderCommands(
+  { orders, federation }: NodeDeps,
+  { store }: Pick<NodeStores, 'store'>,
+): OrderCommands {
+  const isRegistered = (name: string) => store.newest(name) !== undefined
+  return new OrderCommands({ orders, federation, isRegistered })
 }
 
 function createMembership(deps: NodeDeps): MembershipChangeService {
@@ -338,6 +349,7 @@ function createMembership(deps: NodeDeps): MembershipChangeService {
     timers,
     presence,
     proposals: deps.proposals,
+    labelOf: (nodeKey) => deps.orders.book.labelOf(nodeKey)?.label,
     signatures: nodeSignatures,
     presenceOf: (nodeKey) => presences.of(nodeKey)?.presence,
     nodeKeys: () => federation.current.members.map((member) => member.nodeKey),
@@ -359,6 +371,7 @@ async function connectToPeers(
     quality,
     ownMixnet,
     proposals,
+    orders,
   }: Pick<
     NodeDeps,
     | 'driver'
@@ -370,6 +383,7 @@ async function connectToPeers(
     | 'quality'
     | 'ownMixnet'
     | 'proposals'
+    | 'orders'
   >,
   heartbeat: PresenceHeartbeat,
 ): Promise<void> {
@@ -389,6 +403,7 @@ async function connectToPeers(
     quality: quality.table,
     ownMixnet,
     proposals,
+    orders,
     federationId: federation.id,
     log: loggers.peers,
   })

@@ -87,6 +87,8 @@ export const claimBytesMax = 73_728
 export const approvalNoticeBytesMax = 73_856
 export const signedApprovalNoticeBytesMax = 73_984
 export const orderEntriesMax = 256
+/** The maximum number of ids in one request for missing orders. */
+export const knownOrdersMax = 1_024
 export const orderSaltBytes = 16
 /** The maximum lengths of a member's label and contact in UTF-16 units. Each is shown on one line. */
 export const memberLabelLengthMax = 40

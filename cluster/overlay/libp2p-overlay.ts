@@ -8,7 +8,7 @@ import { multiaddr } from '@multiformats/multiaddr'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import type { PeerMessage } from '../messages.js'
 import type { NodeId } from '../ports.js'
-import { gossipTopicOf, type Topic } from '../wire/topics.js'
+import { gossipTopicOf, requiredSubscriptions, type Topic } from '../wire/topics.js'
 import { Dialer } from './dialer.js'
 import {
   type BatchingPublisher,
@@ -213,9 +213,8 @@ export class Libp2pOverlay implements OpenOverlay {
   }
 
   send(to: NodeId, message: PeerMessage): void {
-    if (message.kind === 'voucher' && !this.#isSubscribed('vouchers', to)) return
-    if (message.kind === 'approval-notice' && !this.#isSubscribed('proposals', to)) return
-    if (message.kind === 'status-report' && !this.#isSubscribed('status', to)) return
+    const required = requiredSubscriptions[message.kind]
+    if (required !== undefined && !this.#isSubscribed(required, to)) return
     if (message.kind === 'want-cover') {
       this.#table.get(to)?.joiner.ask(message.epoch, message.member)
     }

@@ -9,6 +9,7 @@ import {
   expectLength,
   expectPresent,
   expectSafeInteger,
+  expectStrictlyAscending,
   expectTimestampMs,
 } from '../../proto/codec.js'
 import {
@@ -33,6 +34,7 @@ import {
   certificateBytesMax,
   closeContentPartsMax,
   hashBytes,
+  knownOrdersMax,
   membersMax,
   messageCertificatesMax,
   peerMessageBytesMax,
@@ -47,6 +49,7 @@ import { decodeQualityReport, encodeQualityReport } from '../../proto/members/qu
 import { decodeVoucher, encodeVoucher } from '../../proto/members/voucher.js'
 import { decodeCertificate, encodeCertificate } from '../../proto/names/certificate.js'
 import { decodeClaim, encodeClaim } from '../../proto/names/claim.js'
+import { decodeOrder, encodeOrder } from '../../proto/orders/order.js'
 import * as wire from '../../proto/wire.js'
 import type { EncodedCertificate, MessageOf, PeerMessage, PolkaMessage } from '../messages.js'
 import { rangesToWire, readRanges } from './ranges.js'
@@ -115,6 +118,14 @@ function toWire(message: WireMessage): wire.PeerMessage.$Properties {
       return { voucher: encodeVoucher(message.voucher) }
     case 'approval-notice':
       return { approvalNotice: encodeApprovalNotice(message.notice) }
+    case 'order':
+      return { order: encodeOrder(message.order) }
+    case 'orders-digest':
+      return { ordersDigest: { count: message.count, digest: message.digest } }
+    case 'want-orders': {
+      const { after = null, before = null, known } = message
+      return { wantOrders: { after, before, known: [...known] } }
+    }
     case 'standing':
       return { standing: { epoch: message.epoch, settled: message.settled } }
     case 'status-report': {
@@ -219,6 +230,27 @@ const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
     kind: 'approval-notice',
     notice: decodeApprovalNotice(expectBodyPresent(approvalNotice)),
   }),
+  order: ({ order }) => ({ kind: 'order', order: decodeOrder(expectBodyPresent(order)) }),
+  ordersDigest: ({ ordersDigest }) => ({
+    kind: 'orders-digest',
+    count: ordersDigest?.count ?? 0,
+    digest: expectHashLength(ordersDigest?.digest, 'Digest'),
+  }),
+  wantOrders({ wantOrders }) {
+    const { after, before, known } = expectPresent(wantOrders, 'Wanted orders')
+    const readId = (id: Uint8Array) => expectHashLength(id, 'Order id')
+    return {
+      kind: 'want-orders',
+      after: after?.length ? readId(after) : undefined,
+      before: before?.length ? readId(before) : undefined,
+      known: expectStrictlyAscending(
+        (known ?? []).map(readId),
+        (id) => id,
+        knownOrdersMax,
+        'Orders',
+      ),
+    }
+  },
   standing({ standing }) {
     const { epoch, settled } = expectPresent(standing, 'Standing')
     return { kind: 'standing', epoch: epoch ?? 0, settled: settled ?? false }

@@ -23,6 +23,7 @@ export const topics = [
   'nym-nodes',
   'vouchers',
   'proposals',
+  'orders',
 ] as const
 
 /**
@@ -44,6 +45,9 @@ const topicOfKind: Readonly<Record<PeerMessage['kind'], Topic | undefined>> = {
   'nym-nodes': 'nym-nodes',
   voucher: 'vouchers',
   'approval-notice': 'proposals',
+  order: 'orders',
+  'orders-digest': undefined,
+  'want-orders': undefined,
   standing: undefined,
   'status-report': undefined,
   'want-claim': undefined,
@@ -64,4 +68,14 @@ const topicOfKind: Readonly<Record<PeerMessage['kind'], Topic | undefined>> = {
 export function gossipTopicOf(message: PeerMessage): Topic | undefined {
   if (message.kind === 'closing' && message.cover !== undefined) return undefined
   return topicOfKind[message.kind]
+}
+
+/** The topic to which a peer must subscribe before it is sent one of the messages that older versions do not know. */
+export const requiredSubscriptions: Readonly<Partial<Record<PeerMessage['kind'], Topic>>> = {
+  voucher: 'vouchers',
+  'approval-notice': 'proposals',
+  'status-report': 'status',
+  order: 'orders',
+  'orders-digest': 'orders',
+  'want-orders': 'orders',
 }

@@ -36,7 +36,10 @@ export const mailboxesName = 'messages.sqlite'
 export const invitationsName = 'invitations.sqlite'
 /** The database of polls, which exists only once there has been a poll. */
 export const pollsName = 'polls.sqlite'
+/** The database of suspensions and labels, which exists only once there has been one. */
+export const ordersName = 'orders.sqlite'
 export const databaseNames: readonly string[] = [
+  ordersName,
   invitationsName,
   pollsName,
   mailboxesName,

@@ -23,6 +23,7 @@ import {
   encodeBackupMetadata,
   invitationsName,
   mailboxesName,
+  ordersName,
   pollsName,
   smallFilePattern,
   storeName,
@@ -111,6 +112,7 @@ async function withWriteErrors<Result>(
 async function copyDatabases(options: MakeBackupOptions, tempDirectory: string): Promise<void> {
   const { paths, file } = options
   const databases = [
+    { from: paths.orders, name: ordersName },
     { from: paths.invitations, name: invitationsName },
     { from: paths.polls, name: pollsName },
     { from: paths.mailboxes, name: mailboxesName },

@@ -22,7 +22,14 @@ const initOptions = [
   'genesis',
   'announce',
 ] as const
-const proposeOptions = ['out', 'names', 'admission-bits', 'quarantine-days'] as const
+const proposeOptions = [
+  'out',
+  'names',
+  'admission-bits',
+  'quarantine-days',
+  'reason',
+  'contact',
+] as const
 const startOptions = [
   'mixnet',
   'mixnet-api',
@@ -291,8 +298,9 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
     )
     .command(
       'propose <change> [what..]',
-      'Propose a change to the members: add CARD…, remove NODEKEY…, replace NODEKEY CARD, ' +
-        'renew, or policy --admission-bits N, --names invited',
+      'Propose a change: add CARD…, remove NODEKEY…, replace NODEKEY CARD, ' +
+        'renew, policy --admission-bits N, --names invited, suspend NAME… --reason REASON, lift NAME…, or ' +
+        'label NODEKEY LABEL --contact TEXT',
       (command: Argv) =>
         commandBuilderWithOptions(proposeOptions)(command)
           .positional('change', { type: 'string', demandOption: true })
@@ -300,7 +308,7 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
       (flags: Flags) => {
         const what = Array.isArray(flags.what) ? flags.what.map(String) : []
         choose(async (cliOptions, json) =>
-          (await membership()).proposeNextManifest(
+          (await membership()).proposeChange(
             cliOptions,
             String(flags.change),
             what,
@@ -312,10 +320,18 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
     )
     .command(
       'proposals',
-      'Show the proposed changes to the members, and who has approved them',
+      'Show the proposed changes, and who has approved them',
       commandBuilderWithOptions([]),
       choose(async (cliOptions, json) =>
         (await membership()).printOpenProposals(cliOptions, json, terminal),
+      ),
+    )
+    .command(
+      'suspensions',
+      'Show the suspended names',
+      commandBuilderWithOptions([]),
+      choose(async (cliOptions, json) =>
+        (await import('./orders.js')).printSuspensions(cliOptions, json, terminal),
       ),
     )
     .command(

@@ -17,6 +17,8 @@ import { MembershipError } from '../membership/members-count.js'
 import type { MembershipAnswer } from '../membership/membership.js'
 import type { ProposalSummary } from '../membership/proposal-summary.js'
 import { askOperatorJson } from '../operator/client.js'
+import { formatMember, type MemberLabel } from '../orders/labels.js'
+import type { OrderAnswer } from '../orders/order-commands.js'
 import {
   askRunningNode,
   formatDataOption,
@@ -24,6 +26,7 @@ import {
   withReadOnlyStore,
 } from './node-directory.js'
 import { type CliOptions, dataDirectoryOf, readExistingPassphrase, UsageError } from './options.js'
+import { orderChanges, proposeOrder, reportOrderOutcome } from './orders.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 export async function printMemberCard(
@@ -37,16 +40,17 @@ export async function printMemberCard(
 }
 
 /**
- * Proposes the next manifest with this node's approval. If more approvals are needed, writes it to a file for the other
- * operators.
+ * Proposes an order or the next manifest with this node's approval. If a manifest needs more approvals, writes it to a
+ * file for the other operators.
  */
-export async function proposeNextManifest(
+export async function proposeChange(
   cliOptions: CliOptions,
   change: string,
   items: readonly string[],
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
+  if (orderChanges.includes(change)) return proposeOrder(cliOptions, change, items, json, terminal)
   const paths = requireInitialisedDataPaths(cliOptions)
   const out = newOutputPath(cliOptions)
   const request = { change, ...parseChangeArguments(cliOptions, change, items) }
@@ -78,7 +82,9 @@ function parseChangeArguments(cliOptions: CliOptions, change: string, items: rea
     case 'renew':
       return {}
     default:
-      throw new UsageError(`Unknown change: ${change}. Use add, remove, replace, policy or renew.`)
+      throw new UsageError(
+        `Unknown change: ${change}. Use add, remove, replace, policy, renew, suspend, lift or label.`,
+      )
   }
 }
 
@@ -99,11 +105,11 @@ export async function printOpenProposals(
   json: boolean,
   terminal: Terminal,
 ): Promise<ExitCode> {
-  const proposals = await listOpenProposals(cliOptions)
+  const { proposals, labels } = await listOpenProposals(cliOptions)
   if (json) terminal.data(JSON.stringify({ proposals }))
   else if (proposals.length === 0) terminal.notice('There are no open proposals.')
   else {
-    terminal.data(proposals.map(formatProposal).join('\n\n'))
+    terminal.data(proposals.map((one) => formatProposal(one, labels)).join('\n\n'))
     if (proposals.some(({ isApprovedHere }) => !isApprovedHere)) {
       terminal.notice(`To approve one: rookery-node approve ID ${formatDataOption(cliOptions)}`)
     }
@@ -111,18 +117,27 @@ export async function printOpenProposals(
   return exitCodes.done
 }
 
-async function listOpenProposals(cliOptions: CliOptions): Promise<readonly ProposalSummary[]> {
+async function listOpenProposals(cliOptions: CliOptions): Promise<{
+  readonly proposals: readonly ProposalSummary[]
+  readonly labels: readonly MemberLabel[]
+}> {
   const answer = await askRunningNode(requireInitialisedDataPaths(cliOptions), 'proposals')
-  return answer.proposals as readonly ProposalSummary[]
+  return {
+    proposals: answer.proposals as ProposalSummary[],
+    labels: answer.labels as MemberLabel[],
+  }
 }
 
-function formatProposal(proposal: ProposalSummary): string {
+function formatProposal(proposal: ProposalSummary, labels: readonly MemberLabel[]): string {
   const { id, changes, approvedBy, needed, isApprovedHere, expiresAtMs, notes } = proposal
-  const approvers = approvedBy.map((nodeKey) => nodeKey.slice(0, 8)).join(', ')
+  const approvers = approvedBy.map((nodeKey) => formatMember(nodeKey, labels)).join(', ')
+  const day = new Date(expiresAtMs).toISOString().slice(0, 10)
   const lines = [
     ...changes,
     `${approvedBy.length} of ${needed} approvals: ${approvers}. You have ${isApprovedHere ? '' : 'not '}approved it.`,
-    `It is listed until ${new Date(expiresAtMs).toISOString().slice(0, 10)}. Approvals stay valid until another change takes effect.`,
+    proposal.kind === 'order'
+      ? `It can be approved until ${day}, unless the members or the policy change first.`
+      : `It is listed until ${day}. Approvals stay valid until another change takes effect.`,
     ...notes.map((note) => `note: ${note}`),
   ]
   return [id, ...lines.map((line) => `  ${line}`)].join('\n')
@@ -144,7 +159,7 @@ export async function approveProposalOrGenesis(
   const parsed = readJsonFile(file)
   if (parsed.rookery === 'genesis') return approveGenesisFile(cliOptions, file, json, terminal)
   // A hostile member could name a file after a harmless proposal, and put another one into it.
-  if (isId && (await listOpenProposals(cliOptions)).some(({ id }) => id === file)) {
+  if (isId && (await listOpenProposals(cliOptions)).proposals.some(({ id }) => id === file)) {
     throw new UsageError(
       `${file} is both a file and the id of a proposal, and they may differ. Move the file away to approve the listed proposal.`,
     )
@@ -162,8 +177,10 @@ async function approveAtNode(
 ): Promise<ExitCode> {
   const paths = requireInitialisedDataPaths(cliOptions)
   const out = newOutputPath(cliOptions) ?? file
-  const answer = (await askRunningNode(paths, 'approve', request)) as unknown as MembershipAnswer
-  return reportProposalOutcome(answer, out, json, terminal)
+  const answer = await askRunningNode(paths, 'approve', request)
+  return answer.kind === 'order'
+    ? reportOrderOutcome(answer as unknown as OrderAnswer, json, terminal)
+    : reportProposalOutcome(answer as unknown as MembershipAnswer, out, json, terminal)
 }
 
 /** @param file The file to write while the proposal is open, if any. */

@@ -16,6 +16,7 @@ import { readPassphraseFile } from '../../client/platform/files/passphrase-file.
 import { readJson } from '../../client/platform/files/text-file.js'
 import { quoteTruncated, truncateErrorMessage } from '../../proto/basics/truncate.js'
 import { admissionBitsMax, durationMsMax } from '../../proto/limits.js'
+import { suspensionReasons } from '../../proto/orders/entry.js'
 import { keepDaysDefault } from '../addresses/keep-days.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { isKeyFileUnencrypted, KeyFileError, openKeyFile } from '../keys/key-file.js'
@@ -85,6 +86,14 @@ export const optionSpecs = {
   names: {
     describe: 'Who can register a name: anybody (open), or people with an invitation (invited)',
     value: { kind: 'choice', of: ['open', 'invited'] },
+  },
+  reason: {
+    describe: 'Why the names are suspended; anybody who looks them up can read it',
+    value: { kind: 'choice', of: suspensionReasons },
+  },
+  contact: {
+    describe: "How users can reach the member's operator; it is public",
+    value: text('TEXT'),
   },
   page: {
     describe: 'Address of your chat page; the invitation links lead there',

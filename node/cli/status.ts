@@ -5,6 +5,7 @@ import type { DataPaths } from '../keys/data-directory.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
 import { askOperatorJson, BusyNodeError } from '../operator/client.js'
+import { formatMember } from '../orders/labels.js'
 import type { Health } from '../status/health.js'
 import type { PeerStatus } from '../status/peer-status.js'
 import type { NodeStatus } from '../status/status.js'
@@ -56,9 +57,11 @@ function printStatus(fields: object, terminal: Terminal): void {
     warnings = [],
     formerAddresses = [],
     invitations,
+    orders,
     ...plain
   } = fields as {
     invitations?: NodeStatus['invitations']
+    orders?: NodeStatus['orders']
     peers?: readonly PeerStatus[]
     warnings?: readonly string[]
     formerAddresses?: readonly FormerAddressStatus[]
@@ -77,12 +80,24 @@ function printStatus(fields: object, terminal: Terminal): void {
     for (const { nodeKey, given, usedTwice } of vouchers) {
       const reuseWarning =
         usedTwice === 0 ? '' : `, ${usedTwice} with a number used twice: ask its operator`
-      terminal.data(`  new names by ${nodeKey.slice(0, 8)} in a week: ${given}${reuseWarning}`)
+      terminal.data(
+        `  new names by ${formatMember(nodeKey, orders?.labels)} in a week: ${given}${reuseWarning}`,
+      )
     }
+  }
+  if (orders !== undefined) {
+    const { labels, ...counts } = orders
+    for (const line of formatFields({ orders: counts })) terminal.data(line)
+    for (const { nodeKey, contact } of labels)
+      terminal.data(`  member ${formatMember(nodeKey, labels)}, contact: ${contact || 'none'}`)
   }
   if (peers.length > 0) {
     terminal.data('')
-    for (const line of formatTable(peerColumns, peers)) terminal.data(line)
+    const nodeColumn = [
+      'node',
+      (peer: PeerStatus) => formatMember(peer.nodeKey, orders?.labels),
+    ] as const
+    for (const line of formatTable([nodeColumn, ...peerColumns], peers)) terminal.data(line)
   }
   for (const warning of warnings) terminal.data(`warning: ${warning}`)
 }
@@ -97,7 +112,6 @@ function formatFields(fields: object, indent = ''): string[] {
 }
 
 const peerColumns: readonly (readonly [string, (peer: PeerStatus) => string | number | null])[] = [
-  ['node', ({ nodeKey }) => nodeKey.slice(0, 8)],
   ['role', ({ member, role }) => (member === null ? (role ?? 'unknown') : `member ${member}`)],
   ['connected', ({ connected }) => (connected ? 'yes' : 'no')],
   ['state', ({ state }) => state],

@@ -23,7 +23,7 @@ interface StatusSources {
  */
 export async function startHttpServerIfConfigured(
   { http: choice, loggers, clock }: HttpOptions,
-  { driver, federation, wayBack, quality, ownMixnet }: NodeDeps,
+  { driver, federation, wayBack, quality, ownMixnet, orders }: NodeDeps,
   { looked, status, proposals }: StatusSources,
 ): Promise<HttpServer | undefined> {
   if (choice === undefined) return undefined
@@ -35,6 +35,7 @@ export async function startHttpServerIfConfigured(
     manifest: () => federation.current,
     contests: (countMax) => driver.contestedNames(countMax),
     proposals,
+    suspensions: () => orders.book.suspensions(),
     packets: () => wayBack.packets(clock()),
     ways: () => quality.table.ways,
     look: (name) => driver.lookUpName(name),

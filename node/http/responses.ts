@@ -1,4 +1,5 @@
 /** Builds the response bodies of the HTTP API from the node's state. */
+import type { Suspension } from '../../cluster/orders/order-book.js'
 import type { NameContest, NameLookupResult } from '../../cluster/ports.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
@@ -21,6 +22,7 @@ export interface HttpDataSource {
   readonly manifest: () => Manifest
   readonly contests: (countMax: number) => readonly NameContest[]
   readonly proposals: () => readonly ProposalSummary[]
+  readonly suspensions: () => readonly Suspension[]
   /** Returns the number of packets sent to and received from the mixnet in the last second. */
   readonly packets: () => { readonly sent: number; readonly received: number }
   /** Returns the measured quality of the mixnet paths between members. */
@@ -106,7 +108,12 @@ export function presenceResponse({
     heardMsAgo: lagMs,
   }))
   const sortIndex = ({ member }: { readonly member: number | null }) => member ?? Number.MAX_VALUE
-  const nodes = [self, ...others].sort((a, b) => sortIndex(a) - sortIndex(b))
+  const nodes = [self, ...others]
+    .map((node) => ({
+      ...node,
+      ...status.orders?.labels.find((one) => one.nodeKey === node.nodeKey),
+    }))
+    .sort((a, b) => sortIndex(a) - sortIndex(b))
   const { vouchers } = status.invitations ?? {}
   if (vouchers === undefined) return { nodes }
   const vouchersGivenBy = (key: string) => vouchers.find((one) => one.nodeKey === key)?.given ?? 0

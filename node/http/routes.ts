@@ -88,6 +88,7 @@ export function addRoutes(app: FastifyInstance, { facts, figures, choice }: Rout
     contests: facts.contests(listedContestsMax),
   }))
   addGetRoute('/api/proposals', schemas.Proposals, () => ({ proposals: facts.proposals() }))
+  addGetRoute('/api/suspensions', schemas.Suspensions, () => ({ suspensions: facts.suspensions() }))
   addGetRoute('/api/history', schemas.History, figures.history)
   addMetricsRoute(app, facts)
   addLiveFigures(app, figures)

@@ -83,6 +83,8 @@ export const MixnetWay = registerNamedObjectSchema('MixnetWay', 'Connection to t
 
 const PresentNode = Type.Object({
   nodeKey: key('Key of the node'),
+  label: Type.Optional(text('Label that a quorum has given the member; show it beside the key')),
+  contact: Type.Optional(text('How to reach its operator; may be empty')),
   isSelf: bool('Whether it is this node'),
   member: orNull(count('Index in the manifest; null if it is not a member')),
   role: orNull(Type.Enum(['member', 'mirror'])),
@@ -240,8 +242,11 @@ export const Contests = registerNamedObjectSchema(
 )
 
 const Proposal = Type.Object({
+  kind: Type.Enum(['manifest', 'order'], {
+    description: 'A manifest changes members or policy; an order suspends names or labels members',
+  }),
   id: text('The id for rookery-node approve'),
-  epoch: count('The epoch that the change would begin'),
+  epoch: count('The epoch that a manifest would begin, or whose members approve an order'),
   changes: Type.Array(Type.String(), { description: 'What changes, in words' }),
   approvedBy: Type.Array(key('Node key that has signed the proposal')),
   needed: count('Number of approvals that are needed'),
@@ -252,8 +257,22 @@ const Proposal = Type.Object({
 
 export const Proposals = registerNamedObjectSchema(
   'Proposals',
-  'Proposed changes to the members or the policy',
+  'Proposed changes to members, policy, suspensions or labels',
   { proposals: Type.Array(Proposal) },
+)
+
+export const Suspensions = registerNamedObjectSchema(
+  'Suspensions',
+  'Suspended names, latest first',
+  {
+    suspensions: Type.Array(
+      Type.Object({
+        name: text('The name'),
+        reason: text('The reason that the operators gave'),
+        sinceMs: count('When it was proposed, in milliseconds since 1970'),
+      }),
+    ),
+  },
 )
 
 const figures = {

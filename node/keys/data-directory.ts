@@ -29,6 +29,8 @@ export interface DataPaths {
    * pass.
    */
   readonly polls: string
+  /** The database of suspensions and labels. It is created with the first of them. */
+  readonly orders: string
   /** The manifests that this node's operator has approved. Backups leave it out. */
   readonly approvals: string
   readonly lock: string
@@ -57,6 +59,7 @@ export function dataPaths(directory: string): DataPaths {
     rings: join(directory, 'rings.sqlite'),
     invitations: join(directory, 'invitations.sqlite'),
     polls: join(directory, 'polls.sqlite'),
+    orders: join(directory, 'orders.sqlite'),
     approvals: join(directory, 'approvals.json'),
     lock: join(directory, 'lock'),
     mixnetAddresses: join(directory, 'mixnet-addresses.json'),

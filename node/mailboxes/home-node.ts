@@ -1,5 +1,6 @@
 /** This node's role as a home node: decides which messages it stores, whether they come from clients or other nodes. */
 
+import type { Suspensions } from '../../cluster/orders/order-book.js'
 import type { NameLookupResult } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -21,6 +22,7 @@ import type { QueuedMessageArrival } from './store-message.js'
 export interface HomeNodeDeps {
   readonly federation: Federation
   readonly look: (name: string) => NameLookupResult
+  readonly orders: Suspensions
   readonly mailboxes: Pick<
     Mailboxes,
     | 'store'
@@ -47,7 +49,7 @@ export interface HomeNode {
   isHomeOf(registration: Registration): boolean
   /**
    * Stores a message for a name that has this node as a home node, and notifies the name's devices.
-   * @throws RefusedError `rate-limited`, and the codes of `Mailboxes.store`
+   * @throws RefusedError `rate-limited`, the refusal for a suspended name, and the codes of `Mailboxes.store`
    */
   keep(
     registration: Registration,
@@ -116,6 +118,8 @@ export function createHomeNode(deps: HomeNodeDeps): HomeNode {
     const { name } = registration
     const isByStranger = mailboxes.isByStranger(message)
     try {
+      // A suspended name still gets commits, or the groups that it has created could never remove it.
+      if (order === undefined) deps.orders.assertNotSuspended(name)
       const reason = 'Too many messages for this name. Try again later.'
       if (isByStranger) enforceRateLimit(rates.ofStrangers, name, nowMs, reason)
       enforceRateLimit(rates.ofRecipient, name, nowMs, reason)

@@ -3,6 +3,9 @@ import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { dayMs } from '../../proto/basics/days.js'
 import type { FederationPolicy, Manifest, Member } from '../../proto/members/manifest.js'
+import { withLabel } from '../orders/labels.js'
+
+export type LabelOf = (nodeKey: Uint8Array) => string | undefined
 
 /** The type has a key for every field of the policy, so that a new field cannot be left out of the description. */
 const policyFields: Record<
@@ -30,11 +33,14 @@ const policyFields: Record<
  * Returns one sentence for each difference. New voting keys are mentioned only if nothing else changes. Keys are shown in
  * full, because anybody can make a key that begins with the same eight digits as another.
  */
-export function describeChange(current: Manifest, next: Manifest): string[] {
+export function describeChange(current: Manifest, next: Manifest, labelOf?: LabelOf): string[] {
+  const nameOf = ({ nodeKey }: Member) => withLabel(bytesToHex(nodeKey), labelOf?.(nodeKey))
   const removed = current.members.filter((member) => findMember(next, member) === undefined)
   const sentences = [
-    ...removed.map(({ nodeKey }) => `Removes member ${bytesToHex(nodeKey)}.`),
-    ...next.members.flatMap((member) => describeMember(findMember(current, member), member)),
+    ...removed.map((member) => `Removes member ${nameOf(member)}.`),
+    ...next.members.flatMap((member) =>
+      describeMember(findMember(current, member), member, nameOf(member)),
+    ),
     ...describeSize(current, next),
     ...describePolicy(current.policy, next.policy),
   ]
@@ -47,18 +53,18 @@ function findMember({ members }: Manifest, { nodeKey }: Member): Member | undefi
 
 function describeMember(
   before: Member | undefined,
-  { nodeKey, votingKey, multiaddrs }: Member,
+  { votingKey, multiaddrs }: Member,
+  name: string,
 ): string[] {
   const sentences: string[] = []
   const addresses =
     multiaddrs.length === 0 ? 'no address' : multiaddrs.map(formatAddress).join(', ')
   if (before === undefined) {
-    sentences.push(`Adds member ${bytesToHex(nodeKey)} (${addresses}).`)
+    sentences.push(`Adds member ${name} (${addresses}).`)
   } else if (JSON.stringify(before.multiaddrs) !== JSON.stringify(multiaddrs)) {
-    sentences.push(`Changes the addresses of member ${bytesToHex(nodeKey)} to: ${addresses}.`)
+    sentences.push(`Changes the addresses of member ${name} to: ${addresses}.`)
   }
-  if (votingKey === undefined)
-    sentences.push(`Member ${bytesToHex(nodeKey)} gets no voting key, and cannot vote.`)
+  if (votingKey === undefined) sentences.push(`Member ${name} gets no voting key, and cannot vote.`)
   return sentences
 }
 

@@ -13,6 +13,7 @@ import { verifyClaimSignatures } from '../../proto/names/claim.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { membershipDecisionTimeoutMs } from '../settings.js'
 import { memberCardToJson } from './card.js'
+import type { LabelOf } from './describe-change.js'
 import { MembershipError } from './members-count.js'
 import { buildNextManifest } from './next-manifest.js'
 import { assertMembersReachable, type CheckDeps, checkProposal } from './proposal-checks.js'
@@ -31,6 +32,7 @@ import { parseMembershipChange } from './requested-change.js'
 export interface MembershipDeps extends CheckDeps {
   readonly driver: Pick<Driver, 'submit' | 'chain' | 'status'>
   readonly proposals: ProposalExchange
+  readonly labelOf: LabelOf
   readonly timers: Pick<Timers, 'after'>
   readonly signatures: SignatureVerifier
   /** Returns the node keys that the operator may abbreviate by a prefix. */

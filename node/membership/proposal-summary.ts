@@ -1,14 +1,15 @@
 /** Summarises an open proposal for the operator who decides whether to approve it. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Manifest } from '../../proto/members/manifest.js'
-import { describeChange } from './describe-change.js'
+import { describeChange, type LabelOf } from './describe-change.js'
 import { MembershipError } from './members-count.js'
 import type { OpenProposal } from './open-proposals.js'
 import { type CheckDeps, checkProposal } from './proposal-checks.js'
 
 export interface ProposalSummary {
+  readonly kind: 'manifest' | 'order'
   readonly id: string
-  /** The epoch that the change would begin. */
+  /** The epoch that a manifest would begin, or whose members approve an order. */
   readonly epoch: number
   readonly changes: readonly string[]
   /** The node keys that have signed the proposal, in hex. */
@@ -21,17 +22,17 @@ export interface ProposalSummary {
 }
 
 /**
- * Returns the id by which operators refer to a proposal: the first 32 hex digits of the manifest's id. With a shorter
+ * Returns the id by which operators refer to a proposal: the first 32 hex digits of its manifest's or order's id. With a shorter
  * one, a dishonest member could make two proposals with the same id, show one, and have the other approved.
  */
-export function proposalIdOf({ id }: Manifest): string {
+export function proposalIdOf({ id }: { readonly id: Uint8Array }): string {
   return bytesToHex(id.subarray(0, 16))
 }
 
 export function summariseProposal(
   { manifest, approvals, expiresAtMs }: OpenProposal,
   { isApprovedHere }: { readonly isApprovedHere: boolean },
-  deps: CheckDeps,
+  deps: CheckDeps & { readonly labelOf: LabelOf },
 ): ProposalSummary {
   const { current, nodeKey } = deps.federation
   const approvedBy = current.members.flatMap((one, index) =>
@@ -45,9 +46,10 @@ export function summariseProposal(
     )
   }
   return {
+    kind: 'manifest',
     id: proposalIdOf(manifest),
     epoch: manifest.epoch,
-    changes: describeChange(current, manifest),
+    changes: describeChange(current, manifest, deps.labelOf),
     approvedBy,
     needed: current.quorum,
     isApprovedHere,

@@ -80,7 +80,7 @@ function parsePolicyChanges(args: Readonly<Record<string, unknown>>): Partial<Fe
  * Resolves a full node key, or a prefix of at least eight digits that matches exactly one known key.
  * @throws MembershipError
  */
-function resolveNodeKey(text: string, known: readonly Uint8Array[]): Uint8Array {
+export function resolveNodeKey(text: string, known: readonly Uint8Array[]): Uint8Array {
   if (/^[0-9a-f]{64}$/.test(text)) return hexToBytes(text)
   const matching = known.filter((key) => bytesToHex(key).startsWith(text))
   const [only, ...more] = matching

@@ -4,6 +4,7 @@
  */
 
 import type { SenderTag } from '../../client/mixnet/transport.js'
+import type { Suspensions } from '../../cluster/orders/order-book.js'
 import type { NameLookupResult, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -37,6 +38,7 @@ export interface MessagesDeps {
   readonly federation: Federation
   readonly names: { newest(name: string): StoredCertificate | undefined }
   readonly look: (name: string) => NameLookupResult
+  readonly orders: Suspensions
   readonly routes: ReplyRoutes
   readonly timers: Timers
   /** Returns monotonic milliseconds, which do not change when the system clock is set. */
@@ -73,7 +75,7 @@ export interface MessageService {
    * @returns The outcome. Its `untilMs` is calendar time.
    * @throws RefusedError `unknown-name`, `not-ready`, `rate-limited`, `malformed`, `superseded`, `stale`,
    *   `mailbox-full`, `busy`; `not-home` if the name has no home node, or if a commit asks for a free slot at a node
-   *   that is not a home node
+   *   that is not a home node; `not-owner` if the name is suspended, unless the message is a commit
    */
   take(message: RelayedMessage, order?: CommitOrder): Promise<SendOutcome>
   /**
@@ -110,6 +112,7 @@ export function createMessageService(given: MessagesDeps): MessageService {
   const home = createHomeNode({
     federation,
     look,
+    orders: given.orders,
     mailboxes,
     rates,
     arrivals,
@@ -155,6 +158,7 @@ export function createMessageService(given: MessagesDeps): MessageService {
     async take(message, order) {
       const outcome = await storeOrRelayMessage(
         { home, relay, rates, now: clock.now },
+        given.orders,
         message,
         order,
       )
@@ -194,6 +198,7 @@ function withSteadyClock({ after, defer }: Timers, { now }: SteadyClock): Timers
 
 async function storeOrRelayMessage(
   { home, relay, rates, now }: Pick<MessageService, 'home' | 'relay' | 'rates' | 'now'>,
+  orders: Suspensions,
   message: RelayedMessage,
   order: CommitOrder | undefined,
 ): Promise<SendOutcome> {
@@ -210,6 +215,7 @@ async function storeOrRelayMessage(
     return known
   }
   if (home.isHomeOf(registration)) return home.keep(registration, message, nowMs, order)
+  if (order === undefined) orders.assertNotSuspended(recipient)
   if (registration.homeNodes.length === 0) {
     throw notHomeError('This name has no home node and cannot receive messages.')
   }

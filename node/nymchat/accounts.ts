@@ -127,6 +127,7 @@ export function createAccountHandlers(deps: NymchatDeps, holders: NameDirectory)
     ) {
       return loginReply(loginErrors.badSignature)
     }
+    if (deps.orders.isSuspended(registration.name)) return loginReply(loginErrors.suspended)
     return { ...loginReply(success), reached: registration }
   }
 

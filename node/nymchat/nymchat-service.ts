@@ -1,6 +1,8 @@
 /** Wires up the nymCHAT server with this node's mailboxes, consensus driver and transport. */
+
 import { randomBytes } from 'node:crypto'
 import type { SenderTag } from '../../client/mixnet/transport.js'
+import type { Suspensions } from '../../cluster/orders/order-book.js'
 import type { Driver, StoredCertificate, Timers } from '../../cluster/ports.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { cacheP256Point, nodeSignatures } from '../keys/signatures.js'
@@ -15,6 +17,7 @@ import { createNymchatServer, type NymchatServer } from './server.js'
 export interface NymchatServiceDeps {
   readonly federation: Federation
   readonly names: { newest(name: string): StoredCertificate | undefined }
+  readonly orders: Suspensions
   readonly driver: Pick<Driver, 'submit'>
   readonly timers: Timers
   readonly replyKey: Signer
@@ -41,6 +44,7 @@ export function createNymchatService(deps: NymchatServiceDeps): NymchatService {
   const server = createNymchatServer({
     federation,
     names,
+    orders: deps.orders,
     driver,
     timers,
     replyKey,

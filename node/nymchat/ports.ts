@@ -1,5 +1,7 @@
 /** The interfaces through which the nymCHAT server uses the rest of the node, and its settings. */
+
 import type { SenderTag } from '../../client/mixnet/transport.js'
+import type { Suspensions } from '../../cluster/orders/order-book.js'
 import type { Driver, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { nymchatConfirmMs } from '../../proto/limits.js'
 import type { ProofOfWorkInput } from '../../proto/names/proof-of-work.js'
@@ -108,6 +110,7 @@ export interface NymchatDeps {
   /** The P-256 key that signs the server's replies. */
   readonly replyKey: Signer
   readonly names: { newest(name: string): StoredCertificate | undefined }
+  readonly orders: Suspensions
   readonly driver: Pick<Driver, 'submit'>
   readonly timers: Pick<Timers, 'now' | 'after'>
   readonly work: ProofOfWorkSolver

@@ -19,7 +19,7 @@ import type { NymchatDelivery } from './delivery.js'
 import { type NameDirectory, ownerMayLogIn } from './name-directory.js'
 import type { NymchatDeps, NymchatEnvelope } from './ports.js'
 
-type Parts = Pick<NymchatDeps, 'signatures' | 'mailbox'>
+type Parts = Pick<NymchatDeps, 'signatures' | 'mailbox' | 'orders'>
 
 /** A message whose sender and recipient are registered, and whose signature is valid. */
 interface VerifiedMessage {
@@ -56,11 +56,13 @@ export function createSendHandler(
     if (!isSignedText(deps.signatures, from.ownerKey, content, signature)) {
       return sendErrors.badSignature
     }
+    if (deps.orders.isSuspended(from.name)) return sendErrors.suspendedSender
     const to = holders.of(recipient)
     // If a name lists devices, no nymCHAT client can log in for it, so the message could never be read.
     if (to === undefined || to.homeNodes.length === 0 || !ownerMayLogIn(to)) {
       return sendErrors.unknownRecipient
     }
+    if (deps.orders.isSuspended(to.name)) return sendErrors.suspendedRecipient
     const hex = hexOfSignature(signatureOfHex(signature))
     const messageId = storedMessageId(content, hex)
     const forwarded = serialiseForwardedContent(fields)

@@ -3,6 +3,7 @@
  * to their handlers. The consensus driver exists before the overlay is open, and reaches no peer until then.
  */
 import type { PeerMessage } from '../../cluster/messages.js'
+import { isAboutOrders, type OrderService } from '../../cluster/orders/order-service.js'
 import type {
   KnownNode,
   OpenOverlay,
@@ -127,6 +128,7 @@ export interface PeeringDeps {
   readonly quality: Pick<QualityTable, 'take'>
   readonly ownMixnet: Pick<MixnetService, 'take' | 'connected'>
   readonly proposals: Pick<ProposalExchange, 'receive' | 'connected'>
+  readonly orders: Pick<OrderService, 'receive' | 'connected'>
   readonly heartbeat: Pick<PresenceHeartbeat, 'greet'>
   readonly relay: Pick<Relay, 'takeFromNode' | 'connected'>
   /** Handles other nodes' requests to send a push notification for a push token. */
@@ -159,6 +161,7 @@ export async function openOverlayWithHandlers(deps: PeeringDeps): Promise<void> 
       if (message.kind === 'status-report') return deps.reports.record(from, message)
       if (message.kind === 'quality') return verdictOf(deps.quality.take(message.report))
       if (message.kind === 'nym-nodes') return verdictOf(deps.ownMixnet.take(message.list))
+      if (isAboutOrders(message)) return deps.orders.receive(from, message)
       if (message.kind === 'approval-notice')
         return verdictOf(deps.proposals.receive(message.notice))
       return driver.receive(from, message)
@@ -181,6 +184,7 @@ export async function openOverlayWithHandlers(deps: PeeringDeps): Promise<void> 
     relay.connected(peer)
     deps.ownMixnet.connected()
     deps.proposals.connected(peer)
+    deps.orders.connected(peer)
   }
 }
 

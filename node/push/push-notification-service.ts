@@ -2,6 +2,7 @@
  * Wires up push notifications ("rings" on the wire). As a home node, this node requests them for its own names'
  * devices. As a push relay, it sends them for names that have other home nodes.
  */
+import type { Suspensions } from '../../cluster/orders/order-book.js'
 import type { NodeId, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Certificate } from '../../proto/names/certificate.js'
@@ -33,6 +34,7 @@ export interface PushNotificationServiceParts {
    * moment.
    */
   readonly ringAt: (node: NodeId, token: Uint8Array) => Promise<boolean>
+  readonly orders: Suspensions
   readonly timers: Pick<Timers, 'after'>
   readonly onFault: (fault: unknown) => void
 }
@@ -93,7 +95,9 @@ export function createPushNotificationService(
     onFault,
     ring: ringAt,
     random: Math.random,
-    waiting: ({ name, device }) => mailboxes.countWaitingMessages(name, device),
+    // The devices of a suspended name cannot fetch, so they are not woken.
+    waiting: ({ name, device }) =>
+      deps.orders.isSuspended(name) ? 0 : mailboxes.countWaitingMessages(name, device),
   })
   const stopSweeping = startSweeping({
     timers,

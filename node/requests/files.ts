@@ -7,7 +7,7 @@
  *
  * Refusals:
  * - Shelve: `unknown-name`, `not-ready`, `not-home`, `rate-limited`, `malformed` (another file or chunk has its id and
- *   number), `oversized`, `mailbox-full`, `busy`.
+ *   number), `oversized`, `mailbox-full`, `busy`, and `not-owner` for a suspended name.
  * - TakePiece: `stale`, `malformed`, `oversized`, `busy`.
  * - ShelfState: none.
  */
@@ -23,8 +23,10 @@ import type { Handler } from './context.js'
  */
 const backlogRetryMs = () => randomInt(1_000, 3_000)
 
-export const answerShelve: Handler<'shelve'> = async ({ messages, shelf }, _request, body) => {
+export const answerShelve: Handler<'shelve'> = async (deps, _request, body) => {
+  const { messages, shelf, orders } = deps
   const { home } = messages
+  orders.assertNotSuspended(body.name)
   if (!home.isHomeOf(home.registration(body.name))) {
     throw notHomeError('Files for this name are at its home nodes.')
   }

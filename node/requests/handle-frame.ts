@@ -26,6 +26,7 @@ import { answerShelfState, answerShelve, answerTakePiece } from './files.js'
 import { answerChallenge, answerHello, answerPresence } from './hello.js'
 import { answerLeaveInvitations, answerVouch } from './invitations.js'
 import { answerPublishKeyPackages, answerTakeKeyPackage } from './key-packages.js'
+import { answerLabels } from './labels.js'
 import { answerLookup } from './lookup.js'
 import { answerAcknowledge, answerFetch } from './mailbox.js'
 import {
@@ -50,7 +51,7 @@ const handlers: { readonly [Kind in RequestBody['kind']]: Handler<Kind> } = {
   challenge: answerChallenge,
   register: answerRegister,
   lookup: answerLookup,
-  labels: () => ({ kind: 'labels', labels: [], more: false }),
+  labels: answerLabels,
   login: answerLogin,
   logout: answerLogout,
   ping: answerPing,

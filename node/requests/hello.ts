@@ -56,10 +56,11 @@ export const answerHello: Handler<'hello'> = (deps, request, { versions, knownEp
   }
 }
 
-/** Returns the name that the operator has chosen for reports of abuse, as long as it is in use. */
-function announcedReportRecipient({ settings, names }: HandlerDeps): string | undefined {
+/** Returns the name that the operator has chosen for reports of abuse, as long as it can receive them. */
+function announcedReportRecipient({ settings, names, orders }: HandlerDeps): string | undefined {
   const { reportsTo } = settings
-  const newest = reportsTo === undefined ? undefined : names.newest(reportsTo)
+  if (reportsTo === undefined || orders.isSuspended(reportsTo)) return undefined
+  const newest = names.newest(reportsTo)
   return newest && newest.certificate.registration.action !== 'retire' ? reportsTo : undefined
 }
 

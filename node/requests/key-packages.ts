@@ -8,7 +8,7 @@
  * Refusals:
  * - Both: `not-ready`, `not-home`, `busy`.
  * - PublishKeyPackages: also `no-session`, `mailbox-full`.
- * - TakeKeyPackage: also `rate-limited`, `unknown-name`, `unknown-device`.
+ * - TakeKeyPackage: also `rate-limited`, `unknown-name`, `unknown-device`, and `not-owner` for a suspended name.
  */
 import { RefusedError } from '../../proto/errors.js'
 import { keysAllowedToLogIn } from '../../proto/names/registration.js'
@@ -43,6 +43,7 @@ export const answerTakeKeyPackage: Handler<'take-key-package'> = async (
   const { home, mailboxes, rates, date } = deps.messages
   const { senderTag, nowMs } = request
   enforceRateLimit(rates.packagesOfSender, senderTag, nowMs, 'Too many requests for key packages.')
+  deps.orders.assertNotSuspended(name)
   const registration = home.registration(name)
   if (!home.isHomeOf(registration)) throw notHomeError(notHomeReason)
   const listed = keysAllowedToLogIn(registration)

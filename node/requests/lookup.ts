@@ -24,12 +24,18 @@ import { unsettledRetryMs } from './limits.js'
  * second reply block is reserved for retransmitting a lost response. The list ends before the first name that would be
  * refused. The client asks for the rest again, and then learns of the refusal.
  */
-export const answerLookup: Handler<'lookup'> = (deps, { requestId }, { name, more = [] }) => {
-  const first = lookUpName(deps, requestId, name)
+export const answerLookup: Handler<'lookup'> = (deps, { requestId }, request) => {
+  const { name, more = [], withOrders } = request
+  const lookUp = (one: string): LookupOutcome => {
+    const outcome = lookUpName(deps, requestId, one)
+    if (!withOrders || outcome.outcome !== 'found') return outcome
+    return { ...outcome, order: deps.orders.appliedTo(one)?.proof() }
+  }
+  const first = lookUp(name)
   let body: ResponseBody = { kind: 'lookup', ...first }
   const answered: LookupOutcome[] = []
   for (const further of more) {
-    const outcome = undefinedIfRefused(() => lookUpName(deps, requestId, further))
+    const outcome = undefinedIfRefused(() => lookUp(further))
     if (outcome === undefined) break
     answered.push(outcome)
     const longer: ResponseBody = { kind: 'lookup', ...first, more: [...answered] }

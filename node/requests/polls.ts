@@ -10,16 +10,17 @@
  * - OpenPoll: `too-many-polls`, `wrong-federation`, `old-epoch`, `unknown-epoch`, `bad-signature`.
  * - KeepPoll, DrawBallot, SignTicket and CastBallot: `poll-over`, `bad-signature`.
  * - DrawBallot: also `unknown-name`, `other-device`, `too-young`, `not-ready`, `has-ballot`.
+ * - OpenPoll and DrawBallot: `not-owner` for a suspended name.
  * - ReadPoll and ReadBallots: `busy`.
  */
 import { randomInt } from 'node:crypto'
 import { RefusedError } from '../../proto/errors.js'
 import type { Handler, MixnetEndpoint } from './context.js'
 
-export const answerOpenPoll: Handler<'open-poll'> = async ({ polls }, { nowMs }, body) => ({
-  kind: 'open-poll',
-  keys: await polls.open(body, nowMs),
-})
+export const answerOpenPoll: Handler<'open-poll'> = async ({ polls, orders }, { nowMs }, body) => {
+  orders.assertNotSuspended(body.head.organiser)
+  return { kind: 'open-poll', keys: await polls.open(body, nowMs) }
+}
 
 export const answerKeepPoll: Handler<'keep-poll'> = async ({ polls }, { nowMs }, { file }) => {
   await polls.keep(file, nowMs)
@@ -31,10 +32,10 @@ export const answerReadPoll: Handler<'read-poll'> = ({ polls }, { entrance }, { 
   return { kind: 'read-poll', file: polls.read(fileHash) }
 }
 
-export const answerDrawBallot: Handler<'draw-ballot'> = ({ polls }, { nowMs }, body) => ({
-  kind: 'draw-ballot',
-  note: polls.draw(body, nowMs),
-})
+export const answerDrawBallot: Handler<'draw-ballot'> = ({ polls, orders }, { nowMs }, body) => {
+  orders.assertNotSuspended(body.name)
+  return { kind: 'draw-ballot', note: polls.draw(body, nowMs) }
+}
 
 export const answerSignTicket: Handler<'sign-ticket'> = ({ polls }, { nowMs }, body) => ({
   kind: 'sign-ticket',

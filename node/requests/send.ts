@@ -8,7 +8,7 @@
  * Refusals:
  * - Both: `rate-limited`.
  * - Send: also `unknown-name`, `not-ready`, `not-home`, `malformed` (another message has its id), `superseded`,
- *   `stale`, `mailbox-full`, `busy`.
+ *   `stale`, `mailbox-full`, `busy`, and `not-owner` for a suspended name.
  */
 import { lookUpDeliveryState } from '../messages/delivery-state.js'
 import { enforceRateLimit } from '../messages/message-rates.js'

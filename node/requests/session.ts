@@ -5,7 +5,7 @@
  *
  * Refusals:
  * - Login and Logout: `bad-challenge`, `unknown-name`, `unknown-device`, `bad-signature`.
- * - Login: also `busy`.
+ * - Login: also `busy`, and `not-owner` for a suspended name.
  * - Logout: also `no-session`.
  * - Ping: none.
  */
@@ -21,6 +21,7 @@ export const answerLogin: Handler<'login'> = async (deps, request, body) => {
   const stamp = authenticateDevice(deps, request, 'login', body)
   const { name, device } = body
   const { routes, settings, takenChallenges } = deps
+  deps.orders.assertNotSuspended(name)
   if (!routes.login(request.senderTag, name, device, replyBlocksKept, request.nowMs)) {
     throw new RefusedError(
       'busy',

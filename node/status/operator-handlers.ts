@@ -12,10 +12,12 @@ import { type ReservingDeps, reserveNames } from '../invitations/reserve-names.j
 import type { Federation } from '../membership/federation.js'
 import { formatGenesisFile } from '../membership/genesis-file.js'
 import type { MembershipAnswer, MembershipChangeService } from '../membership/membership.js'
+import type { ProposalSummary } from '../membership/proposal-summary.js'
 import { handleMixnetCommand } from '../nym-api/mixnet-command.js'
 import type { MixnetService } from '../nym-api/mixnet-service.js'
 import { OperatorError } from '../operator/protocol.js'
 import type { OperatorArguments, OperatorHandler } from '../operator/server.js'
+import type { OrderCommands } from '../orders/order-commands.js'
 import type { DeferredOverlay } from '../peers/peering.js'
 import type { Health } from './health.js'
 import type { NodeStatus } from './status.js'
@@ -35,6 +37,7 @@ export interface OperatorQueriesDeps {
   readonly addresses: MixnetAddresses
   readonly federation: Federation
   readonly membership: MembershipChangeService
+  readonly orders: OrderCommands
   readonly ownMixnet: MixnetService
   readonly invitations: InvitationAnswersDeps & ReservingDeps
   /** The dependencies for fault injection. Undefined if it is off. */
@@ -44,7 +47,7 @@ export interface OperatorQueriesDeps {
 export function createOperatorHandlers(
   deps: OperatorQueriesDeps,
 ): ReadonlyMap<string, OperatorHandler> {
-  const { federation, membership, addresses } = deps
+  const { federation, membership, orders, addresses } = deps
   const json = (answer: (args: OperatorArguments) => object | Promise<object>): OperatorHandler => {
     return { kind: 'json', answer }
   }
@@ -67,10 +70,28 @@ export function createOperatorHandlers(
     ],
     ['card', json(() => membership.card())],
     ['propose', json(async (args) => withQuorumReason(await membership.propose(args), deps))],
-    ['approve', json(async (args) => withQuorumReason(await membership.approve(args), deps))],
-    ['proposals', json(() => ({ proposals: membership.listProposals() }))],
+    [
+      'approve',
+      json(
+        async (args) =>
+          orders.approve(args.id) ?? withQuorumReason(await membership.approve(args), deps),
+      ),
+    ],
+    [
+      'proposals',
+      json(() => ({ proposals: listAllProposals(membership, orders), labels: orders.labels() })),
+    ],
+    ['propose-order', json((args) => orders.propose(args))],
+    ['suspensions', json(() => ({ suspensions: orders.suspensions() }))],
     ...createFaultHandlers(deps),
   ])
+}
+
+export function listAllProposals(
+  membership: MembershipChangeService,
+  orders: OrderCommands,
+): ProposalSummary[] {
+  return [...membership.listProposals(), ...orders.listProposals()]
 }
 
 /** Adds to the answer about a proposal that is not in effect why no quorum can vote on it, or why that is unknown. */

@@ -17,6 +17,12 @@ import { type Federation, ownMemberEntry, votingKeyFault } from '../membership/f
 import type { MessageCounts, MessageService } from '../messages/message-service.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
 import type { MixnetService, MixnetSummary } from '../nym-api/mixnet-service.js'
+import {
+  collectOrderStatus,
+  type OrderStatus,
+  type OrderStatusDeps,
+  orderWarnings,
+} from '../orders/order-status.js'
 import type { PeerReports, StatusReport } from '../peers/peer-reports.js'
 import type { DeferredOverlay } from '../peers/peering.js'
 import type { PresenceTable } from '../peers/presences.js'
@@ -132,6 +138,8 @@ export interface NodeStatus {
   }
   /** The counts of polls, present once this node has had one. They do not reveal who has voted. */
   readonly polls?: PollCounts
+  /** The counts of orders and suspended names, and the labels of members. Present once this node has an order. */
+  readonly orders?: OrderStatus
   readonly names: number
   readonly certificates: number
   /** The most recently computed hash of all names. Undefined until the first one is complete. */
@@ -168,8 +176,7 @@ export function reportedNodeState({ state }: NodeLifecycle, driver: Driver): Nod
   return settled && (synced || lag === 0) ? 'serving' : 'synchronising'
 }
 
-export interface StatusDeps {
-  readonly federation: Federation
+export interface StatusDeps extends OrderStatusDeps {
   readonly store: NameStore
   readonly routes: ReplyRoutes
   readonly driver: Driver
@@ -206,6 +213,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
   const role = ownRoleInFederation(federation)
   const ownMixnet = deps.ownMixnet.summary
   const polls = deps.polls.counts(deps.clock())
+  const orders = collectOrderStatus(deps)
   return {
     summary: summariseStatus({
       state,
@@ -238,7 +246,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     evidence: store.evidence().length,
     multiaddrs: late.opened?.multiaddrs ?? [],
     peers,
-    warnings: collectWarnings(deps, peers, assessment, ownMixnet),
+    warnings: [...collectWarnings(deps, peers, assessment, ownMixnet), ...orderWarnings(deps)],
     mixnetAddress: lifecycle.mixnetAddress,
     mixnet: reachability.state,
     mixnetReason: reachability.reason,
@@ -249,6 +257,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
       invitations: invitationAndVoucherCounts(deps),
     }),
     ...(polls && { polls }),
+    ...(orders && { orders }),
     ...store.counts(),
     namesRoot: namesRoot && bytesToHex(namesRoot),
     sessions: deps.routes.size,

@@ -19,6 +19,8 @@ import { type ApprovedManifest, approvedManifestToWire, readApprovedManifest } f
 
 /** The kind of a notice whose content is an `ApprovedManifest`. */
 export const manifestProposalKind = 1
+/** The kind of a notice whose content is an `Order` with the approval of the notice's member. */
+export const orderProposalKind = 2
 
 export interface ApprovalNoticeContent {
   readonly federationId: Uint8Array

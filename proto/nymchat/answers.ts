@@ -24,6 +24,8 @@ export const loginErrors = {
   unknown: 'error: user not found',
   nothingPending: 'error: no pending login for sender',
   badSignature: 'error: invalid signature',
+  // This is Rookery's addition.
+  suspended: 'error: user is suspended',
 } as const
 
 export const queryErrors = {
@@ -41,4 +43,6 @@ export const sendErrors = {
   mailboxFull: 'error: mailbox of recipient is full',
   oversized: 'error: message too large',
   refused: 'error: message not accepted',
+  suspendedSender: 'error: sender is suspended',
+  suspendedRecipient: 'error: recipient is suspended',
 } as const

@@ -10,14 +10,17 @@ import { openStranger } from './overlay-stranger.js'
 import { federation, messages } from './peer-samples.js'
 
 const { federationId } = federation
-const notice = messages['approval-notice'] as PeerMessage
+const newer = ['approval-notice', 'order', 'orders-digest', 'want-orders'].map(
+  (kind) => messages[kind] as PeerMessage,
+)
 const last = messages['want-claim'] as PeerMessage
 
-t.test('an approval notice goes by stream only to a subscriber of its topic', async (t) => {
+t.test('notices and orders go by stream only to subscribers of their topics', async (t) => {
   const node = await openNode(t, federationId, 'sender')
   for (const isSubscribed of [true, false]) {
     const peer = await openStranger(t, federationId, `subscribed: ${isSubscribed}`)
-    if (!isSubscribed) peer.libp2p.services.gossip.unsubscribe(topicName(federationId, 'proposals'))
+    for (const topic of isSubscribed ? [] : (['proposals', 'orders'] as const))
+      peer.libp2p.services.gossip.unsubscribe(topicName(federationId, topic))
     const chunks: Uint8Array[] = []
     const record = async (stream: AsyncIterable<{ subarray(): Uint8Array }>) => {
       for await (const chunk of stream) chunks.push(chunk.subarray())
@@ -27,8 +30,8 @@ t.test('an approval notice goes by stream only to a subscriber of its topic', as
       Buffer.concat(chunks).includes(Buffer.from(encodePeerMessage(message)))
     await peer.meet(node)
     await until(() => node.connected.includes(peer.id))
-    for (const message of [notice, last]) node.overlay.send(peer.id, message)
+    for (const message of [...newer, last]) node.overlay.send(peer.id, message)
     await until(() => hasReceived(last))
-    t.equal(hasReceived(notice), isSubscribed)
+    for (const message of newer) t.equal(hasReceived(message), isSubscribed, message.kind)
   }
 })

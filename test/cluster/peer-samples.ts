@@ -26,6 +26,7 @@ import {
   voucher,
 } from '../proto/samples.js'
 import { labelBytes, testProofs, testTimeMs } from '../support/federation.js'
+import { testOrder } from '../support/orders.js'
 
 export { federation } from '../proto/samples.js'
 
@@ -89,6 +90,7 @@ const notice = signApprovalNotice(
   },
   first.node,
 )
+const order = testOrder(federation, [{ kind: 'suspend', name: 'alice', reason: 'spam' }])
 const prefix = bytesToHex(slot).slice(0, 3)
 
 export const messages: Record<string, WireMessage> = {
@@ -117,6 +119,9 @@ export const messages: Record<string, WireMessage> = {
   voucher: { kind: 'voucher', voucher },
   'nym-nodes': { kind: 'nym-nodes', list: nymNodeList },
   'approval-notice': { kind: 'approval-notice', notice },
+  order: { kind: 'order', order },
+  'orders-digest': { kind: 'orders-digest', count: 1, digest: labelBytes('digest') },
+  'want-orders': { kind: 'want-orders', after: undefined, before: value, known: [order.id] },
   standing: { kind: 'standing', epoch: 0, settled: false },
   'standing of a later epoch': { kind: 'standing', epoch: 7, settled: true },
   'status-report': { kind: 'status-report', epoch: 2, voting: 'no-key', names: 7 },

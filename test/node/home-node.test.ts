@@ -1,5 +1,7 @@
 /** Tests which messages a home node accepts, from clients and from other nodes. */
+
 import t from 'tap'
+import type { Suspensions } from '../../cluster/orders/order-book.js'
 import type { NameLookupResult } from '../../cluster/ports.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { createHomeNode } from '../../node/mailboxes/home-node.js'
@@ -8,8 +10,10 @@ import type { QueuedMessageArrival } from '../../node/mailboxes/store-message.js
 import { federationFromVerifiedManifests } from '../../node/membership/federation.js'
 import { createMessageRates } from '../../node/messages/message-rates.js'
 import { RefusedError } from '../../proto/errors.js'
+import { suspendedError } from '../../proto/orders/refusal.js'
 import { certify, claimName, testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
+import { noOrders } from '../support/orders.js'
 import type { CleanUp } from './support/directory.js'
 import { messageTo, openTestMailboxes, type TestMailboxesOptions } from './support/mailboxes.js'
 import { testClock } from './support/node.js'
@@ -24,12 +28,14 @@ function homeOf(
   t: CleanUp,
   known: Readonly<Record<string, NameLookupResult>>,
   options: TestMailboxesOptions,
+  orders: Suspensions = noOrders,
 ) {
   const box = openTestMailboxes(t, options)
   const told: QueuedMessageArrival[] = []
   const faults: unknown[] = []
   const clock = testClock()
   const home = createHomeNode({
+    orders,
     federation: federationFromVerifiedManifests(federation.chain, nodeKey, nodeSignatures),
     look: (name) => known[name] ?? { kind: 'absent', epoch: 0 },
     mailboxes: box.mailboxes,
@@ -106,4 +112,13 @@ t.test('gives a client the right refusal for a name that is pending or unsettled
   }
   t.strictSame(['late', 'early', 'nobody'].map(codeOf), ['not-ready', 'not-ready', 'unknown-name'])
   t.end()
+})
+
+t.test('refuses a relayed message for a suspended name', async (t) => {
+  const assertNotSuspended = (name: string) => {
+    throw suspendedError(name, 'spam')
+  }
+  const { home, told } = homeOf(t, { ada }, {}, { isSuspended: () => true, assertNotSuspended })
+  t.equal((await home.handleRelayed(messageTo('ada'))).refusal?.code, 'not-owner')
+  t.strictSame(told, [])
 })

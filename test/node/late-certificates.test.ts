@@ -2,6 +2,7 @@
  * Tests a node that, while catching up, receives a name's older registrations after the newest one. The rest of the
  * node is mocked.
  */
+
 import { join } from 'node:path'
 import t from 'tap'
 import type { StoredCertificate } from '../../cluster/ports.js'
@@ -14,6 +15,7 @@ import { createPushNotificationService } from '../../node/push/push-notification
 import { defaultPushSettings } from '../../node/push/settings.js'
 import { realTimers } from '../../node/timers.js'
 import { certify, claimName, labelBytes, testFederation } from '../support/federation.js'
+import { noOrders } from '../support/orders.js'
 import { temporaryDirectory } from './support/directory.js'
 import { laptop, messageTo, phone, retentionMs, startMs } from './support/mailboxes.js'
 
@@ -38,6 +40,7 @@ t.test('a late older certificate does not delete the data stored for a new devic
   const timers = realTimers(() => startMs)
   const onFault = (fault: unknown) => faults.push(fault)
   const messages = createMessageService({
+    orders: noOrders,
     database,
     names,
     timers,
@@ -53,6 +56,7 @@ t.test('a late older certificate does not delete the data stored for a new devic
     push: () => undefined,
   })
   const rings = createPushNotificationService({
+    orders: noOrders,
     messages,
     names,
     timers,

@@ -2,10 +2,12 @@
  * Tests push notifications for sleeping browsers. When a message arrives at the home node, another node sends the push
  * through a local mock push service.
  */
+
 import { createHash, randomBytes } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
+import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { defaultPushSettings, type PushSettings } from '../../node/push/settings.js'
 import type { RunningNode } from '../../node/start-node.js'
 import type { RingPlace } from '../../proto/requests/push.js'
@@ -17,6 +19,7 @@ import { until } from '../support/until.js'
 import type { CleanUp } from './support/directory.js'
 import { Caller, expectKind, newOwner, refusal } from './support/node.js'
 import { foundTestNodeCluster } from './support/nodes-in-process.js'
+import { issueOrder } from './support/operators.js'
 
 const bytes = (length: number) => new Uint8Array(randomBytes(length))
 
@@ -198,4 +201,28 @@ t.test('a pending push is sent after the node restarts', async (t) => {
   t.strictSame(service.pushes, [])
   await start(0, {})
   await until(() => service.pushes.length === 1, 'it rings')
+})
+
+t.test('a pending push is dropped if the name is suspended meanwhile', async (t) => {
+  const { service, start, home, other, ringing, beRung } = await world(t, {
+    delayMsMin: 60_000,
+    delayMsMax: 60_000,
+  })
+  await beRung()
+  await writeTo(home)
+  await issueOrder([home, other, ringing], ['suspend', 'ada', '--reason', 'spam'])
+  await home.close()
+  const countDue = () => {
+    const database = openSqlite(home.paths.rings, { readonly: true })
+    try {
+      return database.prepare('SELECT count(*) FROM ring_numbers WHERE is_due = 1').pluck().get()
+    } finally {
+      database.close()
+    }
+  }
+  t.equal(countDue(), 1)
+  const restarted = await start(0, {})
+  await until(() => countDue() === 0, 'the node has handled the pending push')
+  await restarted.close()
+  t.strictSame([service.pushes.length, ringing.status().rings.rung], [0, 0])
 })

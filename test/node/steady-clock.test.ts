@@ -2,6 +2,7 @@
  * Tests that downtime or a wrong system clock loses no message. Each message is kept for its full retention time, and
  * dates are right whenever the clock is.
  */
+
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
 import type { NameLookupResult } from '../../cluster/ports.js'
@@ -22,6 +23,7 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { certify, claimName, testFederation, testPolicy } from '../support/federation.js'
 import { matches } from '../support/matches.js'
+import { noOrders } from '../support/orders.js'
 import { temporaryDirectory } from './support/directory.js'
 import { messageTo, startMs } from './support/mailboxes.js'
 import { unthrottledSettings } from './support/node.js'
@@ -93,6 +95,7 @@ function openMachine(t: Test) {
     database.sql.pragma('synchronous = OFF')
     const bootedMs = time.nowMs
     const messages = createMessageService({
+      orders: noOrders,
       database,
       settings: unthrottledSettings.mailboxes,
       nodeKey: nodeKey.publicKey,

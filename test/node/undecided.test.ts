@@ -1,4 +1,5 @@
 /** Tests a member's responses about names that are not decided yet. See docs/protocol/names.md, "Asking a quorum". */
+
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import t from 'tap'
@@ -32,6 +33,7 @@ import { noWrites } from '../cluster/store-conformance.js'
 import { federation, next, ownMember, ownNodeKey, richSlot } from '../cluster/store-samples.js'
 import { certify, claimContent, claimName, testOwner, testTimeMs } from '../support/federation.js'
 import { matches } from '../support/matches.js'
+import { noOrders } from '../support/orders.js'
 import { type CleanUp, temporaryDirectory } from './support/directory.js'
 import { expectKind, newTag, refusal, unthrottledSettings } from './support/node.js'
 
@@ -103,6 +105,7 @@ function memberDoor(
   t.teardown(() => mailboxDatabase.close())
   const look = (name: string) => driver.lookUpName(name)
   const messages = createMessageService({
+    orders: noOrders,
     database: mailboxDatabase,
     settings: all.mailboxes,
     federation: livingOne,
@@ -119,6 +122,7 @@ function memberDoor(
   })
   const door = new FrameHandler(
     {
+      orders: noOrders,
       federation: livingOne,
       messages,
       invitations: { vouch: neverAsked, leave: neverAsked },

@@ -47,3 +47,11 @@ export function testOrderProof(
 ): Uint8Array {
   return encodeOrderProof(testOrder(federation, [entry], issuedAtMs), 0)
 }
+
+/** Stands in for the order book of a node that has no orders. */
+export const noOrders = {
+  isSuspended: () => false,
+  assertNotSuspended() {},
+  appliedTo: () => undefined,
+  labelOf: () => undefined,
+}

@@ -106,6 +106,7 @@ export async function openNymchatWorld(options: WorldOptions = {}): Promise<Nymc
   const replyKey = openReplyKey(paths)
   let sent: SentFrame[] = []
   const server = createNymchatServer({
+    orders: { isSuspended: () => false, assertNotSuspended() {} },
     federation,
     replyKey,
     onFault,

@@ -63,6 +63,12 @@ export function describeMessage(message: PeerMessage): string {
       return `nym-nodes named by ${shortId(message.list.nodeKey)}`
     case 'approval-notice':
       return `approval notice of ${shortId(message.notice.nodeKey)}`
+    case 'order':
+      return `order ${shortId(message.order.id)}`
+    case 'orders-digest':
+      return `digest of ${message.count} orders`
+    case 'want-orders':
+      return `want orders except ${message.known.length}`
     case 'voucher': {
       const { nodeKey, number, registrationId } = message.voucher
       return `voucher ${number} of ${shortId(nodeKey)} for ${shortId(registrationId)}`

@@ -8,6 +8,7 @@ export type MixnetWay = ResponseOf<typeof schemas.MixnetWay>
 export type Presence = ResponseOf<typeof schemas.Presence>
 export type Contests = ResponseOf<typeof schemas.Contests>
 export type Proposals = ResponseOf<typeof schemas.Proposals>
+export type Suspensions = ResponseOf<typeof schemas.Suspensions>
 export type Quality = ResponseOf<typeof schemas.Quality>
 export type MixNodes = ResponseOf<typeof schemas.MixNodes>
 export type Figures = ResponseOf<typeof schemas.Figures>
@@ -18,6 +19,7 @@ export const mixnet = signal<MixnetWay | undefined>(undefined)
 export const presence = signal<Presence | undefined>(undefined)
 export const contests = signal<Contests | undefined>(undefined)
 export const proposals = signal<Proposals | undefined>(undefined)
+export const suspensions = signal<Suspensions | undefined>(undefined)
 export const quality = signal<Quality | undefined>(undefined)
 export const mixNodes = signal<MixNodes | undefined>(undefined)
 /** The samples of the last hour, oldest first. There is one every ten seconds, plus the latest live sample. */
@@ -49,6 +51,7 @@ async function fetchAllDashboardData(): Promise<void> {
       fetchJsonIntoSignal('presence', presence),
       fetchJsonIntoSignal('contests', contests),
       fetchJsonIntoSignal('proposals', proposals),
+      fetchJsonIntoSignal('suspensions', suspensions),
       fetchJsonIntoSignal('quality', quality),
       fetchJsonIntoSignal('mix-nodes', mixNodes),
     ])

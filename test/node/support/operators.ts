@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { createBackupFile } from '../../../node/backup/make-backup.js'
 import { restoreBackup } from '../../../node/backup/restore-backup.js'
 import { askOperatorJson } from '../../../node/operator/client.js'
+import type { OrderAnswer } from '../../../node/orders/order-commands.js'
 import type { NodeSettings } from '../../../node/settings.js'
 import type { RunningNode } from '../../../node/start-node.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
@@ -35,7 +36,10 @@ export async function startFourMembers(t: CleanUp, settings: Partial<NodeSetting
 }
 
 /** Backs up a node, and restores the backup into a new directory, whose path it returns. */
-export async function restoreElsewhere({ paths }: RunningNode): Promise<string> {
+export async function restoreElsewhere(
+  { paths }: RunningNode,
+  { onlyMember = false } = {},
+): Promise<string> {
   const file = `${paths.directory}.backup`
   const directory = `${paths.directory}-restored`
   const common = {
@@ -45,7 +49,7 @@ export async function restoreElsewhere({ paths }: RunningNode): Promise<string> 
     signal: new AbortController().signal,
   }
   await createBackupFile({ ...common, paths, replace: false, nowMs: Date.now(), costLog2: 4 })
-  await restoreBackup({ ...common, directory, onlyMember: false })
+  await restoreBackup({ ...common, directory, onlyMember })
   return directory
 }
 
@@ -112,4 +116,30 @@ export function untilVotingInEpoch(nodes: readonly RunningNode[], epoch: number)
   const isVoting = (node: RunningNode) =>
     node.status().epoch === epoch && node.status().voting === true
   return until(() => nodes.every(isVoting), `all members vote in epoch ${epoch}`)
+}
+
+/**
+ * Issues an order, such as `['suspend', 'mallory', '--reason', 'spam']` or `['lift', 'mallory']`. The first node
+ * proposes it, and the others approve it until a quorum has. Resolves when all of the nodes have the order.
+ */
+export async function issueOrder(
+  nodes: readonly RunningNode[],
+  change: readonly string[],
+): Promise<void> {
+  const runJson = async (node: RunningNode, ...args: readonly string[]): Promise<OrderAnswer> => {
+    const { code, stdout, stderr } = await runAt(node, ...args, '--json')
+    if (code !== 0) throw new Error(stderr)
+    return JSON.parse(stdout)
+  }
+  const [first, ...others] = nodes
+  if (first === undefined) throw new RangeError('An order needs a proposer.')
+  const ordersAt = (node: RunningNode) => node.status().orders?.count ?? 0
+  const before = ordersAt(first)
+  const { id, needed } = await runJson(first, 'propose', ...change)
+  for (const node of others.slice(0, needed - 1)) {
+    const isListed = async () => JSON.stringify(await ask(node, 'proposals')).includes(id)
+    await until(isListed, 'the proposal has arrived')
+    await runJson(node, 'approve', id)
+  }
+  await until(() => nodes.every((node) => ordersAt(node) > before), 'all nodes have the order')
 }

@@ -7,6 +7,7 @@ import { MixNodeTable } from './mix-node-table.js'
 import { LastHourPlots } from './plots.js'
 import { ProposalsSection } from './proposals.js'
 import { QualityMatrix } from './quality-matrix.js'
+import { SuspensionsSection } from './suspensions.js'
 
 export function Dashboard() {
   const now = status.value
@@ -49,6 +50,7 @@ export function Dashboard() {
         <CurrentFigures />
         <MembersSection />
         <ProposalsSection />
+        <SuspensionsSection />
         <ContestedNamesSection />
         <LastHourPlots />
         <QualityMatrix />

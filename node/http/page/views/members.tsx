@@ -1,6 +1,7 @@
 /** The table of all nodes of the federation that this node knows. */
 import { type Presence, presence } from '../node-data.js'
-import { formatAgo, formatNumber, shortKey } from './format.js'
+import { formatAgo, formatNumber } from './format.js'
+import { MemberName } from './member-name.js'
 import { HorizontallyScrollingTable } from './wide-table.js'
 
 type PresentNode = Presence['nodes'][number]
@@ -17,7 +18,7 @@ const votingLabels = {
 export function MembersSection() {
   const nodes = presence.value?.nodes
   const isByInvitation = nodes?.[0]?.vouched !== undefined
-  if (nodes === undefined || (nodes.length < 2 && !isByInvitation)) return null
+  if (nodes === undefined || (nodes.length < 2 && !isByInvitation && !nodes[0]?.label)) return null
   return (
     <section aria-labelledby="members">
       <h2 id="members">Federation</h2>
@@ -51,7 +52,8 @@ function NodeTableRow({ node }: { readonly node: PresentNode }) {
   return (
     <tr class={isSelf ? 'self' : undefined}>
       <th scope="row">
-        <code>{shortKey(nodeKey)}</code> {isSelf ? '(this node)' : member === null && '(mirror)'}
+        <MemberName nodeKey={nodeKey} /> {isSelf ? '(this node)' : member === null && '(mirror)'}
+        {node.contact && <bdi class="contact">{node.contact}</bdi>}
       </th>
       <td class={state === 'serving' ? 'good' : 'bad'}>{state}</td>
       <td class={voting === null || voting === 'yes' || voting === 'unknown' ? undefined : 'bad'}>

@@ -1,6 +1,6 @@
 /** Lists the open proposals, if there are any. The dashboard only reads: operators approve on the command line. */
 import { proposals } from '../node-data.js'
-import { shortKey } from './format.js'
+import { MemberName } from './member-name.js'
 
 export function ProposalsSection() {
   const all = proposals.value?.proposals ?? []
@@ -13,7 +13,14 @@ export function ProposalsSection() {
           <li key={id}>
             <strong>{changes.join(' ')}</strong>
             <p>
-              {approvedBy.length} of {needed} approvals: {approvedBy.map(shortKey).join(', ')}.{' '}
+              {approvedBy.length} of {needed} approvals:{' '}
+              {approvedBy.map((nodeKey, i) => (
+                <span key={nodeKey}>
+                  {i > 0 && ', '}
+                  <MemberName nodeKey={nodeKey} />
+                </span>
+              ))}
+              .{' '}
               {isApprovedHere ? (
                 'You have approved it.'
               ) : (

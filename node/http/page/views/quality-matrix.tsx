@@ -1,6 +1,7 @@
 /** The matrix of round-trip times and losses through the mixnet between each pair of members. */
 import { quality } from '../node-data.js'
-import { formatNumber, shortKey } from './format.js'
+import { formatNumber } from './format.js'
+import { MemberName } from './member-name.js'
 import { HorizontallyScrollingTable } from './wide-table.js'
 
 /** The loss above which a cell is marked as bad. A network that is merely busy loses less. */
@@ -28,7 +29,7 @@ export function QualityMatrix() {
             <th scope="col">From ↓ to →</th>
             {keys.map((to) => (
               <th scope="col" key={to}>
-                <code>{shortKey(to)}</code>
+                <MemberName nodeKey={to} />
               </th>
             ))}
           </tr>
@@ -37,7 +38,7 @@ export function QualityMatrix() {
           {keys.map((from) => (
             <tr key={from}>
               <th scope="row">
-                <code>{shortKey(from)}</code>
+                <MemberName nodeKey={from} />
               </th>
               {keys.map((to) => (
                 <PathQualityCell

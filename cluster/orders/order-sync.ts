@@ -1,0 +1,167 @@
+/** Spreads orders between nodes: by gossip, and by comparing digests. See docs/protocol/orders.md, "Between nodes". */
+import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
+import { catchRefusal, type GossipVerdict } from '../../proto/errors.js'
+import { knownOrdersMax } from '../../proto/limits.js'
+import { type ManifestChain, newestManifestOf } from '../../proto/members/manifest.js'
+import { encodeOrder, type Order } from '../../proto/orders/order.js'
+import type { MessageOf } from '../messages.js'
+import type { NodeId, Overlay, Timers } from '../ports.js'
+import type { OrderBook } from './order-book.js'
+
+/** The bytes of orders that one peer gets in one interval. It asks for the rest in the next. */
+const peerBytesMax = 1_048_576
+/** The same for all peers together that are not members. */
+const strangersBytesMax = 4 * peerBytesMax
+/** The charge for a request itself, which makes this node scan its orders. */
+const requestCostBytes = 16_384
+/** A peer that stays connected for this many intervals without sending a digest runs a version without orders. */
+const silentIntervalsMax = 3
+
+export type OrderMessage = MessageOf<'order' | 'orders-digest' | 'want-orders'>
+
+/**
+ * How a peer's orders compared with this node's when it last reported: it had the `same`, `more`, or other or fewer
+ * (`differs`). Without a report, its version is `unsupported` or that is still `unknown`.
+ */
+export type PeerOrders = 'same' | 'more' | 'differs' | 'unsupported' | 'unknown'
+
+export interface OrderSyncDeps {
+  readonly book: OrderBook
+  readonly chain: () => ManifestChain
+  /** The overlay sends messages about orders only to peers that understand them. */
+  readonly overlay: Overlay
+  readonly timers: Pick<Timers, 'after'>
+  /** The interval between comparisons. */
+  readonly reconcileMs: number
+}
+
+export class OrderSync {
+  readonly #deps: OrderSyncDeps
+  /** The last report of each connected peer and of each member. */
+  readonly #reports = new Map<NodeId, MessageOf<'orders-digest'>>()
+  #silentIntervals = new Map<NodeId, number>()
+  /** The peers that this node has asked, and the bytes that it has served, in this interval. */
+  readonly #asked = new Set<NodeId>()
+  readonly #servedBytes = new Map<NodeId, number>()
+  #cancelInterval: () => void
+  #cancelReport: (() => void) | undefined
+
+  constructor(deps: OrderSyncDeps) {
+    this.#deps = deps
+    this.#cancelInterval = deps.timers.after(deps.reconcileMs, () => this.#beginInterval())
+  }
+
+  /**
+   * Adds an order that this node has assembled from approvals, and gossips it.
+   * @throws RefusedError if it is invalid
+   */
+  publish(order: Order): void {
+    if (this.#add(order)) this.#deps.overlay.broadcast({ kind: 'order', order })
+  }
+
+  /** Handles a peer's message. Returns the gossip verdict, which is undefined if the message is accepted. */
+  receive(from: NodeId, message: OrderMessage): GossipVerdict | undefined {
+    if (message.kind === 'order') {
+      // The approvals of a known order are not verified again, so this copy must not be forwarded.
+      if (this.#deps.book.has(message.order.id)) return 'ignore'
+      return catchRefusal(() => this.#add(message.order))?.gossip
+    }
+    if (message.kind === 'orders-digest') this.#compare(from, message)
+    else this.#serve(from, message)
+    return undefined
+  }
+
+  connected(peer: NodeId): void {
+    this.#sendDigest(peer)
+  }
+
+  ordersOf(peer: NodeId): PeerOrders {
+    const { book } = this.#deps
+    if ((this.#silentIntervals.get(peer) ?? 0) > silentIntervalsMax) return 'unsupported'
+    const report = this.#reports.get(peer)
+    if (report === undefined) return 'unknown'
+    if (equalBytes(report.digest, book.digest)) return 'same'
+    return report.count > book.orders.length ? 'more' : 'differs'
+  }
+
+  stop(): void {
+    this.#cancelInterval()
+    this.#cancelReport?.()
+  }
+
+  #add(order: Order): boolean {
+    const { book, overlay, timers } = this.#deps
+    if (!book.add(order)) return false
+    // One report covers all orders that arrive together.
+    this.#cancelReport ??= timers.after(0, () => {
+      this.#cancelReport = undefined
+      for (const peer of overlay.peers()) this.#sendDigest(peer)
+    })
+    return true
+  }
+
+  #beginInterval(): void {
+    const { overlay, timers, reconcileMs } = this.#deps
+    this.#cancelInterval = timers.after(reconcileMs, () => this.#beginInterval())
+    const peers = overlay.peers()
+    this.#asked.clear()
+    this.#servedBytes.clear()
+    this.#silentIntervals = new Map(
+      peers.map((peer) => [peer, (this.#silentIntervals.get(peer) ?? 0) + 1]),
+    )
+    for (const peer of this.#reports.keys()) {
+      if (!this.#silentIntervals.has(peer) && !this.#isMember(peer)) this.#reports.delete(peer)
+    }
+    for (const peer of peers) this.#sendDigest(peer)
+  }
+
+  #sendDigest(peer: NodeId): void {
+    const { book, overlay } = this.#deps
+    overlay.send(peer, { kind: 'orders-digest', count: book.orders.length, digest: book.digest })
+  }
+
+  /** Asks a peer with another digest for the orders that this node lacks, in one request for each page of ids. */
+  #compare(peer: NodeId, report: MessageOf<'orders-digest'>): void {
+    const { book, overlay } = this.#deps
+    this.#reports.set(peer, report)
+    this.#silentIntervals.delete(peer)
+    if (report.count === 0 || equalBytes(report.digest, book.digest) || this.#asked.has(peer))
+      return
+    this.#asked.add(peer)
+    const ids = book.orders.map(({ id }) => id)
+    for (let start = 0; start === 0 || start < ids.length; start += knownOrdersMax) {
+      const end = start + knownOrdersMax
+      const known = ids.slice(start, end)
+      const after = start === 0 ? undefined : ids[start]
+      overlay.send(peer, { kind: 'want-orders', after, before: ids[end], known })
+    }
+  }
+
+  #serve(peer: NodeId, { after, before, known }: MessageOf<'want-orders'>): void {
+    const { book, overlay } = this.#deps
+    if (!this.#charge(peer, requestCostBytes)) return
+    const skipped = new Set(known.map(bytesToHex))
+    for (const order of book.orders) {
+      if (before !== undefined && compareBytes(order.id, before) >= 0) return
+      if (after !== undefined && compareBytes(order.id, after) <= 0) continue
+      if (skipped.has(bytesToHex(order.id))) continue
+      if (!this.#charge(peer, encodeOrder(order).length)) return
+      overlay.send(peer, { kind: 'order', order })
+    }
+  }
+
+  /** Charges bytes to a peer's allowance for this interval. Returns false if that is used up. */
+  #charge(peer: NodeId, bytes: number): boolean {
+    const allowances = new Map([[peer, peerBytesMax]])
+    if (!this.#isMember(peer)) allowances.set('strangers', strangersBytesMax)
+    const served = (key: NodeId) => this.#servedBytes.get(key) ?? 0
+    for (const [key, bytesMax] of allowances) if (served(key) >= bytesMax) return false
+    for (const key of allowances.keys()) this.#servedBytes.set(key, served(key) + bytes)
+    return true
+  }
+
+  #isMember(peer: NodeId): boolean {
+    const { members } = newestManifestOf(this.#deps.chain()).manifest
+    return members.some(({ nodeKey }) => bytesToHex(nodeKey) === peer)
+  }
+}

@@ -1,0 +1,12 @@
+/**
+ * Deliberate bugs that the simulator enables to prove that it can detect them. Each breaks a rule of
+ * docs/protocol/orders.md. Production code never sets the parameter that enables one.
+ */
+export const orderFaults = [
+  'orders-in-arrival-order',
+  'orders-by-node-keys',
+  'suspension-blocks-updates',
+  'far-future-orders',
+] as const
+
+export type OrderFault = (typeof orderFaults)[number]
