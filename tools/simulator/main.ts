@@ -4,8 +4,11 @@
  */
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
+import { orderFaults } from '../../cluster/orders/planted-faults.js'
 import { plantedFaults } from '../../cluster/rules/planted-faults.js'
 import { families, makeScenario, type ScenarioOptions } from './make-scenario.js'
+import { makeOrderScenario } from './orders/order-scenario.js'
+import { isOrderFault, playOrders, runOrderSeeds } from './orders/play-orders.js'
 import { runPollScenario } from './polls/play-poll.js'
 import { isPollFault, pollFaults } from './polls/poll-faults.js'
 import { makePollScenario } from './polls/poll-scenario.js'
@@ -28,11 +31,11 @@ const options = await yargs(hideBin(process.argv))
   .option('from', { type: 'number', default: 1, describe: 'First seed' })
   .option('members', { type: 'number', describe: 'Number of founding members (default: varies)' })
   .option('family', {
-    choices: [...families, 'names', 'polls'] as const,
-    describe: 'Kind of worlds; "names" is every kind but polls (default: varies)',
+    choices: [...families, 'names', 'polls', 'orders'] as const,
+    describe: 'Kind of worlds; "names" is every kind but polls and orders (default: varies)',
   })
   .option('plant', {
-    choices: [...plantedFaults, ...pollFaults],
+    choices: [...plantedFaults, ...pollFaults, ...orderFaults],
     describe: 'Break a rule, to see whether the simulator finds it',
   })
   .option('trace', {
@@ -64,12 +67,14 @@ const startedAt = performance.now()
 let progressPrintedAt = startedAt
 /** Whether only polls are simulated. They have their own worlds and rules. */
 const isPollsOnly = family === 'polls' || isPollFault(plant)
+const isOrdersOnly = family === 'orders' || isOrderFault(plant)
 const isEveryFamily = family === undefined && plant === undefined
 if (options.growth) printCostByFederationSize()
 else {
   const isKept = [
-    isPollsOnly || (await checkNameWorldsPass()),
+    isPollsOnly || isOrdersOnly || (await checkNameWorldsPass()),
     !(isPollsOnly || isEveryFamily) || checkPollWorldsPass(),
+    !(isOrdersOnly || isEveryFamily) || checkOrderWorldsPass(),
   ]
   process.exitCode = isKept.every(Boolean) ? 0 : 1
 }
@@ -100,9 +105,9 @@ function printCostByFederationSize(): void {
 async function checkNameWorldsPass(): Promise<boolean> {
   const scenarioOptions: ScenarioOptions = {
     members,
-    family: family === 'polls' || family === 'names' ? undefined : family,
+    family: family === 'polls' || family === 'orders' || family === 'names' ? undefined : family,
   }
-  const planted = isPollFault(plant) ? undefined : plant
+  const planted = isPollFault(plant) || isOrderFault(plant) ? undefined : plant
   const summary = createSummary()
   await runSeeds({
     from,
@@ -153,6 +158,25 @@ function checkPollWorldsPass(): boolean {
   return failures.length === 0
 }
 
+/**
+ * Simulates the worlds of orders.
+ * @returns whether all promises were kept
+ */
+function checkOrderWorldsPass(): boolean {
+  const planted = isOrderFault(plant) ? plant : undefined
+  const { failures, lines } = runOrderSeeds(from, seeds, { members, planted })
+  for (const line of lines) console.log(line)
+  for (const { scenario, broken } of failures.slice(0, failuresShown)) {
+    printFailure({ seed: scenario.seed, family: 'orders', members: scenario.members, broken })
+  }
+  if (trace && (isOrdersOnly || failures.length > 0)) {
+    const scenario = failures[0]?.scenario ?? makeOrderScenario(from, members)
+    printScenario(scenario, undefined)
+    playOrders(scenario, { planted, trace: (line) => console.log(line) })
+  }
+  return failures.length === 0
+}
+
 function printProgress({ worlds, failures }: VerdictStatistics): void {
   if (performance.now() - progressPrintedAt < progressMs) return
   progressPrintedAt = performance.now()
@@ -173,8 +197,8 @@ function printFailure({ seed, family: failed, members: count, broken }: FailedSe
   const options = [
     `--seeds 1 --from ${seed}`,
     ...(members === undefined ? [] : [`--members ${members}`]),
-    ...(failed === 'polls'
-      ? ['--family polls']
+    ...(failed === 'polls' || failed === 'orders'
+      ? [`--family ${failed}`]
       : family === undefined
         ? []
         : [`--family ${family}`]),

@@ -1,7 +1,9 @@
 /** `npm run simulate:mutants`: plants each fault in the rules, and searches for a world that detects it. */
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
+import { orderFaults } from '../../cluster/orders/planted-faults.js'
 import { type PlantedFault, plantedFaults } from '../../cluster/rules/planted-faults.js'
+import { findOrderFault } from './orders/play-orders.js'
 import { pollFaults } from './polls/poll-faults.js'
 import { findPollFault } from './polls/run-polls.js'
 import { runSeeds } from './run-seeds.js'
@@ -28,6 +30,10 @@ for (const planted of plantedFaults) {
 }
 for (const planted of pollFaults) {
   const found = findPollFault(planted, from, seeds)
+  printResult(planted, found && { seed: found.scenario.seed, broken: found.broken })
+}
+for (const planted of orderFaults) {
+  const found = findOrderFault(planted, from, seeds)
   printResult(planted, found && { seed: found.scenario.seed, broken: found.broken })
 }
 process.exitCode = missed > 0 ? 1 : 0

@@ -1,0 +1,20 @@
+/** The promises of orders hold in worlds with fixed seeds, and each planted fault is caught. */
+import t from 'tap'
+import { type OrderFault, orderFaults } from '../../cluster/orders/planted-faults.js'
+import { findOrderFault, runOrderSeeds } from '../../tools/simulator/orders/play-orders.js'
+
+const promiseBrokenBy: Record<OrderFault, string> = {
+  'orders-in-arrival-order': 'orders-converge',
+  'orders-by-node-keys': 'orders-need-q',
+  'suspension-blocks-updates': 'orders-keep-names',
+  'far-future-orders': 'orders-liftable',
+}
+
+t.test('the promises hold in 100 worlds', async (t) => {
+  t.strictSame(runOrderSeeds(1, 100, {}).failures, [])
+})
+
+t.test('each planted fault breaks its promise', async (t) => {
+  for (const planted of orderFaults)
+    t.equal(findOrderFault(planted, 1, 100)?.broken?.promise, promiseBrokenBy[planted], planted)
+})
