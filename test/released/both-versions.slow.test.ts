@@ -14,6 +14,7 @@ import { until } from '../support/until.js'
 import { ChatUser } from '../web/chat-user.js'
 import { chatAcrossVersions } from './cross-version-chat.js'
 import { changePolicyAcrossVersions } from './cross-version-membership.js'
+import { suspendAcrossVersions } from './cross-version-orders.js'
 import { voteAcross, voteAfterUpgrade } from './cross-version-polls.js'
 import { downgradeHome, downgradeNode, downgradePage } from './downgrade.js'
 import { currentVersion, earlierVersion, importFrom, type Version } from './earlier-version.js'
@@ -91,6 +92,10 @@ t.test('a federation upgrades from f24a687', async (t) => {
 
   await t.test('members of both versions change the policy together', (t) =>
     changePolicyAcrossVersions(t, federation, earlier),
+  )
+
+  await t.test('the upgraded members suspend a name and lift the suspension', (t) =>
+    suspendAcrossVersions(t, federation, earlier),
   )
 })
 
