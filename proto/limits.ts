@@ -52,6 +52,8 @@ export const multiaddrLengthMax = 256
 export const manifestBytesMax = 65_536
 /** Fits a manifest with the approvals and precommits of all members. */
 export const certifiedManifestBytesMax = 131_072
+/** Fits the two hashes and two numbers of a recovery record. */
+export const recoveryRecordBytesMax = 96
 /** Fits the precommits of a quorum of 64 members, each with a signature and six hashes. */
 export const certificateBytesMax = 24_576
 export const presenceBytesMax = 4_096

@@ -19,6 +19,7 @@ import {
   manifestAtEpoch,
   verifyApprovedManifest,
   votingKeyOf,
+  votingManifestAt,
 } from '../../proto/members/manifest.js'
 import type { Claim } from '../../proto/names/claim.js'
 import type { Registration } from '../../proto/names/registration.js'
@@ -39,7 +40,7 @@ export interface CheckDeps {
  */
 export function verifyPeerBatch(batch: VoteBatch, { chain, signatures }: CheckDeps): ProvenVote[] {
   expectSameFederation(batch.federationId, chain, 'vote batch')
-  const key = votingKeyOf(manifestAtEpoch(chain, batch.epoch), batch.member)
+  const key = votingKeyOf(votingManifestAt(chain, batch.epoch), batch.member)
   if (key === undefined) throw noVotingKeyError(batch.member, batch.epoch)
   return openVotes(batch, key, signatures)
 }
@@ -53,7 +54,7 @@ export function verifyPeerVote(
   { chain, signatures }: CheckDeps,
 ): void {
   expectSameFederation(vote.federationId, chain, 'vote')
-  const key = votingKeyOf(manifestAtEpoch(chain, vote.epoch), proof.member)
+  const key = votingKeyOf(votingManifestAt(chain, vote.epoch), proof.member)
   if (key === undefined) throw noVotingKeyError(proof.member, vote.epoch)
   if (isValidVoteProof(vote, proof, key, signatures)) return
   throw new RefusedError('bad-signature', `The vote of member ${proof.member} is not valid.`)
@@ -74,7 +75,7 @@ export function toKnownVote({ vote, proof }: ProvenVote): KnownVote {
  */
 export function verifyPeerPolka(message: PolkaMessage, { chain, signatures }: CheckDeps): Polka {
   const { slot, value, epoch, round, prevotes } = message
-  const manifest = manifestAtEpoch(chain, epoch)
+  const manifest = votingManifestAt(chain, epoch)
   const { federationId } = manifest
   const vote = { federationId, epoch, slot, round, phase: 'prevote', value } as const
   expectQuorumOfVoteProofs(vote, prevotes, manifest, signatures)

@@ -15,10 +15,12 @@ import {
   type ManifestChain,
 } from '../../proto/members/manifest.js'
 import { encodePresence, type Presence } from '../../proto/members/presence.js'
+import { newestRecoveryOf } from '../../proto/members/recovery.js'
 import {
   helloVersions,
   type Purpose,
   quickLoginVersion,
+  recoveryVersion,
   reportsVersion,
 } from '../../proto/requests/requests.js'
 import type { Handler, HandlerDeps } from './context.js'
@@ -37,6 +39,13 @@ export const answerHello: Handler<'hello'> = (deps, request, { versions, knownEp
     )
   }
   const { settings, federation, challenges } = deps
+  const recoveryId = newestRecoveryOf(federation.chain)?.recovery.id
+  if (recoveryId !== undefined && version < recoveryVersion) {
+    throw new RefusedError(
+      'unsupported-version',
+      'This federation was recovered after it lost its quorum. Update Rookery to keep using it.',
+    )
+  }
   const issue = (purpose: Purpose) => challenges.issue(request.senderTag, purpose, request.nowMs)
   return {
     kind: 'hello',
@@ -53,6 +62,7 @@ export const answerHello: Handler<'hello'> = (deps, request, { versions, knownEp
       challenges: { register: issue('register'), login: issue('login') },
     }),
     ...(version >= reportsVersion && { reportsTo: announcedReportRecipient(deps) }),
+    ...(recoveryId && { recoveryId }),
   }
 }
 

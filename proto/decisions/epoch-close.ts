@@ -23,8 +23,8 @@ import {
   expectQuorumOfVoteProofs,
   expectSameFederation,
   type ManifestChain,
-  manifestAtEpoch,
   verifyMemberStatement,
+  votingManifestAt,
 } from '../members/manifest.js'
 import {
   type Registration,
@@ -350,7 +350,7 @@ export function verifyLock(
   if (registration.epoch > epoch) {
     throw new RefusedError('malformed', 'The lock is older than the epoch that its claim names.')
   }
-  const manifest = manifestAtEpoch(chain, epoch)
+  const manifest = votingManifestAt(chain, epoch)
   verifyOwnerSignature(registration, signatures)
   const vote = { federationId, epoch, slot, round, phase: 'prevote', value: id } as const
   expectQuorumOfVoteProofs(vote, prevotes, manifest, signatures)

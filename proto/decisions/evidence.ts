@@ -27,6 +27,7 @@ import {
   manifestAtEpoch,
   manifestSlotId,
   votingKeyOf,
+  votingManifestAt,
 } from '../members/manifest.js'
 import { markAsVerified, type SignatureVerifier, type Verified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
@@ -226,7 +227,7 @@ function expectValidVoteProof(
   signatures: SignatureVerifier,
 ): void {
   expectSameFederation(vote.federationId, chain, 'vote')
-  const key = votingKeyOf(manifestAtEpoch(chain, vote.epoch), proof.member)
+  const key = votingKeyOf(votingManifestAt(chain, vote.epoch), proof.member)
   if (key === undefined || !isValidVoteProof(vote, proof, key, signatures)) {
     throw new RefusedError('bad-signature', `The vote of member ${proof.member} is not valid.`)
   }

@@ -9,8 +9,8 @@ import { hashBytes, membersMax, proposalBytesMax, signatureBytes, voteBytesMax }
 import {
   expectQuorumOfVoteProofs,
   type ManifestChain,
-  manifestAtEpoch,
   verifyMemberStatement,
+  votingManifestAt,
 } from '../members/manifest.js'
 import { type Claim, claimId, claimToWire, readClaim, slotIdOfClaim } from '../names/claim.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
@@ -160,7 +160,7 @@ export function verifyProposalOffer(
     expectQuorumOfVoteProofs(
       { federationId, slot, value, ...validRound, phase: 'prevote' },
       offer.prevotes,
-      manifestAtEpoch(chain, validRound.epoch),
+      votingManifestAt(chain, validRound.epoch),
       signatures,
     )
   }

@@ -1,6 +1,7 @@
 /**
  * Invites to a federation: `rookery:<federation id>@<mixnet address>[,<mixnet address>...][-<invitation code>]`. The
- * code allows registering a name where names are by invitation. Older clients read an invite only up to the code.
+ * code allows registering a name where names are by invitation. Older clients read an invite only up to the code. After a
+ * recovery, a dot and the id of its record follow the federation id.
  *
  * A client's first Hello, which names no known epoch, returns the genesis, and that must hash to the federation id. See
  * docs/protocol/requests.md, "Invites".
@@ -22,6 +23,8 @@ import { parseShortInvite } from './short-invite.js'
 /** Identifies a federation, and gives the mixnet addresses of some of its nodes. */
 export interface FederationInvite {
   readonly federationId: Uint8Array
+  /** The id of a recovery record that the holder of the invite trusts (docs/protocol/recovery.md). */
+  readonly recoveryId?: Uint8Array | undefined
   /** The mixnet addresses of nodes, at least one. */
   readonly addresses: readonly string[]
   /**
@@ -40,8 +43,9 @@ const scheme = 'rookery:'
 export const inviteFilePath = '/.well-known/rookery-invite'
 
 /** Returns the text form of an invite, `rookery:…`, without its invitation code. */
-export function formatInvite({ federationId, addresses }: FederationInvite): string {
-  return `${scheme}${bytesToHex(federationId)}@${addresses.join(',')}`
+export function formatInvite({ federationId, recoveryId, addresses }: FederationInvite): string {
+  const recovery = recoveryId ? `.${bytesToHex(recoveryId)}` : ''
+  return `${scheme}${bytesToHex(federationId)}${recovery}@${addresses.join(',')}`
 }
 
 /**
@@ -94,10 +98,10 @@ function attachTrailingCode(tail: string, invite: FederationInvite): FederationI
 
 const schemeMatchesMax = 20
 /**
- * The length of the longest invite after its scheme: the federation id and the most addresses of the greatest length,
+ * The length of the longest invite after its scheme: both ids and the most addresses of the greatest length,
  * with separators.
  */
-const charactersMax = 2 * hashBytes + 1 + inviteAddressesMax * (mixnetAddressLengthMax + 1)
+const charactersMax = 4 * hashBytes + 2 + inviteAddressesMax * (mixnetAddressLengthMax + 1)
 
 /**
  * Joins fragments separated by whitespace until they form an invite with Nym addresses, whose ends can be recognised.
@@ -128,11 +132,19 @@ function trimTrailingPunctuation(text: string): string {
 }
 
 function parseLongInvite(text: string): FederationInvite | undefined {
-  const [, id, rest] = /^([0-9a-fA-F]{64})@(.*)$/.exec(text) ?? []
+  const [, idText = '', rest] = /^([^@]*)@(.*)$/.exec(text) ?? []
+  const ids = parseIds(idText)
   const addresses = rest?.split(',') ?? []
-  if (id === undefined || addresses.length > inviteAddressesMax) return undefined
+  if (ids === undefined || addresses.length > inviteAddressesMax) return undefined
   if (!addresses.every((address) => tryParseMixnetAddress(address) !== undefined)) return undefined
-  return { federationId: hexToBytes(id.toLowerCase()), addresses }
+  return { ...ids, addresses }
+}
+
+/** Parses the text before the '@': the federation id, and optionally the id of a recovery record. */
+function parseIds(text: string): Omit<FederationInvite, 'addresses'> | undefined {
+  const [, id, recovery] = /^([0-9a-f]{64})(?:\.([0-9a-f]{64}))?$/.exec(text.toLowerCase()) ?? []
+  if (id === undefined) return undefined
+  return { federationId: hexToBytes(id), ...(recovery && { recoveryId: hexToBytes(recovery) }) }
 }
 
 /**
@@ -146,14 +158,13 @@ function parseExactInvite(whole: string): FederationInvite {
   const tail = hasCode ? whole.trim().slice(0, -code.length - 1) : whole
   const text = tail.trim().replace(/^\/+/, '')
   const at = text.indexOf('@')
-  const id = text.slice(0, at === -1 ? undefined : at).toLowerCase()
+  const ids = parseIds(text.slice(0, at === -1 ? undefined : at))
   if (text.includes('...')) {
     throw malformedError(
       'This invite is shortened: dots replace a part of it. Ask for the whole invite.',
     )
   }
-  if (!/^[0-9a-f]+$/.test(id) || id.length !== 2 * hashBytes)
-    throw malformedError(describeInvalidId(text))
+  if (ids === undefined) throw malformedError(describeInvalidId(text))
   const addresses = at === -1 ? [] : text.slice(at + 1).split(',')
   if (addresses.length < 1 || addresses.length > inviteAddressesMax) {
     const message = `An invite must have 1 to ${inviteAddressesMax} addresses after '@'.`
@@ -167,7 +178,7 @@ function parseExactInvite(whole: string): FederationInvite {
     }
   }
   return {
-    federationId: hexToBytes(id),
+    ...ids,
     addresses,
     ...(hasCode && { code: normalizeInvitationCode(code) }),
   }

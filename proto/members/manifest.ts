@@ -30,6 +30,7 @@ import {
 } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
 import { describePolicyProblem, type FederationPolicy, policyToWire, readPolicy } from './policy.js'
+import { type Recovery, readRecovery, recoveryToWire } from './recovery-record.js'
 
 export { describePolicyProblem, type FederationPolicy }
 
@@ -82,6 +83,8 @@ export interface ApprovedManifest {
 export interface CertifiedManifest extends ApprovedManifest {
   readonly round: number
   readonly precommits: readonly VoteProof[]
+  /** Present if a recovery has added the manifest (recovery.ts). It then has no approvals and no precommits. */
+  readonly recovery?: Recovery | undefined
 }
 
 /** All manifests from the genesis to the newest known one, each verified against its predecessor. */
@@ -190,6 +193,7 @@ export function certifiedManifestToWire(
     manifest: approvedManifestToWire(one),
     round: one.round,
     precommits: one.precommits.map(proofToWire),
+    ...(one.recovery && { recovery: recoveryToWire(one.recovery) }),
   }
 }
 
@@ -223,6 +227,7 @@ export function readCertifiedManifest(one: wire.CertifiedManifest.$Properties): 
     ...readApprovedManifest(one.manifest),
     round: one.round ?? 0,
     precommits: precommits.map(readProof),
+    ...(one.recovery && { recovery: readRecovery(one.recovery) }),
   }
 }
 
@@ -260,7 +265,7 @@ export function verifyGenesisAndStartChain(
   if (manifest.epoch !== 0 || !equalBytes(manifest.federationId, federationId)) {
     throw new RefusedError('wrong-federation', 'The genesis does not hash to the federation id.')
   }
-  if (one.precommits.length > 0 || one.round !== 0) {
+  if (one.precommits.length > 0 || one.round !== 0 || one.recovery) {
     throw new RefusedError('malformed', 'A genesis is decided by nobody.')
   }
   expectEnoughValidApprovals(one, manifest, manifest.members.length, signatures)
@@ -269,7 +274,7 @@ export function verifyGenesisAndStartChain(
 
 /**
  * Returns the chain with the next epoch's manifest appended. The manifest must pass `verifyApprovedManifest`, and be
- * precommitted by a quorum of the previous epoch.
+ * precommitted by a quorum of the previous epoch. A recovery is refused: see `verifyRecovery`.
  * @throws RefusedError `wrong-federation`, `malformed`, `bad-signature`
  */
 export function extendChain(
@@ -279,7 +284,9 @@ export function extendChain(
 ): ManifestChain {
   const { manifest: newest } = newestManifestOf(chain)
   const { manifest } = next
-  if (manifest.epoch !== newest.epoch + 1) throw notSuccessorError(manifest, newest.epoch)
+  if (manifest.epoch !== newest.epoch + 1 || next.recovery) {
+    throw notSuccessorError(manifest, newest.epoch)
+  }
   verifyApprovedManifest(next, chain, signatures)
   const vote: Vote = {
     federationId: newest.federationId,
@@ -303,7 +310,17 @@ export function verifyApprovedManifest(
   chain: ManifestChain,
   signatures: SignatureVerifier,
 ): Verified<ApprovedManifest> {
-  const { manifest } = one
+  const before = expectSuccessor(one.manifest, chain)
+  expectEnoughValidApprovals(one, before, before.quorum, signatures)
+  return markAsVerified(one)
+}
+
+/**
+ * Checks that a manifest names the previous one as its predecessor, and reuses no voting key.
+ * @returns The previous manifest.
+ * @throws RefusedError `wrong-federation`, `unknown-epoch`, `malformed`
+ */
+export function expectSuccessor(manifest: Manifest, chain: ManifestChain): Manifest {
   expectSameFederation(manifest.federationId, chain, 'manifest')
   if (manifest.epoch === 0) throw notSuccessorError(manifest, 0)
   const before = manifestAtEpoch(chain, manifest.epoch - 1)
@@ -316,8 +333,7 @@ export function verifyApprovedManifest(
   if (votingKeysHexOf(manifest).some((key) => earlier.has(key))) {
     throw new RefusedError('malformed', 'A manifest lists a voting key of an earlier one.')
   }
-  expectEnoughValidApprovals(one, before, before.quorum, signatures)
-  return markAsVerified(one)
+  return before
 }
 
 function notSuccessorError(manifest: Manifest, epoch: number): RefusedError {
@@ -351,7 +367,7 @@ export function verifyMemberStatement<Statement extends MemberStatement>(
   signatures: SignatureVerifier,
 ): Verified<Statement> {
   expectSameFederation(one.federationId, chain, domain)
-  const key = votingKeyOf(manifestAtEpoch(chain, one.epoch), one.member)
+  const key = votingKeyOf(votingManifestAt(chain, one.epoch), one.member)
   const message = domainSeparatedBytes(domain, one.bytes)
   if (key === undefined || !signatures.verifyEd25519(key, message, one.signature)) {
     throw new RefusedError('bad-signature', `The ${domain} is not signed by its member.`)
@@ -424,7 +440,11 @@ export function expectQuorumOfVoteProofs(
   }
 }
 
-function expectSortedByMember(items: readonly { readonly member: number }[], what: string): void {
+/** @throws RefusedError `malformed` unless the member indexes rise. */
+export function expectSortedByMember(
+  items: readonly { readonly member: number }[],
+  what: string,
+): void {
   if (items.some((item, i) => i > 0 && item.member <= (items[i - 1]?.member ?? 0))) {
     throw new RefusedError('malformed', `${what} are not by rising member.`)
   }
@@ -448,4 +468,21 @@ export function manifestAtEpoch(chain: ManifestChain, epoch: number): Manifest {
     )
   }
   return one.manifest
+}
+
+/**
+ * Returns the first epoch whose voting keys still count: that of the newest recovery, or 0. Certificates and all other
+ * statements of earlier voting keys are invalid, because lost disks never erased those keys.
+ */
+export function firstValidEpochOf(chain: readonly CertifiedManifest[]): number {
+  return chain.findLast((one) => one.recovery)?.manifest.epoch ?? 0
+}
+
+/**
+ * Returns the manifest against which a signature by a voting key of this epoch is verified.
+ * @throws RefusedError `unknown-epoch`, or `old-epoch` if a recovery has invalidated the epoch
+ */
+export function votingManifestAt(chain: ManifestChain, epoch: number): Manifest {
+  if (epoch >= firstValidEpochOf(chain)) return manifestAtEpoch(chain, epoch)
+  throw new RefusedError('old-epoch', `Epoch ${epoch} is from before a recovery.`)
 }

@@ -12,7 +12,7 @@ import {
   expectQuorumOfVoteProofs,
   expectSameFederation,
   type ManifestChain,
-  manifestAtEpoch,
+  votingManifestAt,
 } from '../members/manifest.js'
 import { markAsVerified, type SignatureVerifier, type Verified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
@@ -99,7 +99,7 @@ export function precommitVoteOf({ registration, epoch, round }: Certificate): Vo
  * Verifies a certificate offline: its federation, the owner's signature, and exactly a quorum of precommits from one
  * epoch and round. It does not check that the certificate is the newest for its name.
  * @throws RefusedError `wrong-federation`, `unknown-epoch` (fetch newer manifests and try again), `bad-signature`,
- *   `malformed`
+ *   `malformed`, `old-epoch` (the certificate is from before a recovery)
  */
 export function openCertificate(
   certificate: Certificate,
@@ -131,7 +131,7 @@ export function expectValidPrecommitQuorum(
   expectQuorumOfVoteProofs(
     precommitVoteOf(certificate),
     precommits,
-    manifestAtEpoch(chain, epoch),
+    votingManifestAt(chain, epoch),
     signatures,
   )
 }

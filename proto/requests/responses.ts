@@ -107,6 +107,8 @@ export type ResponseBody =
       readonly challenges?: HelloChallenges | undefined
       /** The name that receives reports of abuse, according to this node's operator. From `reportsVersion` on. */
       readonly reportsTo?: string | undefined
+      /** The id of the newest recovery record in the node's chain, if there is one. From `recoveryVersion` on. */
+      readonly recoveryId?: Uint8Array | undefined
     }
   | {
       readonly kind: 'presence'
@@ -177,6 +179,7 @@ function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties,
           self: presenceToWire(self),
           ...(challenges && { challenges }),
           ...(reportsTo && { reportsTo }),
+          ...(body.recoveryId && { recoveryId: body.recoveryId }),
         },
       }
     }
@@ -355,6 +358,9 @@ function readHelloAnswer(message: wire.HelloAnswer.$Properties): ResponseBody {
       },
     }),
     ...(message.reportsTo && { reportsTo: expectNormalName(message.reportsTo) }),
+    ...(message.recoveryId?.length && {
+      recoveryId: expectLength(message.recoveryId, hashBytes, 'Recovery id'),
+    }),
   }
 }
 

@@ -18,6 +18,8 @@ export const keySharesVersion = 6
 export const quickLoginVersion = 7
 /** From this version on, the answer to a Hello can announce the name that receives reports of abuse. */
 export const reportsVersion = 8
+/** From this version on, the chain of manifests can contain recoveries. A recovered node serves no earlier version. */
+export const recoveryVersion = 9
 /** The versions that a client offers in its Hello. */
 export const helloVersions: readonly number[] = [
   protocolVersion,
@@ -28,4 +30,5 @@ export const helloVersions: readonly number[] = [
   keySharesVersion,
   quickLoginVersion,
   reportsVersion,
+  recoveryVersion,
 ]

@@ -18,6 +18,7 @@ const domains = [
   'proposal',
   'manifest', // the approvals and the id of a manifest
   'approval-notice', // a member's notice that its operator has approved a proposal
+  'recovery', // the approvals and the id of a recovery record
   'closing',
   'certified-leaf', // a certified slot in an epoch close, whose wire name is `closing`
   'lock', // the hash of one lock
