@@ -164,6 +164,10 @@ class DriverLoop implements Driver {
     if (this.#closing === undefined) this.#enqueue({ kind: 'ask-stored-times', slot })
   }
 
+  onVotingKeysRemoved(): void {
+    this.#member.membership.onVotingKeysRemoved()
+  }
+
   stopWithFault(fault: unknown): void {
     if (this.#stopped !== undefined) return
     this.#stopped = { fault }

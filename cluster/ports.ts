@@ -397,6 +397,8 @@ export interface Driver {
   connected(peer: NodeId): void
   lookUpName(name: string): NameLookupResult
   askStoredTimes(slot: Uint8Array): void
+  /** Notifies the driver that `VotingKeys` no longer returns some keys. It casts no vote with them from now on. */
+  onVotingKeysRemoved(): void
   /** Stops the driver because the store failed elsewhere. Waiting owners are answered with that fault. */
   stopWithFault(fault: unknown): void
   /**

@@ -8,6 +8,7 @@ import { equalBytes } from '../proto/basics/bytes.js'
 import type { ManifestChain } from '../proto/members/manifest.js'
 import type { Presence } from '../proto/members/presence.js'
 import type { MeasuredNode } from '../proto/members/quality-report.js'
+import { newestRecoveryOf } from '../proto/members/recovery.js'
 import type { Certificate } from '../proto/names/certificate.js'
 import { encodeResponse, type ResponseBody } from '../proto/requests/requests.js'
 import type { ChooseGateway } from './addresses/connect-new-gateway.js'
@@ -185,6 +186,7 @@ function buildConsensus(
   const memberAddresses = new MemberAddresses({
     path: dataPaths(options.dataDirectory).memberAddresses,
     manifest: () => federation.current,
+    recoveryId: newestRecoveryOf(opened.chain)?.recovery.id,
     presenceOf: (member) => presences.of(member)?.presence,
   })
   const ages = new NameAges({

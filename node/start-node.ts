@@ -26,6 +26,7 @@ import { lockDirectoryAndOpenStores, type NodeStores } from './open-stores.js'
 import { listenOnOperatorSocket } from './operator/server.js'
 import { type PresenceHeartbeat, startHeartbeat } from './peers/heartbeat.js'
 import { needsOverlay, type OverlayConfig, openOverlayWithHandlers } from './peers/peering.js'
+import { RecoveryWatch } from './recovery/recovery-watch.js'
 import { createRateLimitReport } from './requests/rate-limit-report.js'
 import { finalRepliesTimeoutMs } from './settings.js'
 import { ShutdownSequence, settlesWithin } from './shutdown.js'
@@ -112,9 +113,20 @@ async function buildAndStartServices(
     }),
   )
 
+  const recovery = new RecoveryWatch({
+    ...parts,
+    paths,
+    nodeKey: data.federation.nodeKey.publicKey,
+    votingKeys: data.votingKeys,
+    log: loggers.node,
+    onFault: stopNodeOnFault,
+  })
+  shutdown.add(() => recovery.stop())
+
   const looked = {
     ...data,
     ...parts,
+    recovery,
     life: lifecycle,
     clock,
     faultInjection: steppedClock !== undefined,
@@ -144,7 +156,7 @@ async function buildAndStartServices(
   const report = () => ownStatusReport(looked)
   const heartbeat = startHeartbeat({ presence, report, overlay, onFault: stopNodeOnFault })
   shutdown.add(heartbeat.stop)
-  await connectToPeers(options, data, parts, heartbeat)
+  await connectToPeers(options, data, parts, heartbeat, recovery)
 
   shutdown.add(() => addresses.close())
   shutdown.add(startMaintenance(options, data, parts, stopNodeOnFault))
@@ -372,6 +384,7 @@ async function connectToPeers(
     | 'proposals'
   >,
   heartbeat: PresenceHeartbeat,
+  recovery: RecoveryWatch,
 ): Promise<void> {
   const { publicKey: nodeKey } = federation.nodeKey
   if (choice === undefined || !needsOverlay(choice, federation.current, nodeKey)) return
@@ -384,6 +397,7 @@ async function connectToPeers(
     presences,
     reports,
     heartbeat,
+    recovery,
     relay: messages.relay,
     rings,
     quality: quality.table,

@@ -2,7 +2,11 @@
  * Handles the messages of peers about epochs: their epoch status, manifests and epoch closes. See
  * docs/protocol/epochs.md.
  */
-import { type CertifiedManifest, extendChain } from '../../proto/members/manifest.js'
+import {
+  type CertifiedManifest,
+  extendChain,
+  firstValidEpochOf,
+} from '../../proto/members/manifest.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { EpochStatusMessage, MessageOf } from '../messages.js'
 import type { NodeId } from '../ports.js'
@@ -41,6 +45,8 @@ export class EpochMessages {
   onEpochStatus({ epoch, settled }: EpochStatusMessage, from: NodeId, turn: Turn): void {
     const { membership, epochChange } = this.#deps
     if (!membership.hasManifestElseAskPeer(epoch, from, turn)) return
+    // Only its operator can take a node across a recovery.
+    if (epoch < firstValidEpochOf(membership.chain)) return
     if (epoch <= (this.#answered.get(from) ?? -1)) return
     this.#answered.set(from, epoch)
     const { chain, current } = membership

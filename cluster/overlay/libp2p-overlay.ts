@@ -27,11 +27,19 @@ import {
   foreignBanMs,
   strangerWaitingBytesMax,
 } from './limits.js'
-import type { OpenOverlay, OverlayOptions, OverlayStats, PeerStats } from './options.js'
+import type {
+  KnownNode,
+  OpenOverlay,
+  OverlayOptions,
+  OverlayStats,
+  PeerStats,
+  RecoveryNotice,
+} from './options.js'
 import { type OutboundMessage, splitIntoOutboundMessages } from './outbound-messages.js'
 import type { PeerScores } from './peer-scores.js'
 import { createPeerTable, type Peer } from './peer-table.js'
 import { PushStreams } from './push-streams.js'
+import { acceptRecoveryNotices, sendRecoveryNotice } from './recovery-notices.js'
 import { RelayStreams } from './relay-streams.js'
 import { SyncStreams, syncProtocolId } from './sync-streams.js'
 
@@ -59,6 +67,7 @@ export class Libp2pOverlay implements OpenOverlay {
   readonly #wrongIdentity = new Set<NodeId>()
   #housekeeping: NodeJS.Timeout | undefined
   #isClosed = false
+  readonly #closed = new AbortController()
 
   constructor(options: OverlayOptions, self: NodeId, scores: PeerScores) {
     this.#options = options
@@ -171,6 +180,7 @@ export class Libp2pOverlay implements OpenOverlay {
     await this.#streams.listen(libp2p)
     await this.#relays.listen(libp2p)
     await this.#pushStreams.listen(libp2p)
+    await acceptRecoveryNotices(libp2p, this.#options)
     await libp2p.start()
     subscribeToTopics(gossip, federationId, (topic, from, frame) => {
       const peer = this.#table.named(from.toString())
@@ -240,6 +250,13 @@ export class Libp2pOverlay implements OpenOverlay {
 
   requestPush(to: NodeId, pushToken: Uint8Array): Promise<boolean> {
     return this.#pushStreams.sendPushRequest(to, pushToken)
+  }
+
+  sendRecoveryNotice(notice: RecoveryNotice, to: readonly KnownNode[]): void {
+    const { federationId, log } = this.#options
+    sendRecoveryNotice(federationId, notice, to, this.#closed.signal).catch((error: unknown) => {
+      log.debug({ error }, 'could not send a recovery notice')
+    })
   }
 
   #splitIntoOutboundMessages(message: PeerMessage): readonly OutboundMessage[] {
@@ -469,6 +486,7 @@ export class Libp2pOverlay implements OpenOverlay {
   async close(): Promise<void> {
     if (this.#isClosed) return
     this.#isClosed = true
+    this.#closed.abort()
     clearInterval(this.#housekeeping)
     this.#dialer.close()
     await this.#libp2p?.stop()

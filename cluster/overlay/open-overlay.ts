@@ -4,7 +4,6 @@
 import './promise-with-resolvers.js'
 import { randomInt } from 'node:crypto'
 import { identify } from '@libp2p/identify'
-import { noise } from '@libp2p/noise'
 import { ping } from '@libp2p/ping'
 import { tcp } from '@libp2p/tcp'
 import { yamux } from '@libp2p/yamux'
@@ -24,6 +23,7 @@ import {
 } from './limits.js'
 import type { OpenOverlay, OverlayOptions } from './options.js'
 import { createPeerScores } from './peer-scores.js'
+import { noiseOfHistory } from './recovery-notices.js'
 
 export type {
   KnownNode,
@@ -53,7 +53,7 @@ export async function openOverlay(options: OverlayOptions): Promise<OpenOverlay>
     privateKey,
     addresses: { listen: [...options.listen], announce: [...(options.announce ?? [])] },
     transports: [tcp({ listenOpts: { noDelay: true }, dialOpts: { noDelay: true } })],
-    connectionEncrypters: [withNoisePatches(noise())],
+    connectionEncrypters: [withNoisePatches(noiseOfHistory(options.recoveryId))],
     streamMuxers: [
       yamux({
         maxInboundStreams: 64,

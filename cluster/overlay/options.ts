@@ -1,4 +1,5 @@
 /** The options of `openOverlay`, and the interface of an open overlay. */
+import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import type { PeerMessage } from '../messages.js'
 import type { NodeId, Overlay } from '../ports.js'
@@ -27,8 +28,20 @@ export interface RelayHandler {
   readonly silenceMs?: number | undefined
 }
 
+/** A recovery, as it is announced to the nodes that took no part in it. */
+export interface RecoveryNotice {
+  /** The id of the recovery before this one, if any, which those nodes use in their handshake. */
+  readonly previousRecoveryId: Uint8Array | undefined
+  /** Consecutive manifests that end with the recovery. */
+  readonly manifests: readonly CertifiedManifest[]
+}
+
 export interface OverlayOptions {
   readonly federationId: Uint8Array
+  /** The id of the newest recovery record, if any. Only nodes with the same one can connect to each other. */
+  readonly recoveryId?: Uint8Array | undefined
+  /** Handles the unverified manifests of a recovery notice. Must not throw. */
+  readonly onRecoveryNotice?: ((manifests: readonly CertifiedManifest[]) => void) | undefined
   /** The 32-byte Ed25519 seed of the node key. */
   readonly nodeSeed: Uint8Array
   /** The multiaddrs to listen on. If there are none, this node only dials out. */
@@ -106,6 +119,8 @@ export interface OpenOverlay extends Overlay {
    * @returns False if the peer cannot be asked at the moment.
    */
   requestPush(to: NodeId, number: Uint8Array): Promise<boolean>
+  /** Sends a notice to nodes that have not installed the recovery, without a delivery guarantee. */
+  sendRecoveryNotice?(notice: RecoveryNotice, to: readonly KnownNode[]): void
   /** The addresses at which this node can be dialled, with their /p2p/ suffix. */
   readonly multiaddrs: readonly string[]
   readonly stats: () => OverlayStats

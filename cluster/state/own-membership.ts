@@ -4,6 +4,7 @@
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import {
   type CertifiedManifest,
+  firstValidEpochOf,
   type Manifest,
   type ManifestChain,
   manifestAtEpoch,
@@ -41,7 +42,8 @@ export class OwnMembership {
     this.#deps = deps
     this.nodeId = bytesToHex(deps.nodeKey)
     this.#chain = chain
-    this.#settledEpoch = deps.store.settledEpoch()
+    // Like the genesis, a recovery has no epoch closes to settle by.
+    this.#settledEpoch = Math.max(deps.store.settledEpoch(), firstValidEpochOf(chain))
     const { epoch } = this.current
     for (const one of epoch === 0 ? [0] : [epoch - 1, epoch])
       this.recordRestartCheckAnswer(one, this.nodeId)
@@ -66,6 +68,10 @@ export class OwnMembership {
     this.#checks.delete(epoch - 2)
     const answered = isSure ? members.map((one) => bytesToHex(one.nodeKey)) : []
     for (const nodeId of [this.nodeId, ...answered]) this.recordRestartCheckAnswer(epoch, nodeId)
+  }
+
+  onVotingKeysRemoved(): void {
+    this.#epochs.clear()
   }
 
   markCurrentEpochSettled(): void {

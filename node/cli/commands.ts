@@ -20,9 +20,11 @@ const initOptions = [
   'member',
   'mirror',
   'genesis',
+  'recovery',
   'announce',
 ] as const
 const proposeOptions = ['out', 'names', 'admission-bits', 'quarantine-days'] as const
+const recoverOptions = ['out', 'recovery', 'members', 'announce', 'passphrase-file'] as const
 const startOptions = [
   'mixnet',
   'mixnet-api',
@@ -89,6 +91,7 @@ const membership = () => import('./membership.js')
 const move = () => import('./move.js')
 const names = () => import('./names.js')
 const ownMixnet = () => import('./own-mixnet.js')
+const recover = () => import('./recover.js')
 const start = () => import('./start.js')
 const status = () => import('./status.js')
 
@@ -114,6 +117,7 @@ export function addCommands(
     addNameCommands,
     addBackupCommands,
     addMembershipCommands,
+    addRecoveryCommands,
     addMixnetCommands,
   ]
   return groups.reduce((all, addGroup) => addGroup(all, parts), parser)
@@ -344,6 +348,26 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
         (await membership()).exportManifestChain(cliOptions, json, terminal),
       ),
     )
+}
+
+/** Adds the command that recovers a federation. */
+function addRecoveryCommands(parser: Argv, { terminal, choose }: CommandDeps): Argv {
+  return parser.command(
+    'recover [step..]',
+    'Recover a federation that has lost its quorum, in five steps: export, prepare EXPORT…, approve PLAN, ' +
+      'combine PLAN APPROVAL…, install RECOVERY',
+    (command: Argv) =>
+      commandBuilderWithOptions(recoverOptions)(command).positional('step', {
+        type: 'string',
+        array: true,
+      }),
+    (flags: Flags) => {
+      const step = Array.isArray(flags.step) ? flags.step.map(String) : []
+      choose(async (cliOptions, json) =>
+        (await recover()).runRecoverCommand(cliOptions, step, json, terminal),
+      )(flags)
+    },
+  )
 }
 
 /** Adds the command that manages the federation's own mixnet. */

@@ -1,6 +1,8 @@
 /** The `init` command. It creates a node that founds its own federation or follows an existing one. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import type { ManifestChain } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
+import { newestRecoveryOf } from '../../proto/members/recovery.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { type CardContent, memberCardToJson, signMemberCard } from '../membership/card.js'
@@ -12,6 +14,7 @@ import {
   initialiseFollower,
 } from '../membership/new-data-directory.js'
 import { usableSocketPath } from '../operator/protocol.js'
+import { requireConfirmedRecovery, summariseRecovery } from './confirm-recovery.js'
 import { formatDataOption } from './node-directory.js'
 import {
   type CliOptions,
@@ -88,7 +91,7 @@ function initMirror(
 ): ExitCode {
   const dataDirectory = dataDirectoryOf(cliOptions)
   const passphrase = readPassphrase(cliOptions)
-  const chain = readGenesisFile(file, nodeSignatures)
+  const chain = readTrustedChain(cliOptions, file, terminal)
   const role = 'mirror'
   const made = initialiseFollower({ dataDirectory, chain, role, passphrase })
   const nodeKey = bytesToHex(made.nodeKey.publicKey)
@@ -115,7 +118,7 @@ function initCandidateMember(
   const dataDirectory = dataDirectoryOf(cliOptions)
   const passphrase = readPassphrase(cliOptions)
   const multiaddrs = announcedAddresses(cliOptions) ?? []
-  const chain = file === undefined ? undefined : readGenesisFile(file, nodeSignatures)
+  const chain = file === undefined ? undefined : readTrustedChain(cliOptions, file, terminal)
   const reachable = { multiaddrs, issuedAtMs: Date.now() }
   const card =
     chain === undefined
@@ -136,6 +139,17 @@ function initCandidateMember(
       : 'Created a node. Start it, and send the card above to a member, who runs: rookery-node propose add CARD',
   )
   return exitCodes.done
+}
+
+/** Reads a genesis file. The federation id does not vouch for a recovery in it, so the operator must confirm that. */
+function readTrustedChain(cliOptions: CliOptions, file: string, terminal: Terminal): ManifestChain {
+  const chain = readGenesisFile(file, nodeSignatures)
+  const entry = newestRecoveryOf(chain)
+  if (entry) requireConfirmedRecovery(cliOptions, summariseRecovery(chain, entry), terminal)
+  else if (cliOptions.has('recovery')) {
+    throw new UsageError(`${file} is from before the recovery. Ask a member for a new one.`)
+  }
+  return chain
 }
 
 function createFollowerWithCard(

@@ -10,6 +10,7 @@ import { RefusedError } from '../../proto/errors.js'
 import { inviteFilePath, parseInvite } from '../../proto/invites/invite.js'
 import { formatShortInvite } from '../../proto/invites/short-invite.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
+import { newestRecoveryOf } from '../../proto/members/recovery.js'
 import { type DataPaths, lastMixnetAddress } from '../keys/data-directory.js'
 import { writeDurably } from '../keys/durable-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
@@ -90,12 +91,13 @@ function buildInviteFromStoredAddress(paths: DataPaths): string {
       'The node has no mixnet address yet. It gets one when you start it for the first time.',
     )
   }
-  const { manifest } = withReadOnlyStore(paths, (store) =>
-    newestManifestOf(verifyStoredChain(store.manifests(), nodeSignatures)),
+  const chain = withReadOnlyStore(paths, (store) =>
+    verifyStoredChain(store.manifests(), nodeSignatures),
   )
   const saved = new MemberAddresses({
     path: paths.memberAddresses,
-    manifest: () => manifest,
+    manifest: () => newestManifestOf(chain).manifest,
+    recoveryId: newestRecoveryOf(chain)?.recovery.id,
     presenceOf: () => undefined,
   })
   return saved.invite(address)

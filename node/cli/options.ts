@@ -102,6 +102,14 @@ export const optionSpecs = {
     describe: 'genesis.json of the federation to join',
     value: pathValue('FILE'),
   },
+  recovery: {
+    describe: 'Fingerprint of the recovery that you trust, as the other operators have told you',
+    value: text('FINGERPRINT'),
+  },
+  members: {
+    describe: 'Node keys of all members after the recovery, or their first digits',
+    value: list('NODEKEY'),
+  },
   force: {
     describe: 'Overwrite an existing file',
     value: flag,

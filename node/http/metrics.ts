@@ -50,6 +50,10 @@ const metrics: Readonly<Record<string, MetricDefinition>> = {
     measure: ({ quorumCanVote }) =>
       quorumCanVote === 'unknown' ? undefined : Number(quorumCanVote === 'yes'),
   },
+  rookery_recovery_pending: {
+    help: 'Whether this node has stopped voting for a recovery that it has not installed',
+    measure: ({ pendingRecovery }) => Number(pendingRecovery !== undefined),
+  },
   rookery_member_can_vote: {
     help: 'Whether a member can vote, including this one; missing while unknown',
     label: 'member',

@@ -25,6 +25,8 @@ export interface VotingKeyFiles extends VotingKeys {
   publicKey(epoch: number): Uint8Array | undefined
   /** Returns the epochs that have a key on disk, in ascending order. */
   epochs(): number[]
+  /** Drops the opened keys from memory, so that a key whose file was moved away is no longer returned. */
+  closeAll(): void
 }
 
 /**
@@ -58,6 +60,7 @@ export function openVotingKeyFiles(paths: DataPaths, passphrase?: Uint8Array): V
       // Sync even if there was no file: an earlier erasure that was interrupted may not be durable yet.
       fsyncDirectory(paths.directory)
     },
+    closeAll: () => opened.clear(),
     epochs: () =>
       readdirSync(paths.directory)
         .flatMap((file) => {

@@ -3,13 +3,13 @@ import type { Driver, VotingKeys } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import {
   type CertifiedManifest,
-  extendChain,
   type Manifest,
   type ManifestChain,
   type Member,
   newestManifestOf,
   verifyGenesisAndStartChain,
 } from '../../proto/members/manifest.js'
+import { extendChainTrustingRecovery } from '../../proto/members/recovery.js'
 import type { SignatureVerifier, Signer } from '../../proto/signatures/signatures.js'
 
 export interface Federation {
@@ -40,7 +40,8 @@ export function federationFromVerifiedManifests(
 }
 
 /**
- * Verifies a chain of manifests, starting at the genesis.
+ * Verifies a chain of manifests, starting at the genesis. It accepts recoveries whoever has signed them, so for a chain
+ * from elsewhere the caller must check that the operator trusts the newest one.
  * @throws FederationError if there is no genesis, RefusedError if the chain is invalid
  */
 export function verifyStoredChain(
@@ -50,7 +51,10 @@ export function verifyStoredChain(
   const [genesis, ...later] = manifests
   if (genesis === undefined) throw new FederationError('The database has no genesis.')
   const first = verifyGenesisAndStartChain(genesis, genesis.manifest.federationId, signatures)
-  return later.reduce<ManifestChain>((chain, next) => extendChain(chain, next, signatures), first)
+  return later.reduce<ManifestChain>(
+    (chain, next) => extendChainTrustingRecovery(chain, next, signatures),
+    first,
+  )
 }
 
 /** Returns a view of the federation that follows the consensus driver's chain, which grows while the node runs. */

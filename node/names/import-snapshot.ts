@@ -1,7 +1,7 @@
 /** Imports a snapshot of names into the store of a stopped node. */
 
 import { equalBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedManifest } from '../../proto/members/manifest.js'
+import { type CertifiedManifest, firstValidEpochOf } from '../../proto/members/manifest.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { NameStore } from '../store/store.js'
@@ -81,6 +81,13 @@ function assertChainMatches(
   chain: readonly CertifiedManifest[],
 ): void {
   const own = store.manifests()
+  if (firstValidEpochOf(chain) !== firstValidEpochOf(own)) {
+    throw new SnapshotError(
+      firstValidEpochOf(chain) > firstValidEpochOf(own)
+        ? 'This file contains a recovery that this node has not installed. Use: rookery-node recover install FILE'
+        : 'This file is from before a recovery, so its certificates are no longer valid. Nothing was changed.',
+    )
+  }
   for (const [epoch, { manifest }] of own.entries()) {
     const same = chain[epoch]
     if (same !== undefined && !equalBytes(same.manifest.id, manifest.id)) {

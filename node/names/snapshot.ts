@@ -23,9 +23,10 @@ import {
 import type { SignatureVerifier, Verified } from '../../proto/signatures/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
 
-const firstLine = Buffer.from('rookery names 1\n')
+export const snapshotFirstLine = 'rookery names 1\n'
+const firstLine = Buffer.from(snapshotFirstLine)
 const recordKinds = { end: 0, manifest: 1, certificate: 2 } as const
-const recordHeaderBytes = 5
+export const recordHeaderBytes = 5
 
 export class SnapshotError extends Error {
   override readonly name = 'SnapshotError'
@@ -54,7 +55,7 @@ function* encodeSnapshotBody(source: SnapshotSource): Generator<Uint8Array> {
   for (const bytes of source.certificates()) yield encodeRecord(recordKinds.certificate, bytes)
 }
 
-function encodeRecord(kind: number, bytes: Uint8Array): Uint8Array {
+export function encodeRecord(kind: number, bytes: Uint8Array): Uint8Array {
   return Buffer.concat([Uint8Array.of(kind), uint32BigEndianBytes(bytes.length), bytes])
 }
 

@@ -18,6 +18,8 @@ export interface MemberAddressesDeps {
   readonly path: string
   /** Returns the newest manifest. */
   readonly manifest: () => Pick<Manifest, 'federationId' | 'members'>
+  /** The id of the newest recovery record, if any. Invites name it, so that clients know which recovery to trust. */
+  readonly recoveryId?: Uint8Array | undefined
   /** Returns the presence of another node, if it was heard from recently. */
   readonly presenceOf: (
     nodeKey: Uint8Array,
@@ -43,7 +45,8 @@ export class MemberAddresses {
     ]
     const addresses = [...new Set([ownAddress, ...others.map(({ address }) => address)])]
     const { federationId } = this.#deps.manifest()
-    return formatInvite({ federationId, addresses: addresses.slice(0, addressesMax) })
+    const { recoveryId } = this.#deps
+    return formatInvite({ federationId, recoveryId, addresses: addresses.slice(0, addressesMax) })
   }
 
   /**

@@ -14,10 +14,12 @@ import type { Driver, NodeId, Overlay } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { Manifest, ManifestChain } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
+import { newestRecoveryOf } from '../../proto/members/recovery.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import type { ProposalExchange } from '../membership/proposal-exchange.js'
 import type { MixnetService } from '../nym-api/mixnet-service.js'
 import type { QualityTable, Verdict } from '../quality/quality-table.js'
+import type { RecoveryWatch } from '../recovery/recovery-watch.js'
 import type { Relay } from '../relay/relay.js'
 import { defaultListen } from '../settings.js'
 import type { PresenceHeartbeat } from './heartbeat.js'
@@ -127,6 +129,7 @@ export interface PeeringDeps {
   readonly quality: Pick<QualityTable, 'take'>
   readonly ownMixnet: Pick<MixnetService, 'take' | 'connected'>
   readonly proposals: Pick<ProposalExchange, 'receive' | 'connected'>
+  readonly recovery: Pick<RecoveryWatch, 'receiveNotice'>
   readonly heartbeat: Pick<PresenceHeartbeat, 'greet'>
   readonly relay: Pick<Relay, 'takeFromNode' | 'connected'>
   /** Handles other nodes' requests to send a push notification for a push token. */
@@ -148,6 +151,8 @@ export async function openOverlayWithHandlers(deps: PeeringDeps): Promise<void> 
   const listen = choice.listen ?? [defaultListen]
   const opening = choice.open({
     federationId,
+    recoveryId: newestRecoveryOf(driver.chain)?.recovery.id,
+    onRecoveryNotice: (manifests) => deps.recovery.receiveNotice(manifests),
     nodeSeed,
     announce: choice.announce,
     log: deps.log,

@@ -112,12 +112,12 @@ const explanations = {
   lost: {
     problem: 'The quorum is lost: names and members cannot change.',
     advice:
-      'No proposal can repair this. Keep all data directories and backups, and see docs/when-things-go-wrong.md.',
+      'No proposal can repair this. Keep all data directories and backups, and use rookery-node recover: see docs/when-things-go-wrong.md.',
   },
   unreachable: {
     problem: 'This node reaches no quorum that can vote, so it cannot register or change names.',
     advice:
-      'Start the unreachable members from their own data directories, not from backups, or repair the connections.',
+      'Start the unreachable members from their own data directories, not from backups, or repair the connections. If their disks are lost, use rookery-node recover.',
   },
   waiting: {
     problem: 'No quorum can vote yet, so registrations wait.',

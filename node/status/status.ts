@@ -4,6 +4,7 @@ import type { Driver, VotingKeys } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { gatewayPartOf } from '../../proto/invites/mixnet-address.js'
 import type { NodeState } from '../../proto/members/presence.js'
+import { newestRecoveryOf, recoveryFingerprintOf } from '../../proto/members/recovery.js'
 import {
   type FormerAddressStatus,
   formerAddressStatuses,
@@ -22,6 +23,8 @@ import type { DeferredOverlay } from '../peers/peering.js'
 import type { PresenceTable } from '../peers/presences.js'
 import type { PollCounts, PollService } from '../polls/polls.js'
 import type { PushNotificationService, RingCounts } from '../push/push-notification-service.js'
+import type { PendingRecovery } from '../recovery/recovery-directory.js'
+import { describePendingRecovery, type RecoveryWatch } from '../recovery/recovery-watch.js'
 import type { FrameCounts, FrameHandler } from '../requests/handle-frame.js'
 import { mixnetOutageGraceMs } from '../settings.js'
 import type { NameStore } from '../store/store.js'
@@ -71,6 +74,10 @@ export interface NodeStatus {
   readonly quorumReason: string | undefined
   /** The number of members, including this one, that are known to be able to vote. */
   readonly membersVoting: number
+  /** The fingerprint of the newest recovery that this node has installed, if any. */
+  readonly recovery?: string
+  /** A recovery for which this node has stopped voting, and which its operator has yet to install. */
+  readonly pendingRecovery?: PendingRecovery
   readonly settled: boolean
   /** `true` if this node can vote now, and otherwise the reason why it cannot. */
   readonly voting: true | string
@@ -186,6 +193,7 @@ export interface StatusDeps {
   readonly presences: PresenceTable
   readonly reports: Pick<PeerReports, 'of'>
   readonly votingKeys: VotingKeys
+  readonly recovery: Pick<RecoveryWatch, 'pending'>
   readonly faultInjection: boolean
   readonly life: NodeLifecycle
   readonly clock: () => number
@@ -206,8 +214,11 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
   const role = ownRoleInFederation(federation)
   const ownMixnet = deps.ownMixnet.summary
   const polls = deps.polls.counts(deps.clock())
+  const { pending: pendingRecovery } = deps.recovery
+  const installed = newestRecoveryOf(federation.chain)?.recovery
   return {
     summary: summariseStatus({
+      pendingRecovery: pendingRecovery?.cause,
       state,
       health,
       peers,
@@ -226,6 +237,8 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     quorumCanVote: assessment.canVote,
     quorumReason: assessment.reason,
     membersVoting: assessment.voters,
+    ...(installed && { recovery: recoveryFingerprintOf(installed.id) }),
+    ...(pendingRecovery && { pendingRecovery }),
     settled,
     voting: driverStatus.voting === true ? true : driverStatus.voting.reason,
     votingState: role === 'mirror' ? null : ownVotingState(driverStatus),
@@ -336,7 +349,9 @@ function collectWarnings(
 ): string[] {
   const { federation, driver, votingKeys, late, faultInjection, messages } = deps
   const { percentFull, outbox } = messages.counts()
+  const { pending } = deps.recovery
   return buildWarnings({
+    pendingRecovery: pending && describePendingRecovery(pending),
     manifest: federation.current,
     driver: driver.status,
     role: ownMemberEntry(federation) === undefined ? 'mirror' : 'member',

@@ -13,12 +13,17 @@ export interface SummaryInput {
   /** The number of certificates that this node is known to be missing. */
   readonly lag: number
   readonly epochChange: string | undefined
+  readonly pendingRecovery?: 'approved' | 'announced' | undefined
 }
 
 export function summariseStatus(input: SummaryInput): string {
   const { state, health, peers, quorum, lag, epochChange } = input
   if (state === 'starting') return 'The node is starting.'
   if (state === 'stopping') return 'The node is stopping.'
+  if (input.pendingRecovery === 'announced')
+    return 'The federation was recovered without this node.'
+  if (input.pendingRecovery === 'approved')
+    return 'This node has approved a recovery, and has not installed it yet.'
   if (!health.healthy) return health.reasons.join(' ')
   if (quorum.cause === 'lost') return 'The quorum is lost: names and members cannot change.'
   if (epochChange !== undefined) return epochChange

@@ -34,6 +34,8 @@ export interface WarningInput {
   readonly keyFault: string | undefined
   readonly peers: readonly PeerStatus[]
   readonly quorum: QuorumAssessment
+  /** The warning about a recovery that awaits installation. It replaces all other advice about voting. */
+  readonly pendingRecovery?: string | undefined
   /** Whether this node's overlay for connections to other nodes is open. */
   readonly hasOverlay: boolean
   readonly faultInjection: boolean
@@ -67,13 +69,7 @@ export function buildWarnings(input: WarningInput): string[] {
     overloadWarning(input),
     conflictingCertificatesWarning(input),
     exposedMembersWarning(input),
-    twoMembersWarning(input),
-    missingVotingKeysWarning(input),
-    cannotVoteWarning(input),
-    noOverlayWarning(input),
-    noQuorumWarning(input),
-    ...nonVotingPeerWarnings(input),
-    laterEpochWarning(input),
+    ...(input.pendingRecovery === undefined ? votingWarnings(input) : [input.pendingRecovery]),
     fullMailboxesWarning(input),
     fullOutboxWarning(input),
     fullBlobStoreWarning(input),
@@ -83,6 +79,18 @@ export function buildWarnings(input: WarningInput): string[] {
       ? 'Fault injection is on: anybody who can use the operator socket can cut off this node.'
       : undefined,
   ].flatMap((one) => one ?? [])
+}
+
+function votingWarnings(input: WarningInput): (string | undefined)[] {
+  return [
+    twoMembersWarning(input),
+    missingVotingKeysWarning(input),
+    cannotVoteWarning(input),
+    noOverlayWarning(input),
+    noQuorumWarning(input),
+    ...nonVotingPeerWarnings(input),
+    laterEpochWarning(input),
+  ]
 }
 
 const moveAdvice = 'move to another gateway: rookery-node move --gateway best'

@@ -12,6 +12,8 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 interface ConnectedNode {
   readonly options: OverlayOptions
   readonly id: NodeId
+  /** The id of the node's newest recovery in hex, or the empty string. */
+  readonly history: string
   blocked: ReadonlySet<NodeId>
 }
 
@@ -26,13 +28,15 @@ export interface MemoryOverlay {
  * lost.
  */
 export function createMemoryOverlay(): MemoryOverlay {
-  const nodes = new Map<NodeId, ConnectedNode>()
+  /** The running nodes by history and id. An old disk may run beside the node that was restored in its place. */
+  const nodes = new Map<string, ConnectedNode>()
   let parts: readonly (readonly NodeId[])[] = []
 
   const partOf = (id: NodeId) => parts.findIndex((part) => part.includes(id))
 
   function canReach(from: ConnectedNode, to: ConnectedNode): boolean {
-    if (from === to || partOf(from.id) !== partOf(to.id)) return false
+    if (from === to || from.history !== to.history) return false
+    if (partOf(from.id) !== partOf(to.id)) return false
     return !from.blocked.has(to.id) && !to.blocked.has(from.id)
   }
 
@@ -42,7 +46,7 @@ export function createMemoryOverlay(): MemoryOverlay {
 
   function deliver(from: ConnectedNode, to: ConnectedNode, message: PeerMessage): void {
     setImmediate(() => {
-      if (nodes.get(to.id) === to && canReach(from, to)) {
+      if (nodes.get(to.history + to.id) === to && canReach(from, to)) {
         to.options.receive(from.id, message)
       }
     })
@@ -58,8 +62,9 @@ export function createMemoryOverlay(): MemoryOverlay {
   return {
     async open(options) {
       const id = bytesToHex(nodeEd25519Signer(options.nodeSeed).publicKey)
-      const self: ConnectedNode = { options, id, blocked: new Set() }
-      nodes.set(id, self)
+      const history = bytesToHex(options.recoveryId ?? new Uint8Array())
+      const self: ConnectedNode = { options, id, history, blocked: new Set() }
+      nodes.set(history + id, self)
       setImmediate(() => emitConnectedOnBothSides(self))
       return {
         multiaddrs: [...(options.announce ?? options.listen)],
@@ -67,22 +72,28 @@ export function createMemoryOverlay(): MemoryOverlay {
           for (const other of reachableFrom(self)) deliver(self, other, message)
         },
         send(to, message) {
-          const other = nodes.get(to)
+          const other = nodes.get(history + to)
           if (other !== undefined) deliver(self, other, message)
         },
         async relay(to, message) {
-          const other = nodes.get(to)
+          const other = nodes.get(history + to)
           const relay = other !== undefined && canReach(self, other) && other.options.relay
           if (!relay) throw new RelayError('not-connected', 'There is no connection to this node.')
           const outcome = await relay.take(id, message)
-          if (nodes.get(to) === other && canReach(self, other)) return outcome
+          if (nodes.get(history + to) === other && canReach(self, other)) return outcome
           throw new RelayError('cut', 'The connection has ended.')
         },
         async requestPush(to, number) {
-          const other = nodes.get(to)
+          const other = nodes.get(history + to)
           if (other?.options.ring === undefined || !canReach(self, other)) return false
           other.options.ring(id, number)
           return true
+        },
+        sendRecoveryNotice({ previousRecoveryId = new Uint8Array(), manifests }, to) {
+          for (const { nodeKey } of to) {
+            const other = nodes.get(bytesToHex(previousRecoveryId) + bytesToHex(nodeKey))
+            other?.options.onRecoveryNotice?.(manifests)
+          }
         },
         peers: () => reachableFrom(self).map((one) => one.id),
         onKnownNodesChanged: () => undefined,
@@ -99,7 +110,7 @@ export function createMemoryOverlay(): MemoryOverlay {
           emitConnectedOnBothSides(self)
         },
         async close() {
-          if (nodes.get(id) === self) nodes.delete(id)
+          if (nodes.get(history + id) === self) nodes.delete(history + id)
         },
       }
     },

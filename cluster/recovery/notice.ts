@@ -1,0 +1,45 @@
+/** Decides whether a node that took no part in a recovery stops voting. See docs/protocol/recovery.md, "Other nodes". */
+import { RefusedError } from '../../proto/errors.js'
+import {
+  type CertifiedManifest,
+  extendChain,
+  type ManifestChain,
+  newestManifestOf,
+} from '../../proto/members/manifest.js'
+import {
+  isRecoveredManifest,
+  type RecoveredManifest,
+  verifyRecovery,
+} from '../../proto/members/recovery.js'
+import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
+import type { RecoveryFault } from './planted-faults.js'
+
+/**
+ * Returns the recovery in a notice if it continues this node's chain, and q node keys and f + 1 voting keys have signed
+ * it. Anybody can send a notice, so everything else is ignored.
+ * @param manifests Consecutive manifests that end with a recovery.
+ */
+export function recoveryThatStopsVoting(
+  own: ManifestChain,
+  manifests: readonly CertifiedManifest[],
+  signatures: SignatureVerifier,
+  planted?: RecoveryFault | undefined,
+): RecoveredManifest | undefined {
+  const last = manifests.at(-1)
+  if (last === undefined || !isRecoveredManifest(last)) return undefined
+  try {
+    const chain = manifests
+      .slice(0, -1)
+      .filter(({ manifest }) => manifest.epoch >= own.length)
+      .reduce((known, next) => extendChain(known, next, signatures), own)
+    const { signers } = verifyRecovery(chain, last, signatures)
+    const isEnough =
+      planted === 'recovery-counts-node-keys'
+        ? signers.nodeKeys.length >= newestManifestOf(chain).manifest.quorum
+        : signers.support === 'quorum'
+    return isEnough ? last : undefined
+  } catch (error) {
+    if (error instanceof RefusedError) return undefined
+    throw error
+  }
+}

@@ -1,0 +1,183 @@
+/** The first two steps of a recovery: each node exports what it knows, and one operator prepares the plan. */
+import { rmSync } from 'node:fs'
+import { continuesWithoutRecovery, memberIndexOf } from '../../cluster/recovery/approve.js'
+import { BaseHasher, buildBase, isLock, RecoveryError } from '../../cluster/recovery/base.js'
+import { createUnsignedRecovery } from '../../cluster/recovery/record.js'
+import { withSignatureCache } from '../../cluster/signature-cache.js'
+import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
+import { type ManifestChain, type Member, newestManifestOf } from '../../proto/members/manifest.js'
+import {
+  decodePresence,
+  encodePresence,
+  type Presence,
+  verifyPresenceSignature,
+} from '../../proto/members/presence.js'
+import { type RecoveredManifest, verifyRecovery } from '../../proto/members/recovery.js'
+import type { Signer } from '../../proto/signatures/signatures.js'
+import { nodeSignatures } from '../keys/signatures.js'
+import { signMemberCard } from '../membership/card.js'
+import {
+  entryRecord,
+  type FileRecord,
+  manifestRecord,
+  RecordFile,
+  recordKinds,
+  writeRecordFile,
+} from './files.js'
+import { type OnProgress, ownEntriesOf, type StoppedNode, withProgress } from './stopped-node.js'
+
+export interface ExportOptions {
+  readonly out: string
+  /** The node's candidacy for the new manifest. Undefined for a mirror. */
+  readonly offer:
+    | {
+        readonly nodeKey: Signer
+        readonly votingKey: Uint8Array
+        /** The addresses at which the others dial this node. The default is those of the last manifest. */
+        readonly multiaddrs: readonly string[] | undefined
+      }
+    | undefined
+  readonly nowMs: number
+  readonly onProgress: OnProgress
+}
+
+export interface EntryCounts {
+  certificates: number
+  locks: number
+}
+
+/** Writes a node's chain, certificates and locks to a file, with its offer to be a member. */
+export function exportForRecovery(node: StoppedNode, options: ExportOptions): EntryCounts {
+  const { offer, nowMs: issuedAtMs } = options
+  const { federationId, epoch, members } = newestManifestOf(node.chain).manifest
+  const counts = { certificates: 0, locks: 0 }
+  function* records(): Generator<FileRecord> {
+    yield* node.chain.map(manifestRecord)
+    if (offer !== undefined) {
+      const { nodeKey, votingKey } = offer
+      const listed = members.find((one) => equalBytes(one.nodeKey, nodeKey.publicKey))
+      const multiaddrs = offer.multiaddrs ?? listed?.multiaddrs ?? []
+      const content = { federationId, epoch, votingKey, multiaddrs, issuedAtMs }
+      yield { kind: recordKinds.card, bytes: encodePresence(signMemberCard(content, nodeKey)) }
+    }
+    for (const entry of withProgress(ownEntriesOf(node).entries, options.onProgress)) {
+      counts[isLock(entry) ? 'locks' : 'certificates'] += 1
+      yield entryRecord(entry)
+    }
+  }
+  writeRecordFile(options.out, 'export', records())
+  return counts
+}
+
+export interface PrepareOptions {
+  /** The chain of the preparing operator's own node. */
+  readonly chain: ManifestChain
+  readonly exports: readonly string[]
+  /** Prefixes of the node keys of the new members. The default is the last members whose exports are given. */
+  readonly members: readonly string[] | undefined
+  readonly out: string
+  readonly nowMs: number
+  readonly onProgress: OnProgress
+}
+
+export interface PreparedPlan extends EntryCounts {
+  /** The chain before the recovery. */
+  readonly chain: ManifestChain
+  readonly entry: RecoveredManifest
+  /** The nodes that offered to be members, but are not in the plan. */
+  readonly leftOut: readonly Uint8Array[]
+}
+
+/**
+ * Merges exports into a plan.
+ * @throws RecoveryError
+ */
+export function preparePlan(options: PrepareOptions): PreparedPlan {
+  const { out, nowMs } = options
+  const files = options.exports.map((path) => new RecordFile(path, ['export', 'names']))
+  const chain = files.reduce(longerChainOf, options.chain)
+  const offers = readOffers(files)
+  const members = chooseMembers(offers, chain, options.members)
+  const hasher = new BaseHasher()
+  const counts = { certificates: 0, locks: 0 }
+  const sources = files.map((file) => ({ label: file.path, entries: file.entries() }))
+  const base = buildBase(sources, { chain, signatures: withSignatureCache(nodeSignatures) })
+  function* baseRecords(): Generator<FileRecord> {
+    for (const entry of withProgress(base, options.onProgress)) {
+      hasher.add(entry.registration)
+      counts[isLock(entry) ? 'locks' : 'certificates'] += 1
+      yield entryRecord(entry)
+    }
+  }
+  // The record comes first in the plan but depends on the whole base, so the base goes through a file of its own.
+  const basePath = `${out}.base`
+  try {
+    writeRecordFile(basePath, 'export', baseRecords())
+    const entry = createUnsignedRecovery(chain, members, hasher, nowMs)
+    verifyRecovery(chain, entry, nodeSignatures)
+    function* planRecords(): Generator<FileRecord> {
+      yield* [...chain, entry].map(manifestRecord)
+      yield* new RecordFile(basePath, ['export']).records()
+    }
+    writeRecordFile(out, 'plan', planRecords())
+    const leftOut = offers.filter((one) => !members.includes(one)).map(({ nodeKey }) => nodeKey)
+    return { chain, entry, leftOut, certificates: counts.certificates, locks: counts.locks }
+  } finally {
+    rmSync(basePath, { force: true })
+  }
+}
+
+function longerChainOf(known: ManifestChain, file: RecordFile): ManifestChain {
+  const chain = file.chain(known[0].manifest.federationId)
+  if (continuesWithoutRecovery(known, chain)) return chain
+  if (continuesWithoutRecovery(chain, known)) return known
+  throw new RecoveryError(
+    `${file.path} has another history than this node. If one of the two nodes has missed a recovery, it must install ` +
+      'that one first. Otherwise leave the file out.',
+  )
+}
+
+/** Returns the newest offer of each node. A node has several if its backup was restored more than once. */
+function readOffers(files: readonly RecordFile[]): Member[] {
+  const cards = files.flatMap((file): Presence[] =>
+    file
+      .headRecords(recordKinds.card, 1)
+      .map((bytes) =>
+        file.check(() => verifyPresenceSignature(decodePresence(bytes), nodeSignatures)),
+      ),
+  )
+  const offers = new Map<string, Member>()
+  for (const card of cards.toSorted((a, b) => a.issuedAtMs - b.issuedAtMs)) {
+    const { nodeKey, nextVotingKey: votingKey, multiaddrs } = card
+    offers.set(bytesToHex(nodeKey), { nodeKey, votingKey, multiaddrs })
+  }
+  return [...offers.values()]
+}
+
+function chooseMembers(
+  offers: readonly Member[],
+  chain: ManifestChain,
+  prefixes: readonly string[] | undefined,
+): Member[] {
+  const { manifest: last } = newestManifestOf(chain)
+  const rankOf = ({ nodeKey }: Member) => memberIndexOf(last, nodeKey) ?? last.members.length
+  const chosen =
+    prefixes?.map((prefix) => findOffer(offers, prefix)) ??
+    offers.filter((one) => rankOf(one) < last.members.length)
+  if (chosen.length > 0) return [...new Set(chosen)].sort((a, b) => rankOf(a) - rankOf(b))
+  throw new RecoveryError(
+    'No file is the export of a current member. Name the new members with --members, and give their files from rookery-node recover export.',
+  )
+}
+
+function findOffer(offers: readonly Member[], prefix: string): Member {
+  const [found, ...others] = offers.filter(({ nodeKey }) =>
+    bytesToHex(nodeKey).startsWith(prefix.toLowerCase()),
+  )
+  if (found !== undefined && others.length === 0) return found
+  throw new RecoveryError(
+    found === undefined
+      ? `--members: no file is from a node whose key begins with ${prefix}. Each new member must send its file from rookery-node recover export.`
+      : `--members: several node keys begin with ${prefix}. Give more digits.`,
+  )
+}
