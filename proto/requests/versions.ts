@@ -20,6 +20,8 @@ export const quickLoginVersion = 7
 export const reportsVersion = 8
 /** From this version on, a lookup can ask for suspensions, and the node serves the labels of members. */
 export const ordersVersion = 9
+/** From this version on, the chain of manifests can contain recoveries. A recovered node serves no earlier version. */
+export const recoveryVersion = 9
 /** The versions that a client offers in its Hello. */
 export const helloVersions: readonly number[] = [
   protocolVersion,
@@ -30,5 +32,5 @@ export const helloVersions: readonly number[] = [
   keySharesVersion,
   quickLoginVersion,
   reportsVersion,
-  ordersVersion,
+  recoveryVersion,
 ]
