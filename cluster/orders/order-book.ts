@@ -1,7 +1,7 @@
 /** The orders that a node holds, and the entry that applies to each name and member. See docs/protocol/orders.md. */
 import { bytesToHex, compareBytes, concatBytes } from '../../proto/basics/bytes.js'
 import { catchRefusal } from '../../proto/errors.js'
-import type { ManifestChain } from '../../proto/members/manifest.js'
+import { firstValidEpochOf, type ManifestChain } from '../../proto/members/manifest.js'
 import {
   type LabelEntry,
   type OrderEntry,
@@ -59,15 +59,22 @@ export class OrderBook {
   readonly #deps: OrderBookDeps
   readonly #orders = new Map<string, Order>()
   readonly #applied = new Map<string, AppliedEntry>()
+  /** The entries that applied until a recovery invalidated their orders. They only inform the operator. */
+  readonly #voided = new Map<string, Pick<AppliedEntry, 'entry' | 'order'>>()
   #index: { readonly sorted: readonly Order[]; readonly digest: Uint8Array } | undefined
 
-  /** Loads the stored orders that are valid for the chain. A peer's copy later replaces a damaged one. */
+  /**
+   * Loads the stored orders that are valid for the chain. A peer's copy later replaces a damaged one. They are checked
+   * only here, because a recovery is installed while the node is stopped.
+   */
   constructor(deps: OrderBookDeps) {
     this.#deps = deps
     for (const encoded of deps.store.orders()) {
-      catchRefusal(() =>
-        this.#apply(verifyOrder(decodeOrder(encoded), deps.chain(), deps.signatures)),
-      )
+      catchRefusal(() => {
+        const order = decodeOrder(encoded)
+        if (order.epoch < firstValidEpochOf(deps.chain())) this.#recordVoided(order)
+        else this.#apply(verifyOrder(order, deps.chain(), deps.signatures))
+      })
     }
   }
 
@@ -116,13 +123,14 @@ export class OrderBook {
 
   /** Returns the suspended names, the latest first. */
   suspensions(): Suspension[] {
-    return [...this.#applied.values()]
-      .flatMap(({ entry, order }) =>
-        entry.kind === 'suspend'
-          ? { name: entry.name, reason: entry.reason, sinceMs: order.issuedAtMs }
-          : [],
-      )
-      .sort((a, b) => b.sinceMs - a.sinceMs || (a.name < b.name ? -1 : 1))
+    return suspensionsAmong([...this.#applied.values()])
+  }
+
+  /** Returns the suspensions that a recovery has ended, unless the operators have decided on the name since. */
+  voidedSuspensions(): Suspension[] {
+    return suspensionsAmong([...this.#voided.values()]).filter(
+      ({ name }) => !this.#applied.has(name),
+    )
   }
 
   /** Returns the entry that labels a member. It may be one that removes the label. */
@@ -151,10 +159,28 @@ export class OrderBook {
     return applied
   }
 
+  #recordVoided(order: Order): void {
+    for (const entry of order.entries) {
+      const subject = subjectOf(entry)
+      if (supersedes(order, this.#voided.get(subject)?.order))
+        this.#voided.set(subject, { entry, order })
+    }
+  }
+
   #currentIndex() {
     if (this.#index !== undefined) return this.#index
     const sorted = [...this.#orders.values()].sort((a, b) => compareBytes(a.id, b.id))
     this.#index = { sorted, digest: sha256(concatBytes(...sorted.map(({ id }) => id))) }
     return this.#index
   }
+}
+
+function suspensionsAmong(entries: readonly Pick<AppliedEntry, 'entry' | 'order'>[]): Suspension[] {
+  return entries
+    .flatMap(({ entry, order }) =>
+      entry.kind === 'suspend'
+        ? { name: entry.name, reason: entry.reason, sinceMs: order.issuedAtMs }
+        : [],
+    )
+    .sort((a, b) => b.sinceMs - a.sinceMs || (a.name < b.name ? -1 : 1))
 }

@@ -1,7 +1,7 @@
 /** The commands `propose suspend`, `propose lift`, `propose label` and `suspensions`. See docs/abuse.md. */
 import type { Suspension } from '../../cluster/orders/order-book.js'
 import { suspensionReasons } from '../../proto/orders/entry.js'
-import type { OrderAnswer } from '../orders/order-commands.js'
+import type { OrderAnswer, SuspensionsAnswer } from '../orders/order-commands.js'
 import { askRunningNode, requireInitialisedDataPaths } from './node-directory.js'
 import { type CliOptions, UsageError } from './options.js'
 import { formatTable } from './table.js'
@@ -58,9 +58,15 @@ export async function printSuspensions(
   terminal: Terminal,
 ): Promise<ExitCode> {
   const answer = await askRunningNode(requireInitialisedDataPaths(cliOptions), 'suspensions')
-  const suspensions = answer.suspensions as readonly Suspension[]
+  const { suspensions, voided } = answer as unknown as SuspensionsAnswer
   if (json) terminal.data(JSON.stringify(answer))
   else if (suspensions.length === 0) terminal.notice('No name is suspended.')
   else for (const line of formatTable(suspensionColumns, suspensions)) terminal.data(line)
+  if (!json && voided.length > 0) {
+    const names = voided.map(({ name, reason }) => `${name} (${reason})`).join(', ')
+    terminal.notice(
+      `A recovery has ended these suspensions: ${names}. To renew them: rookery-node propose suspend`,
+    )
+  }
   return exitCodes.done
 }

@@ -33,6 +33,12 @@ export interface OrderAnswer {
   readonly notes: readonly string[]
 }
 
+export interface SuspensionsAnswer {
+  readonly suspensions: readonly Suspension[]
+  /** The suspensions that a recovery has ended, and that the operators have not issued again. */
+  readonly voided: readonly Suspension[]
+}
+
 export class OrderCommands {
   readonly #deps: OrderCommandsDeps
 
@@ -80,8 +86,9 @@ export class OrderCommands {
     return this.#deps.orders.proposals.list().map((one) => this.#summarise(one))
   }
 
-  suspensions(): Suspension[] {
-    return this.#deps.orders.book.suspensions()
+  suspensions(): SuspensionsAnswer {
+    const { book } = this.#deps.orders
+    return { suspensions: book.suspensions(), voided: book.voidedSuspensions() }
   }
 
   labels(): MemberLabel[] {

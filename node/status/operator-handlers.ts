@@ -82,7 +82,7 @@ export function createOperatorHandlers(
       json(() => ({ proposals: listAllProposals(membership, orders), labels: orders.labels() })),
     ],
     ['propose-order', json((args) => orders.propose(args))],
-    ['suspensions', json(() => ({ suspensions: orders.suspensions() }))],
+    ['suspensions', json(() => orders.suspensions())],
     ...createFaultHandlers(deps),
   ])
 }

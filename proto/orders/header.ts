@@ -3,7 +3,7 @@ import { compareBytes } from '../basics/bytes.js'
 import { encode, expectLength } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { membersMax, signatureBytes } from '../limits.js'
-import { type ManifestChain, manifestAtEpoch, votingKeyOf } from '../members/manifest.js'
+import { type ManifestChain, votingKeyOf, votingManifestAt } from '../members/manifest.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
 import type { SignatureVerifier } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
@@ -64,7 +64,7 @@ export function readOrderApprovals(list: readonly wire.Approval.$Properties[]): 
  * Verifies approvals against the voting keys of the order's epoch. Every verification of an order or of a proof goes
  * through this function. It does not check the federation id.
  * @param count The required number of approvals. The default is the epoch's quorum.
- * @throws RefusedError `unknown-epoch`, `bad-signature`
+ * @throws RefusedError `unknown-epoch`, `old-epoch` (the order is from before a recovery), `bad-signature`
  */
 export function verifyOrderApprovals(
   header: OrderHeader,
@@ -73,7 +73,7 @@ export function verifyOrderApprovals(
   signatures: SignatureVerifier,
   count?: number,
 ): void {
-  const manifest = manifestAtEpoch(chain, header.epoch)
+  const manifest = votingManifestAt(chain, header.epoch)
   const message = orderSigningBytes(header)
   const isValid = ({ member, signature }: OrderApproval) => {
     const key = votingKeyOf(manifest, member)

@@ -91,7 +91,7 @@ export function decodeOrder(bytes: Uint8Array): Order {
 
 /**
  * Verifies that exactly a quorum of its epoch has approved an order. It does not check the order's time.
- * @throws RefusedError `wrong-federation`, `unknown-epoch`, `bad-signature`
+ * @throws RefusedError `wrong-federation`, `unknown-epoch`, `old-epoch`, `bad-signature`
  */
 export function verifyOrder(
   order: Order,

@@ -24,7 +24,7 @@ export type OrderedEntry<Entry extends OrderEntry = OrderEntry> = Entry &
 
 /**
  * Decodes and verifies a proof. It cannot tell whether a later order has replaced the entry.
- * @throws RefusedError `malformed`, `oversized`, `invalid-name`, `unknown-epoch`, `bad-signature`
+ * @throws RefusedError `malformed`, `oversized`, `invalid-name`, `unknown-epoch`, `old-epoch`, `bad-signature`
  */
 export function openOrderProof(
   bytes: Uint8Array,

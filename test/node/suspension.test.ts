@@ -13,8 +13,9 @@ import { startHomeNodeOfAda } from './support/ada.js'
 import { messageTo } from './support/mailboxes.js'
 import { Caller, expectKind, newOwner, refusal, startTestNode, testClock } from './support/node.js'
 import { NymchatUser } from './support/nymchat-user.js'
-import { issueOrder, keyOf, restoreElsewhere } from './support/operators.js'
+import { issueOrder, keyOf, restoreElsewhere, runAt } from './support/operators.js'
 import { openPoll, signedHead, Voter } from './support/polls.js'
+import { recoverDirectories } from './support/recovery.js'
 
 const bytes = (length: number) => new Uint8Array(randomBytes(length))
 const suspend = (node: RunningNode, name: string) =>
@@ -116,6 +117,25 @@ t.test('a suspension outlasts updates, retirement, a new claim and a restore', a
   const dataDirectory = await restoreElsewhere(node, { onlyMember: true })
   const restored = new Caller(await startTestNode(t, { clock, dataDirectory }), clock)
   t.strictSame(await restored.session('login', 'ada', newcomer), suspended)
+})
+
+t.test('a recovery ends stored suspensions, and the operator can renew them', async (t) => {
+  const before = await startTestNode(t, { clock: Date.now })
+  const owner = newOwner()
+  await new Caller(before, Date.now).claim('ada', owner)
+  await suspend(before, 'ada')
+  await before.close()
+  await recoverDirectories([before.paths.directory])
+  const node = await startTestNode(t, { clock: Date.now, dataDirectory: before.paths.directory })
+  const logIn = () => new Caller(node, Date.now).session('login', 'ada', owner)
+  t.equal((await logIn()).kind, 'login')
+  t.match(
+    (await runAt(node, 'suspensions')).stderr,
+    /has ended these suspensions: ada \(harassment\)/,
+  )
+  await suspend(node, 'ada')
+  t.strictSame(await logIn(), suspended)
+  t.equal((await runAt(node, 'suspensions')).stderr, '')
 })
 
 t.test('a suspended nymCHAT user can neither log in, send nor receive', async (t) => {

@@ -17,6 +17,7 @@ import { portableSignatures } from '../../proto/signatures/portable-signatures.j
 import * as wire from '../../proto/wire.js'
 import { extendFederation, labelBytes, testFederation, testTimeMs } from '../support/federation.js'
 import { signOrderWithKeys, testOrder, testOrderProof } from '../support/orders.js'
+import { recoverFederation } from '../support/recovered-federation.js'
 
 const four = testFederation(4)
 const { chain, federationId, members } = four
@@ -81,6 +82,18 @@ t.test("an order needs a quorum of its own epoch's voting keys", async (t) => {
     () => openOrderProof(encodeOrderProof(foreign, 0), chain, portableSignatures),
   ]
   t.strictSame(uses.map(codeOf), ['wrong-federation', 'bad-signature'])
+})
+
+t.test('a recovery invalidates the orders of earlier epochs', async (t) => {
+  const recovered = recoverFederation(four)
+  const codes = [four, recovered].flatMap((federation) => {
+    const order = testOrder(federation, [suspend('mallory')])
+    return [
+      codeOf(() => verifyOrder(order, recovered.chain, portableSignatures)),
+      codeOf(() => openOrderProof(encodeOrderProof(order, 0), recovered.chain, portableSignatures)),
+    ]
+  })
+  t.strictSame(codes, ['old-epoch', 'old-epoch', undefined, undefined])
 })
 
 t.test('a proof cannot be moved to another entry', async (t) => {
