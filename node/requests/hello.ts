@@ -15,10 +15,12 @@ import {
   type ManifestChain,
 } from '../../proto/members/manifest.js'
 import { encodePresence, type Presence } from '../../proto/members/presence.js'
+import { newestRecoveryOf } from '../../proto/members/recovery.js'
 import {
   helloVersions,
   type Purpose,
   quickLoginVersion,
+  recoveryVersion,
   reportsVersion,
 } from '../../proto/requests/requests.js'
 import type { Handler, HandlerDeps } from './context.js'
@@ -37,6 +39,13 @@ export const answerHello: Handler<'hello'> = (deps, request, { versions, knownEp
     )
   }
   const { settings, federation, challenges } = deps
+  const recoveryId = newestRecoveryOf(federation.chain)?.recovery.id
+  if (recoveryId !== undefined && version < recoveryVersion) {
+    throw new RefusedError(
+      'unsupported-version',
+      'This federation was recovered after it lost its quorum. Update Rookery to keep using it.',
+    )
+  }
   const issue = (purpose: Purpose) => challenges.issue(request.senderTag, purpose, request.nowMs)
   return {
     kind: 'hello',
@@ -53,13 +62,15 @@ export const answerHello: Handler<'hello'> = (deps, request, { versions, knownEp
       challenges: { register: issue('register'), login: issue('login') },
     }),
     ...(version >= reportsVersion && { reportsTo: announcedReportRecipient(deps) }),
+    ...(recoveryId && { recoveryId }),
   }
 }
 
-/** Returns the name that the operator has chosen for reports of abuse, as long as it is in use. */
-function announcedReportRecipient({ settings, names }: HandlerDeps): string | undefined {
+/** Returns the name that the operator has chosen for reports of abuse, as long as it can receive them. */
+function announcedReportRecipient({ settings, names, orders }: HandlerDeps): string | undefined {
   const { reportsTo } = settings
-  const newest = reportsTo === undefined ? undefined : names.newest(reportsTo)
+  if (reportsTo === undefined || orders.isSuspended(reportsTo)) return undefined
+  const newest = names.newest(reportsTo)
   return newest && newest.certificate.registration.action !== 'retire' ? reportsTo : undefined
 }
 

@@ -88,6 +88,11 @@ export type LookupOutcome =
       /** The epoch of the newest manifest that the node knows. */
       readonly epoch: number
       readonly settled: boolean
+      /**
+       * The unverified proof of the name's suspension or of its lifting, which `openNameOrder` opens. Undefined unless
+       * the request has `withOrders` and the node knows an order about the name.
+       */
+      readonly order?: Uint8Array | undefined
     }
   | { readonly outcome: 'absent'; readonly absence: SignedNameAbsence }
   /** The node has precommitted the registration with this id, or is locked on it. */
@@ -107,12 +112,21 @@ export type ResponseBody =
       readonly challenges?: HelloChallenges | undefined
       /** The name that receives reports of abuse, according to this node's operator. From `reportsVersion` on. */
       readonly reportsTo?: string | undefined
+      /** The id of the newest recovery record in the node's chain, if there is one. From `recoveryVersion` on. */
+      readonly recoveryId?: Uint8Array | undefined
     }
   | {
       readonly kind: 'presence'
       /** The presences, sorted by node key. */
       readonly nodes: readonly Presence[]
       /** Whether more presences follow. The client then asks again with the last node key that it received. */
+      readonly more: boolean
+    }
+  | {
+      readonly kind: 'labels'
+      /** Unverified proofs, sorted by node key, which `openMemberLabel` opens. */
+      readonly labels: readonly Uint8Array[]
+      /** Whether more labels follow. The client then asks again with the last node key that it received. */
       readonly more: boolean
     }
   | {
@@ -177,11 +191,14 @@ function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties,
           self: presenceToWire(self),
           ...(challenges && { challenges }),
           ...(reportsTo && { reportsTo }),
+          ...(body.recoveryId && { recoveryId: body.recoveryId }),
         },
       }
     }
     case 'presence':
       return { presence: { nodes: body.nodes.map(presenceToWire), more: body.more } }
+    case 'labels':
+      return { labels: { labels: [...body.labels], more: body.more } }
     case 'challenge': {
       const { challenge, validMs, admissionBits } = body
       return { challenge: { challenge, validMs, admissionBits } }
@@ -247,8 +264,8 @@ function registerOutcomeToWire(body: RegisterOutcome): wire.RegisterAnswer.$Prop
 function lookupOutcomeToWire(body: LookupOutcome): wire.LookupOutcome.$Properties {
   if (body.outcome === 'absent') return { absence: absenceToWire(body.absence) }
   if (body.outcome === 'pending') return { pending: { id: body.id }, epoch: body.epoch }
-  const { certificate, epoch, settled } = body
-  return { certificate: certificateToWire(certificate), epoch, settled }
+  const { certificate, epoch, settled, order } = body
+  return { certificate: certificateToWire(certificate), epoch, settled, ...(order && { order }) }
 }
 
 /** Extracts the request id from a response that may otherwise be malformed. Returns undefined if no id can be read. */
@@ -289,6 +306,10 @@ function readResponseBody(message: wire.Response): ResponseBody {
   if (message.presence) {
     const { nodes, more } = message.presence
     return { kind: 'presence', nodes: (nodes ?? []).map(readPresence), more: more ?? false }
+  }
+  if (message.labels) {
+    const { labels, more } = message.labels
+    return { kind: 'labels', labels: labels ?? [], more: more ?? false }
   }
   if (message.challenge) {
     return {
@@ -355,6 +376,9 @@ function readHelloAnswer(message: wire.HelloAnswer.$Properties): ResponseBody {
       },
     }),
     ...(message.reportsTo && { reportsTo: expectNormalName(message.reportsTo) }),
+    ...(message.recoveryId?.length && {
+      recoveryId: expectLength(message.recoveryId, hashBytes, 'Recovery id'),
+    }),
   }
 }
 
@@ -378,14 +402,13 @@ function readLookupAnswer(message: wire.LookupAnswer.$Properties): ResponseBody 
 function readLookupOutcome(message: wire.LookupOutcome.$Properties): LookupOutcome {
   const epoch = message.epoch ?? 0
   const settled = message.settled ?? false
+  const order = message.order?.length ? message.order : undefined
   if (message.certificate) {
-    return { outcome: 'found', certificate: readCertificate(message.certificate), epoch, settled }
+    const certificate = readCertificate(message.certificate)
+    return { outcome: 'found', certificate, epoch, settled, ...(order && { order }) }
   }
-  if (settled) {
-    throw new RefusedError(
-      'malformed',
-      'Only beside a certificate a node says that it has settled.',
-    )
+  if (settled || order) {
+    throw new RefusedError('malformed', 'Only a certificate comes with `settled` or an order.')
   }
   if (message.absence && epoch !== 0) {
     throw new RefusedError('malformed', 'An absence names its epoch itself.')
