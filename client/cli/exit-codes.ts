@@ -31,6 +31,8 @@ export const exitCodes = {
   unverified: 6,
   /** The message is saved in this home and will be sent later, because no node or recipient could be reached. */
   waiting: 7,
+  /** The federation was recovered after it lost its quorum, and the user has to decide: see `rookery federation`. */
+  undecided: 8,
   /** The user pressed Ctrl-C. By shell convention, the code is 128 plus the number of SIGINT. */
   interrupted: 130,
 } as const
@@ -51,6 +53,7 @@ const exitCodeByClientError: Readonly<Record<ClientErrorCode, ExitCode>> = {
   misbehaviour: exitCodes.unverified,
   outdated: exitCodes.unverified,
   contradiction: exitCodes.unverified,
+  'federation-recovery': exitCodes.undecided,
   taken: exitCodes.taken,
   'not-owner': exitCodes.taken,
   'no-name': exitCodes.usage,

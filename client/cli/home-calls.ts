@@ -2,7 +2,13 @@
  * Lets a command make requests to its home. They are the same requests that programs send to `rookery serve`. If
  * another process has the home open, that process answers them.
  */
-import { ClientError, normalizeName, statesEndingWait, unlessAborted } from '../library/helpers.js'
+import {
+  ClientError,
+  normalizeName,
+  parseEnteredInvite,
+  statesEndingWait,
+  unlessAborted,
+} from '../library/helpers.js'
 import {
   givenOrStoredInvite,
   type Home,
@@ -48,6 +54,8 @@ export interface HomeCallsOptions {
    * one.
    */
   readonly staysAs?: string
+  /** A new invite to connect with, since the stored one may list only nodes that are lost. It is not saved. */
+  readonly invite?: string | undefined
   /** Receives warnings, which would otherwise be printed on stderr. */
   readonly onWarning?: (sentence: string) => void
 }
@@ -227,7 +235,7 @@ function openLocalHome(context: CommandContext, needs: HomeCallsOptions): Promis
     async choose(home: Home) {
       const invite = givenOrStoredInvite(
         home.setting('invite'),
-        undefined,
+        needs.invite === undefined ? undefined : parseEnteredInvite(needs.invite),
         createInviteErrors(home),
       )
       // A command that stays offline needs no mixnet, so its mixnet options are ignored.

@@ -19,10 +19,10 @@ export async function printCurrentInvite(context: CommandContext): Promise<ExitC
   if (invite === undefined) {
     throw new HomeError('missing', 'You have not joined a federation yet. Run: rookery init INVITE')
   }
-  const { federationId, addresses } = parseInvite(invite)
-  const text = formatInvite({ federationId, addresses })
+  const { federationId, recoveryId, addresses } = parseInvite(invite)
+  const text = formatInvite({ federationId, recoveryId, addresses })
   const few = addresses.slice(0, shortAddressesMax)
-  const short = formatShortInvite({ federationId, addresses: few })
+  const short = formatShortInvite({ federationId, recoveryId, addresses: few })
   context.print({ ok: true, invite: text, ...(short && { short }) }, [text])
   if (short !== undefined && !context.options.json) showShortInvite(context, short)
   return exitCodes.ok

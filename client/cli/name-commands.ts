@@ -11,6 +11,7 @@ import { presenceToJson } from '../rpc/answers/node-data.js'
 import { exclusiveAccessError, runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import type { ResultOf } from '../rpc/server/methods.js'
+import { formatRecoveryStatus } from '../tui/text/federation-recovery.js'
 import { formatLabelValueTable } from '../tui/text/table.js'
 import type { CommandContext } from './command-context.js'
 import { confirmRetirement } from './confirm-retirement.js'
@@ -44,11 +45,16 @@ export async function runInitCommand(context: CommandContext, input: string): Pr
 }
 
 function joinFederation(context: CommandContext, newInvite: string): Promise<ExitCode> {
-  return withConnectedClient(context, { newInvite }, async ({ client, home, connectMs }) => {
+  return withConnectedClient(context, { newInvite }, async (opened) => {
+    const { client, home, connectMs } = opened
     context.feedback.doing('Looking for more nodes')
     const { signal, options } = context
     const nodes = await client.nodes({ timeoutMs: options.timeoutMs, signal })
     const { manifest } = newestManifestOf(client.manifests)
+    const recovery = await (await opened.activeName()).federationRecovery.status()
+    const isPending = recovery.pending.length > 0
+    const hasRecovery = isPending || recovery.accepted || recovery.nodesNeedingInvite > 0
+    const recoveryLines = hasRecovery ? formatRecoveryStatus(recovery, 'rookery federation') : []
     const data = {
       ok: true,
       home: home.folder,
@@ -58,6 +64,7 @@ function joinFederation(context: CommandContext, newInvite: string): Promise<Exi
       quorum: manifest.quorum,
       nodes: nodes.map(presenceToJson),
       connectMs: roundToTenth(connectMs),
+      ...(hasRecovery && { federationRecovery: recovery }),
     }
     saveInviterNameFromLink(home.folder, newInvite)
     context.feedback.done()
@@ -69,10 +76,12 @@ function joinFederation(context: CommandContext, newInvite: string): Promise<Exi
         ['home', data.home],
         ['verified', 'yes: the list of members matches the federation id of the invite'],
       ]),
-      addHomeOption('Next: rookery register NAME', context.options.typedHome),
+      ...[...recoveryLines, ...(isPending ? [] : ['Next: rookery register NAME'])].map((line) =>
+        addHomeOption(line, options.typedHome),
+      ),
     ])
     showPublicNameNotice(context)
-    return exitCodes.ok
+    return isPending ? exitCodes.undecided : exitCodes.ok
   })
 }
 
@@ -234,11 +243,16 @@ function printLookupResult(
     return exitCodes.notFound
   }
   const lines = formatCertificateTable(found, quorum)
-  if (!found.settled) {
+  const isUndecided = found.pinned === 'conflict' || found.pinned === 'recovery-pending'
+  if (isUndecided) {
+    const warning = `Warning: this is the registration that this device knew before the federation's recovery. Review it: rookery federation show ${name}`
+    context.feedback.show(addHomeOption(warning, context.options.typedHome))
+  } else if (!found.settled) {
     context.feedback.show('Warning: no node is up to date. This registration may be outdated.')
   }
   if (status === 'held') context.print(data, lines)
   else context.print(data, [...lines, `'${name}' is retired. Nobody has it now.`])
+  if (isUndecided) return exitCodes.undecided
   return status === 'held' ? exitCodes.ok : exitCodes.notFound
 }
 

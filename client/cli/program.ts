@@ -12,6 +12,7 @@ import {
 import { runCommandLine } from './command-line.js'
 import type { DefinitionContext } from './definition-context.js'
 import type { ExitCode } from './exit-codes.js'
+import { defineFederationCommand } from './federation-definitions.js'
 import { moveOptionsBeforeText, type SplitCommandLine } from './free-text.js'
 import {
   addGlobalOptions,
@@ -27,7 +28,7 @@ import { defineWebCommand } from './web-definitions.js'
 
 const epilogue = `Exit codes: 0 done, 1 refused or failed, 2 wrong usage, 3 name not found,
 4 name taken, 5 no answer in time, 6 verification failed, 7 saved and sent
-later, 130 Ctrl-C.
+later, 8 a federation recovery needs your decision, 130 Ctrl-C.
 
 You can also set each option in the environment: ROOKERY_HOME, ROOKERY_MIXNET,
 ROOKERY_MIXNET_API, ROOKERY_GATEWAY, ROOKERY_TLS, ROOKERY_TRAFFIC,
@@ -94,7 +95,10 @@ async function runFederationProgram(
   }
   const context: DefinitionContext = { env, running, run, text, exportToStdout }
   const names = defineNameCommands(addGlobalOptions(yargs([...argv]), env), context)
-  const all = defineWebCommand(defineMessagingCommands(names, context), context)
+  const all = defineWebCommand(
+    defineFederationCommand(defineMessagingCommands(names, context), context),
+    context,
+  )
     .command(createCompletionCommand('rookery', terminal.write))
     .example('$0 init rookery:…', 'join a federation on the public Nym network')
     .example('$0 register alice', 'register a name; asks for a passphrase')

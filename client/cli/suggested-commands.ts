@@ -25,6 +25,7 @@ const commands = [
   ...['group', 'contacts', 'devices', 'server', 'home', 'profile', 'poll', 'pass'].map(
     (family) => `${family} [a-z]+`,
   ),
+  'federation [a-z-]+',
 ]
 
 /**

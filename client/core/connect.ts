@@ -282,7 +282,7 @@ function createClient(context: Context, { exchange, until, assurance, close }: C
     lookup: async (text, call = {}) => {
       const lookupName =
         (call.assurance ?? assurance) === 'quorum'
-          ? (await import('./names/quorum.js')).lookupWithQuorum
+          ? (await import('./federation-recovery/pins.js')).lookupWithQuorumKeepingPins
           : lookup
       const name = normalizeName(text)
       const deadline = until(call)

@@ -33,6 +33,11 @@ export type ClientErrorCode =
    * tolerates.
    */
   | 'contradiction'
+  /**
+   * The federation was recovered after it lost its quorum, and the call needs a decision of the user. `details.recovery`
+   * says which.
+   */
+  | 'federation-recovery'
   /** The name is registered to another owner (`details.holder`). */
   | 'taken'
   /** The name is not registered. */
@@ -77,6 +82,11 @@ export interface ClientErrorDetails {
   readonly quorum?: QuorumView
   /** The key of a home node that was not removed from the name because it does not respond. */
   readonly silentNode?: Uint8Array
+  /**
+   * For `federation-recovery`: a recovery waits to be accepted (`offered`), only an invite can vouch for it
+   * (`needs-invite`), or the recovered directory contradicts the name's pinned registration (`conflict`).
+   */
+  readonly recovery?: 'offered' | 'needs-invite' | 'conflict'
 }
 
 /**

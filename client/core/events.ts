@@ -2,6 +2,7 @@
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Verified } from '../../proto/signatures/signatures.js'
 import type { ClientError } from './errors.js'
+import type { FederationRecoveryEvent } from './federation-recovery/types.js'
 import type { Holder } from './names/quorum-view.js'
 
 /** An event that a client emits while it talks to nodes. `kind` identifies the event. */
@@ -47,6 +48,7 @@ export type ClientEvent =
   | { readonly kind: 'expiring'; readonly sessionSeconds: number }
   /** An envelope could not be processed. It stays in the mailbox; if it was sent directly, it is lost. */
   | { readonly kind: 'not-taken'; readonly messageId: Uint8Array; readonly reason: unknown }
+  | FederationRecoveryEvent
 
 /** The step that a call about a name has reached. */
 export type Stage = 'asking' | 'looking-up' | 'working' | 'registering' | 'waiting-for-decision'

@@ -66,6 +66,7 @@ export interface Keys {
 export interface Memory {
   /** Returns the stored manifests, genesis first, or an empty list if there are none yet. */
   loadManifests(): Promise<readonly CertifiedManifest[]>
+  /** Replaces the stored manifests. After a federation recovery, the new chain can be shorter than the stored one. */
   saveManifests(chain: readonly CertifiedManifest[]): Promise<void>
   /** Returns the stored presences of known nodes. */
   loadNodes(): Promise<readonly Presence[]>
@@ -83,6 +84,12 @@ export interface Memory {
    * out of order.
    */
   saveCertificate(certificate: Certificate): Promise<void>
+  /**
+   * Replaces a certificate from before a federation recovery, whatever the sequence numbers, or deletes it if `next` is
+   * undefined. It does nothing unless `pinned` is still the stored one. If a store omits this method, its user cannot
+   * accept a name that a recovery has set back.
+   */
+  replaceCertificate?(pinned: Certificate, next: Certificate | undefined): Promise<void>
   /**
    * Returns the name's draft, a signed registration that is not decided yet. The client saves it before sending it, and
    * resends the same bytes until the outcome is known, since two different claims by one owner would compete with each

@@ -52,6 +52,12 @@ export function createInMemoryStore(): Memory {
       if (known !== undefined && known.registration.sequence >= sequence) return
       certificates.set(name, certificate)
     },
+    replaceCertificate: async (pinned, next) => {
+      const { name } = pinned.registration
+      if (certificates.get(name) !== pinned) return
+      if (next === undefined) certificates.delete(name)
+      else certificates.set(name, next)
+    },
     loadDraft: async (name) => drafts.get(name),
     saveDraft: async (draft) => {
       drafts.set(draft.name, draft)

@@ -79,6 +79,12 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
   const homeNodeMaintenance = createHomeNodeMaintenance(activeName, deps)
   activeName.addBackgroundTask(companion)
   activeName.addBackgroundTask(homeNodeMaintenance)
+  const recoveries = async () =>
+    (await import('./federation-recovery/recovery-api.js')).createRecoveryApi({
+      activeName,
+      storage,
+      repairHomeNodes: homeNodeMaintenance.check,
+    })
   const rookery: Rookery = {
     get name() {
       return activeName.name
@@ -153,6 +159,13 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     profiles: createProfilesApi(messenger, readOnlyMessenger),
     devices: createDevicesApi({ activeName, place: storage, federationId, tell: listeners.tell }),
     homeNodes: createHomeNodesApi(activeName, storage.keys),
+    federationRecovery: {
+      status: async () => (await recoveries()).status(),
+      check: async (call) => (await recoveries()).check(call),
+      accept: async (fingerprint, call) => (await recoveries()).accept(fingerprint, call),
+      acceptName: async (name) => (await recoveries()).acceptName(name),
+      repeatChanges: async (name, call) => (await recoveries()).repeatChanges(name, call),
+    },
     polls,
     passes: createPassesApi({ activeName, place: storage, whileOpen }),
     traffic: trafficControl && createTrafficApi(trafficControl),

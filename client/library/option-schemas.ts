@@ -68,6 +68,8 @@ const optionsByCall = {
   readingTexts: { before: count },
   waiting: { signal },
   recovering: { ...timed, name: text },
+  checkingRecovery: { ...timed, invite: text, name: text },
+  repeating: { ...timed, invitation: text },
   losing: { ...changing, backup: object, passphrase: text },
   profile: { displayName: text, picture: bytes },
   creatingGroup: { hasAdmins: yesOrNo },

@@ -20,6 +20,7 @@ import type { TextPage, TextsOptions } from '../messaging/store/bare-texts.js'
 import type { TrafficMode } from '../mixnet/traffic-modes.js'
 import type { Contacts, Profiles } from './interface/contacts.js'
 import type { Devices } from './interface/devices.js'
+import type { FederationRecoveries } from './interface/federation-recovery.js'
 import type { Groups } from './interface/groups.js'
 import type { HomeNodes } from './interface/home-nodes.js'
 import type {
@@ -247,6 +248,8 @@ export interface Rookery {
   readonly devices: Devices
   /** Lists and changes the nodes that store messages for the active name. */
   readonly homeNodes: HomeNodes
+  /** The user's decisions after the federation has lost its quorum and was recovered. */
+  readonly federationRecovery: FederationRecoveries
   /** Secret votes, in which every name of the federation has one ballot. */
   readonly polls: Polls
   /** Anonymous daily passes, with which a service admits each user once a day without learning their name. */
@@ -380,7 +383,8 @@ export interface Rookery {
 
   /**
    * Returns an invite with which others can join the federation. It lists up to four current members, as far as this
-   * device knows them. It sends no request, and also works offline.
+   * device knows them, and names the federation recovery that this home has accepted, if any. It sends no request, and
+   * also works offline.
    * @throws ClientError `unreachable` if this home has never connected
    */
   invite(): Promise<string>

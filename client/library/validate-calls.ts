@@ -17,6 +17,7 @@ import {
 import { ClientError } from '../core/errors.js'
 import type { Contacts, Profiles } from './interface/contacts.js'
 import type { Devices } from './interface/devices.js'
+import type { FederationRecoveries } from './interface/federation-recovery.js'
 import type { Groups } from './interface/groups.js'
 import type { HomeNodes } from './interface/home-nodes.js'
 import type { IncomingMessage } from './interface/messages.js'
@@ -144,6 +145,14 @@ const homeNodesMethods: MethodSchemas<HomeNodes> = {
   move: { from: bytesOrCallback, options: optionsSchemaOf('moving') },
 }
 
+const federationRecoveryMethods: MethodSchemas<FederationRecoveries> = {
+  status: {},
+  check: { options: optionsSchemaOf('checkingRecovery') },
+  accept: { fingerprint: text, ...timed },
+  acceptName: { name: text },
+  repeatChanges: { name: text, options: optionsSchemaOf('repeating') },
+}
+
 const pollsMethods: MethodSchemas<Polls> = {
   checkAge: { options: optionsSchemaOf('checkingAge') },
   create: { question: text, choices: listValidator(text), options: optionsSchemaOf('asking') },
@@ -199,6 +208,11 @@ const userActions = {
     'stopBringing',
   ] satisfies MethodNames<Devices>,
   homeNodes: ['list', 'add', 'remove', 'move'] satisfies MethodNames<HomeNodes>,
+  federationRecovery: [
+    'check',
+    'accept',
+    'repeatChanges',
+  ] satisfies MethodNames<FederationRecoveries>,
   polls: ['checkAge', 'create', 'open', 'vote', 'count'] satisfies MethodNames<Polls>,
   passes: ['create', 'draw'] satisfies MethodNames<Passes>,
 }
@@ -209,6 +223,7 @@ const methodsByNamespace = {
   profiles: profilesMethods,
   devices: devicesMethods,
   homeNodes: homeNodesMethods,
+  federationRecovery: federationRecoveryMethods,
   polls: pollsMethods,
   passes: passesMethods,
 }

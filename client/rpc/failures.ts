@@ -99,8 +99,9 @@ export function toReportableFailure(error: unknown): ReportableFailure | undefin
 }
 
 function errorDetailsToJson({ details }: ClientError) {
-  const { refusal, statement, node, holder, quorum, silentNode } = details
+  const { refusal, statement, node, holder, quorum, silentNode, recovery } = details
   return {
+    ...(recovery && { recovery }),
     ...(quorum && { quorum: quorumViewToJson(quorum) }),
     ...(node && { node }),
     ...(silentNode && { silentNode: bytesToHex(silentNode) }),

@@ -46,6 +46,7 @@ export function createSqliteClientStore(database: HomeDatabase): Memory {
     async saveManifests(chain) {
       const insert = database.prepare('INSERT OR REPLACE INTO manifests VALUES (?, ?)')
       database.transaction(() => {
+        database.prepare('DELETE FROM manifests WHERE epoch >= ?').run(chain.length)
         for (const one of chain) insert.run(one.manifest.epoch, encodeCertifiedManifest(one))
       })()
     },
@@ -89,6 +90,18 @@ export function createSqliteClientStore(database: HomeDatabase): Memory {
            WHERE excluded.sequence > certificates.sequence`,
         )
         .run(name, sequence, encodeCertificate(certificate))
+    },
+    async replaceCertificate(pinned, next) {
+      const { name } = pinned.registration
+      database.transaction(() => {
+        const { changes } = database
+          .prepare('DELETE FROM certificates WHERE name = ? AND content = ?')
+          .run(name, encodeCertificate(pinned))
+        if (changes === 0 || next === undefined) return
+        database
+          .prepare('INSERT INTO certificates VALUES (?, ?, ?)')
+          .run(name, next.registration.sequence, encodeCertificate(next))
+      })()
     },
     async loadDraft(name) {
       const [bytes] = contents('SELECT content FROM drafts WHERE name = ?', name)

@@ -3,11 +3,12 @@
 import { normalizeName } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
+import { runFederationCommand } from './federation-command.js'
 import type { Command } from './message-commands.js'
 import type { SubmitResult } from './terminal/chat-port.js'
 
 export const conversationHelp = `/mute, /unmute, /pin, /unpin, /archive, /delete-chat  for this conversation; /block, /unblock  a person
-/let-in NAME, /turn-away NAME  somebody who asks to join this group`
+/let-in NAME, /turn-away NAME  somebody who asks to join this group; /federation  review a recovery of the federation`
 
 /**
  * The result of a command: a notice to show, or the instruction to quit because the conversation was archived or
@@ -23,7 +24,7 @@ type CommandOutcome = string | { readonly wish: SubmitResult }
 export function runConversationCommand(
   { ask }: HomeCalls,
   conversation: string,
-  { word, argument }: Command,
+  { word, argument, rest }: Command,
 ): Promise<CommandOutcome> | undefined {
   const isDirect = conversation.startsWith('@')
   const targetName = () => {
@@ -57,6 +58,7 @@ export function runConversationCommand(
       await ask('deleteConversation', { conversation })
       return { wish: 'quit' }
     },
+    '/federation': () => runFederationCommand({ ask }, rest),
     async '/let-in'() {
       const params = joinRequestParams()
       await ask('groups.letIn', params)

@@ -13,6 +13,7 @@ import { awaitIgnoringAbort, type HomeCalls } from '../rpc/home-calls.js'
 import type { HomeEvent } from '../rpc/server/home-events.js'
 import type { ResultOf } from '../rpc/server/methods.js'
 import { conversationHelp, runConversationCommand } from './conversation-commands.js'
+import { withChatCommands } from './federation-command.js'
 import {
   availableCommandsHint,
   type Command,
@@ -197,7 +198,7 @@ class ConversationViewModel implements ConversationView {
   }
 
   showWarning(noticeText: string): void {
-    this.showNotice(noticeText, { isAlarming: true })
+    this.showNotice(withChatCommands(noticeText), { isAlarming: true })
   }
 
   showNotice(noticeText: string, { isAlarming = false } = {}): ChatItem {

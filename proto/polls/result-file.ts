@@ -3,6 +3,7 @@
  * ballots, and each member's list of the ballots that it held at the end. See docs/protocol/polls.md, "The result
  * file".
  */
+
 import { base64 } from '@scure/base'
 import { hasBit, packIndicesIntoBitSet } from '../basics/bits.js'
 import { bytesToHex, compareBytes, equalBytes } from '../basics/bytes.js'
@@ -12,12 +13,12 @@ import {
   type CertifiedManifest,
   decodeCertifiedManifest,
   encodeCertifiedManifest,
-  extendChain,
   type Manifest,
   type ManifestChain,
   newestManifestOf,
   verifyGenesisAndStartChain,
 } from '../members/manifest.js'
+import { extendChainTrustingRecovery, recoverySignersOf } from '../members/recovery.js'
 import type { SignatureVerifier } from '../signatures/signatures.js'
 import {
   type Ballot,
@@ -162,12 +163,19 @@ function readBallotList(value: unknown, ids: readonly Uint8Array[]): SignedBallo
 
 /**
  * Verifies a result except for its ballots, which take longer and are verified with `isValidBallot`.
+ * @param recoveryId The recovery that the reader's invite names, if any.
  * @returns The manifest whose members have signed the result.
  * @throws RefusedError
  */
-export function verifyPollResult(result: PollResult, signatures: SignatureVerifier): Manifest {
+export function verifyPollResult(
+  result: PollResult,
+  signatures: SignatureVerifier,
+  recoveryId?: Uint8Array,
+): Manifest {
   const { manifests, file, lists } = result
-  const { manifest } = newestManifestOf(verifyManifestChain(manifests, signatures))
+  const chain = verifyManifestChain(manifests, signatures)
+  expectTrustedRecoveries(chain, recoveryId)
+  const { manifest } = newestManifestOf(chain)
   verifyPollFile(file, manifest, signatures)
   for (const list of lists) {
     if (isBallotListSigned(file, manifest, list, signatures)) continue
@@ -184,7 +192,25 @@ function verifyManifestChain(
   const [genesis, ...others] = manifests
   if (genesis === undefined) throw malformedError('The manifests are missing.')
   const first = verifyGenesisAndStartChain(genesis, genesis.manifest.federationId, signatures)
-  return others.reduce((chain, next) => extendChain(chain, next, signatures), first)
+  return others.reduce((chain, next) => extendChainTrustingRecovery(chain, next, signatures), first)
+}
+
+/**
+ * Checks that each recovery of a chain is signed by a quorum, or is bound by the one that the reader trusts. Anyone
+ * could otherwise append members of their own, and forge a result with the id of a real federation.
+ */
+function expectTrustedRecoveries(chain: ManifestChain, recoveryId: Uint8Array | undefined): void {
+  const trustedEpoch = chain.findIndex(
+    ({ recovery }) => recovery && recoveryId && equalBytes(recovery.id, recoveryId),
+  )
+  for (const [epoch, { recovery }] of chain.entries()) {
+    const before = chain[epoch - 1]?.manifest
+    if (recovery === undefined || before === undefined || epoch <= trustedEpoch) continue
+    if (recoverySignersOf(recovery, before).support === 'quorum') continue
+    throw malformedError(
+      'This poll was held by a successor of the federation. To count it, give an invite that names that successor.',
+    )
+  }
 }
 
 export function isBallotListSigned(

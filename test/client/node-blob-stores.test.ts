@@ -6,6 +6,7 @@ import { randomBytes } from 'node:crypto'
 import t from 'tap'
 import { connect, contextOf } from '../../client/core/connect.js'
 import { deadlineIn } from '../../client/core/deadlines.js'
+import { createRecoveryState } from '../../client/core/federation-recovery/state.js'
 import { KnownNodes } from '../../client/core/nodes/known-nodes.js'
 import { NodeClocks } from '../../client/core/nodes/node-clocks.js'
 import {
@@ -67,6 +68,7 @@ async function answersOf(versions: Readonly<Record<string, number>>) {
     greetings: new SharedWork(),
     clocks,
     chain: undefined,
+    recovery: createRecoveryState(portableSignatures),
   }
   return { asked, answers: new VerifiedAnswers(deps, learned) }
 }

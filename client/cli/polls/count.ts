@@ -24,18 +24,20 @@ export interface CountOptions {
   readonly save: string | undefined
   /** Whether to overwrite an existing file. */
   readonly force: boolean
+  /** The invite that vouches for a federation recovery in the result files. */
+  readonly invite?: string | undefined
 }
 
 export function countPollVotes(
   context: CommandContext,
-  { as, polls, save, force }: CountOptions,
+  { as, polls, save, force, invite }: CountOptions,
 ): Promise<ExitCode> {
   const pathOf = (typed: string) => resolve(context.terminal.folder, expandTilde(typed))
   const target = save === undefined ? undefined : { path: pathOf(save), replace: force }
   if (target !== undefined) assertWritableTarget(target)
   const [link = '', ...others] = polls
   if (!polls.some((one) => one.toLowerCase().includes('rookery-poll:'))) {
-    return countVotesFromResultFiles(context, polls.map(pathOf), target)
+    return countVotesFromResultFiles(context, polls.map(pathOf), target, invite)
   }
   if (others.length > 0) throw new UsageError('Give one link, or result files.')
   return withHomeCalls(context, { as }, async ({ ask }) => {
@@ -49,13 +51,16 @@ async function countVotesFromResultFiles(
   context: CommandContext,
   paths: readonly string[],
   target: FileTarget | undefined,
+  invite: string | undefined,
 ): Promise<ExitCode> {
   const texts = paths.map((path) =>
     readTextFile(path, { what: `The result file ${path}`, bytesMax: countFileBytesMax }),
   )
   context.feedback.doing('Verifying the ballots')
   const { mergePollFiles } = await import('../../library/index.js')
-  const merged = await withUsageErrors(() => mergePollFiles(texts)).finally(context.feedback.done)
+  const merged = await withUsageErrors(() => mergePollFiles(texts, { invite })).finally(
+    context.feedback.done,
+  )
   if (target !== undefined) await writeTextFile(target, merged.fileText())
   return printPollCount(context, merged.count, target?.path)
 }

@@ -82,6 +82,12 @@ function definePollCommand(y: GlobalArgv, { env, running, run }: DefinitionConte
               coerce: lastOptionValue<string | undefined>,
               describe: 'write a result file that anybody can verify',
             })
+            .option('invite', {
+              type: 'string',
+              requiresArg: true,
+              coerce: lastOptionValue<string | undefined>,
+              describe: 'with result files: your invite, if the federation has a successor',
+            })
             .option('force', booleanFlagOption('with --save: overwrite an existing file')),
         (o) => run(loadCount().then((m) => m.countPollVotes(running(o), { ...o, save: o.save }))),
       )

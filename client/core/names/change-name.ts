@@ -393,7 +393,7 @@ async function requireOwnedName(
   return { certificate, owner: await requireSigner(keys, holder.ownerKey, name, holder) }
 }
 
-async function signAndSubmitRegistration(
+export async function signAndSubmitRegistration(
   context: Context,
   intent: RegistrationIntent,
   node: IntroducedNode,
@@ -415,7 +415,7 @@ async function signAndSubmitRegistration(
  * Only a verified certificate with the same or a higher sequence number lets us delete the draft. A refusal comes from
  * a single node: if we deleted the draft because of it, the next attempt would sign a competing registration.
  */
-async function submitDraftResigningIfOld(
+export async function submitDraftResigningIfOld(
   context: Context,
   first: Registration,
   previous: Certificate | undefined,

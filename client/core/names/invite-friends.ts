@@ -8,6 +8,7 @@ import {
 } from '../../../proto/invites/invitation-code.js'
 import { formatInvite, withInvitationCode } from '../../../proto/invites/invite.js'
 import { invitationSecretBytes } from '../../../proto/limits.js'
+import { newestRecoveryOf } from '../../../proto/members/recovery.js'
 import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
@@ -42,10 +43,13 @@ export async function createFriendInviteLinks(
   if (found.status !== 'held')
     throw new ClientError('unknown-name', { code: 'name-not-registered', name })
   const { policy } = federation.newest
-  const federationId = federation.id
+  const ids = {
+    federationId: federation.id,
+    recoveryId: newestRecoveryOf(federation.chain)?.recovery.id,
+  }
   const current = selectInviteAddresses(federation.knownNodes, federation.newest)
   if (!policy.isByInvitation) {
-    const invite = formatInvite({ federationId, addresses: current })
+    const invite = formatInvite({ ...ids, addresses: current })
     return { links: Array.from({ length: count }, () => invite), left: undefined }
   }
   const secrets = Array.from({ length: count }, () => random(invitationSecretBytes))
@@ -60,7 +64,7 @@ export async function createFriendInviteLinks(
         // The node that vouches for the codes comes first. Another member can tell its new address if it moves.
         const preferred = new Set([node.address, ...current])
         const addresses = [...preferred].slice(0, codeInviteAddressesMax)
-        const invite = formatInvite({ federationId, addresses })
+        const invite = formatInvite({ ...ids, addresses })
         const codes = secrets.map((secret) => formatInvitationCode(secret, nodeKey))
         return { links: codes.map((code) => withInvitationCode(invite, code)), left }
       })

@@ -2,6 +2,7 @@
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
+import { firstValidEpochOf } from '../../../proto/members/manifest.js'
 import type { SignedNameAbsence } from '../../../proto/names/absence.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import { parseTypedName } from '../../../proto/names/names.js'
@@ -44,6 +45,12 @@ export interface FoundName extends LookupResultBase {
   readonly formerHolder: Holder | undefined
   /** False if the client found no node that has caught up with its epoch, so the registration may be outdated. */
   readonly settled: boolean
+  /**
+   * Set if this is the registration that the client had stored, because a federation recovery waits for the user's
+   * decision (`recovery-pending`), the recovered directory contradicts it (`conflict`), or no node confirmed or refuted it
+   * (`unconfirmed`). `settled` is then false.
+   */
+  readonly pinned?: 'recovery-pending' | 'conflict' | 'unconfirmed'
 }
 
 /** The result of a lookup for a name that is not registered. The node that was asked has signed this as `absence`. */
@@ -106,7 +113,7 @@ export async function lookup(
 }
 
 function isFromUnsettledNode(found: LookupResult): found is FoundName {
-  return 'settled' in found && !found.settled
+  return 'settled' in found && !found.settled && (found.pinned ?? 'unconfirmed') === 'unconfirmed'
 }
 
 /**
@@ -149,6 +156,7 @@ export async function fetchVerifiedLookup(
   name: string,
   deadline: Deadline,
 ): Promise<NodeLookupResponse> {
+  await federation.answers.assertSameRecoveries(node, deadline)
   const { requestId, body } = await federation.ask(node, { kind: 'lookup', name }, deadline)
   if (body.outcome === 'absent') {
     const question = { name, requestId, nodeKey: presence.nodeKey, node }
@@ -170,10 +178,42 @@ export async function fetchVerifiedLookup(
 
 /**
  * Looks up a name at one node, and rejects a response that is older than a certificate that this client has already
- * verified.
- * @throws ClientError `outdated`
+ * verified. Around a federation recovery, the result may be that certificate, unless `allowsPin` is false.
+ * @throws ClientError `outdated`, `federation-recovery`
  */
 export async function lookupAtNodeRejectingStale(
+  context: Context,
+  introduced: IntroducedNode,
+  name: string,
+  deadline: Deadline,
+  { allowsPin = true } = {},
+): Promise<LookupResult> {
+  try {
+    return await lookupAtNodeAndStore(context, introduced, name, deadline)
+  } catch (error) {
+    if (!(error instanceof ClientError && error.details.recovery)) throw error
+    const interrupted = { name, node: introduced.address, error, allowsPin }
+    return (await loadPinRules()).continueLookup(context, interrupted, deadline)
+  }
+}
+
+const loadPinRules = () => import('../federation-recovery/pins.js')
+
+/**
+ * Whether a node's answer may replace a stored certificate from before a federation recovery.
+ * @throws ClientError `federation-recovery` if it contradicts such a certificate
+ */
+async function replacesEarlierPin(
+  context: Context,
+  pinned: Certificate,
+  current: Verified<Certificate> | undefined,
+  node: string,
+): Promise<boolean> {
+  if (firstValidEpochOf(context.federation.chain) === 0) return false
+  return (await loadPinRules()).mayReplaceEarlierPin(context, pinned, current, node)
+}
+
+async function lookupAtNodeAndStore(
   context: Context,
   introduced: IntroducedNode,
   name: string,
@@ -201,17 +241,21 @@ export async function settledLookupAt(
   name: string,
   deadline: Deadline,
 ): Promise<LookupResult> {
-  const found = await lookupAtNodeRejectingStale(context, node, name, deadline)
+  const found = await lookupAtNodeRejectingStale(context, node, name, deadline, {
+    allowsPin: false,
+  })
   if (isFromUnsettledNode(found)) throw nodeNotUpToDateError(found)
   return found
 }
 
 async function assertNoStoredCertificate(
-  { memory }: Context,
+  context: Context,
   name: string,
   node: string,
 ): Promise<void> {
-  if ((await memory.loadCertificate(name)) === undefined) return
+  const known = await context.memory.loadCertificate(name)
+  if (known === undefined) return
+  await replacesEarlierPin(context, known, undefined, node)
   const message = `The node says that '${name}' is free, but a certificate for it has been verified here before.`
   throw new ClientError('outdated', message, { node })
 }
@@ -242,16 +286,18 @@ export async function verifyAndStoreCertificate(
  * Stores a certificate, which must not be older than the stored one. Emits `key-changed` if the owner key has changed
  * to one that is not ours.
  * @returns The previous owner, if the event was emitted.
- * @throws ClientError `outdated`, `contradiction`
+ * @throws ClientError `outdated`, `contradiction`, `federation-recovery`
  */
 export async function storeNewestCertificate(
-  { memory, keys, tell }: Context,
+  context: Context,
   certificate: Verified<Certificate>,
   node: string,
 ): Promise<Holder | undefined> {
+  const { memory, keys, tell } = context
   const { name, ownerKey } = certificate.registration
   const known = await memory.loadCertificate(name)
-  assertNotOlder(certificate, known, node)
+  const isReplaced = known && (await replacesEarlierPin(context, known, certificate, node))
+  if (!isReplaced) assertNotOlder(certificate, known, node)
   const isChanged =
     known !== undefined &&
     !equalBytes(known.registration.ownerKey, ownerKey) &&
@@ -259,6 +305,7 @@ export async function storeNewestCertificate(
   const formerHolder = isChanged ? holderOf(known) : undefined
   // Emit before saving: once the certificate is stored, the change cannot be detected again.
   if (formerHolder) tell({ kind: 'key-changed', name, formerHolder, holder: holderOf(certificate) })
+  if (isReplaced) await memory.replaceCertificate?.(known, certificate)
   await memory.saveCertificate(certificate)
   return formerHolder
 }

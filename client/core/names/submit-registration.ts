@@ -247,7 +247,9 @@ async function verifyAndStorePushedCertificate(
     )
     return seen.certificate
   } catch (error) {
-    if (error instanceof ClientError && error.code === 'misbehaviour') return undefined
+    const isInvalid =
+      error instanceof ClientError && ['misbehaviour', 'outdated'].includes(error.code)
+    if (isInvalid) return undefined
     throw error
   }
 }

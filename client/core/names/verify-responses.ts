@@ -36,6 +36,7 @@ function blameNodeOnFailure<T>(
  * Verifies a node's manifests and appends them to the known chain. Without a known chain they must begin with the
  * genesis, which must hash to the federation id. Manifests of known epochs must equal the known ones.
  * @param node The node's mixnet address, for error messages.
+ * @param extend Verifies and appends one manifest. The default refuses a federation recovery.
  * @throws ClientError `misbehaviour` (manifest)
  */
 export function verifyAndExtendChain(
@@ -44,6 +45,7 @@ export function verifyAndExtendChain(
   federationId: Uint8Array,
   signatures: SignatureVerifier,
   node: string,
+  extend = extendChain,
 ): ManifestChain {
   return blameNodeOnFailure(node, 'manifest', () => {
     let chain = known
@@ -53,7 +55,7 @@ export function verifyAndExtendChain(
         chain =
           chain === undefined
             ? verifyGenesisAndStartChain(one, federationId, signatures)
-            : extendChain(chain, one, signatures)
+            : extend(chain, one, signatures)
       } else if (!equalBytes(same.manifest.id, one.manifest.id)) {
         throw new RefusedError(
           'malformed',
@@ -113,7 +115,7 @@ export function isMemberInEpoch(nodeKey: Uint8Array, chain: ManifestChain, epoch
 /**
  * Verifies a certificate that a node returned for a name.
  * @returns Undefined if the certificate's epoch is unknown. The caller then fetches the manifests and tries again.
- * @throws ClientError `misbehaviour` (certificate)
+ * @throws ClientError `misbehaviour` (certificate), or `outdated` if it is from before a federation recovery
  */
 export function verifyCertificateFor(
   name: string,
@@ -132,6 +134,7 @@ export function verifyCertificateFor(
   } catch (error) {
     if (!(error instanceof RefusedError)) throw error
     if (error.code === 'unknown-epoch') return undefined
+    if (error.code === 'old-epoch') throw new ClientError('outdated', error.message, { node })
     throw misbehaviour(node, 'certificate', error.message, error)
   }
 }

@@ -16,6 +16,7 @@ import {
 } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import type { Tell } from '../events.js'
+import { createRecoveryState, type RecoveryState } from '../federation-recovery/state.js'
 import {
   addressAgeMsMax,
   deadlineSplitMax,
@@ -87,7 +88,8 @@ export class Federation {
     const chain = await loadStoredChain(memory, invite.federationId, signatures)
     const clocks = new NodeClocks(options.clock)
     const greetings = new SharedWork<IntroducedNode>()
-    const knowledge = { nodes, introduced: new Map(), greetings, clocks, chain }
+    const recovery = createRecoveryState(signatures, invite.recoveryId)
+    const knowledge = { nodes, introduced: new Map(), greetings, clocks, chain, recovery }
     return new Federation(options, knowledge, { isSeparate: false })
   }
 
@@ -144,6 +146,10 @@ export class Federation {
 
   get newest(): Manifest {
     return this.answers.newest
+  }
+
+  get recovery(): RecoveryState {
+    return this.#knowledge.recovery
   }
 
   get nodeShareMs(): number {

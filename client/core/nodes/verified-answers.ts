@@ -5,6 +5,7 @@
 
 import { RefusedError } from '../../../proto/errors.js'
 import {
+  firstValidEpochOf,
   type Manifest,
   type ManifestChain,
   newestManifestOf,
@@ -27,6 +28,7 @@ import type { SignatureVerifier, Verified } from '../../../proto/signatures/sign
 import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { Tell } from '../events.js'
+import type { RecoveryState } from '../federation-recovery/state.js'
 import {
   clockSkewMaxMs,
   clockSkewMs,
@@ -89,6 +91,7 @@ export interface NodeKnowledge {
   readonly greetings: SharedWork<IntroducedNode>
   readonly clocks: NodeClocks
   chain: ManifestChain | undefined
+  readonly recovery: RecoveryState
 }
 
 export interface VerifiedAnswersDeps {
@@ -116,6 +119,8 @@ export interface VerifiedAnswersDeps {
   readonly onLeft: (node: IntroducedNode, deadline: Deadline) => Promise<void>
 }
 
+const loadRecoveryRules = () => import('../federation-recovery/divergent-hello.js')
+
 /**
  * Loads and verifies the stored chain of manifests. Returns undefined if none is stored.
  * @throws ClientError `memory` if the stored chain is damaged or belongs to another federation
@@ -127,8 +132,12 @@ export async function loadStoredChain(
 ): Promise<ManifestChain | undefined> {
   const manifests = await memory.loadManifests()
   if (manifests.length === 0) return undefined
+  // A recovery is stored only after the user has accepted it.
+  const extend = firstValidEpochOf(manifests)
+    ? (await loadRecoveryRules()).extendChainTrustingRecovery
+    : undefined
   try {
-    return verifyAndExtendChain(undefined, manifests, federationId, signatures, 'memory')
+    return verifyAndExtendChain(undefined, manifests, federationId, signatures, 'memory', extend)
   } catch (error) {
     const message =
       'The saved manifests are damaged, or belong to a different federation than the invite.'
@@ -191,12 +200,26 @@ export class VerifiedAnswers {
         const message = `it chooses version ${body.version}, which was not offered.`
         throw misbehaviour(address, 'answer', message)
       }
-      chain = verifyAndExtendChain(chain, body.manifests, federationId, signatures, address)
-      if (body.more && chain.length > before) continue
-      if (body.more) throw misbehaviour(address, 'manifest', 'it promises more and gives none.')
-      const presence = verifyPresenceAt(address, body.self, chain, signatures)
+      const divergent = this.#differsInRecoveries(body, chain)
+        ? await (await loadRecoveryRules()).examineDivergentHello(this.#deps, this.#knowledge, {
+            address,
+            body,
+            known: chain,
+            deadline,
+          })
+        : undefined
+      chain =
+        divergent?.chain ??
+        verifyAndExtendChain(chain, body.manifests, federationId, signatures, address)
+      if (!divergent) {
+        if (body.more && chain.length > before) continue
+        if (body.more) throw misbehaviour(address, 'manifest', 'it promises more and gives none.')
+        this.#knowledge.recovery.divergent.delete(address)
+      }
+      const presence =
+        divergent?.presence ?? verifyPresenceAt(address, body.self, chain, signatures)
       await this.#saveChainIfLonger(chain)
-      await this.#storePresences([presence])
+      if (divergent?.isVouchedFor ?? true) await this.#storePresences([presence])
       const node = this.#recordIntroduction(address, presence, body, roundTripMs)
       if (body.challenges) this.#deps.challenges.storeFromHello(address, body.challenges, askedAtMs)
       const hasMoved = body.timeMs - presence.issuedAtMs > presenceAgeMsMax
@@ -206,6 +229,38 @@ export class VerifiedAnswers {
       return node
     }
     throw misbehaviour(address, 'manifest', 'its chain has no end.')
+  }
+
+  /** Whether a node's newest recovery is not ours. Without a chain, ours is the one that the invite names. */
+  #differsInRecoveries(body: AnswerTo<HelloBody>, chain: ManifestChain | undefined): boolean {
+    const { chain: current = chain, recovery } = this.#knowledge
+    if (current === undefined && recovery.invitedId) return true
+    const ours = current?.[firstValidEpochOf(current)]?.recovery?.id
+    return body.recoveryId?.join() !== ours?.join() || body.manifests.some((one) => one.recovery)
+  }
+
+  /**
+   * Checks that a node has the same recoveries as we do, so that its directory is ours.
+   * @throws ClientError `federation-recovery`, `outdated`, and the errors of `hello`
+   */
+  async assertSameRecoveries(node: string, deadline: Deadline): Promise<void> {
+    const { divergent } = this.#knowledge.recovery
+    // The node's operator may have installed the recovery since the last Hello.
+    if (divergent.get(node) === 'behind') await this.hello(node, deadline)
+    const divergence = divergent.get(node)
+    if (divergence) throw (await loadRecoveryRules()).divergenceError(divergence, node)
+  }
+
+  /** Stores and uses a chain whose recovery the user has accepted. Every node then needs a new introduction. */
+  async adoptRecoveredChain(chain: ManifestChain): Promise<void> {
+    const knowledge = this.#knowledge
+    await this.#deps.memory.saveManifests(chain)
+    knowledge.chain = chain
+    const { offers, conflicts } = knowledge.recovery
+    for (const stale of [knowledge.introduced, offers, conflicts]) stale.clear()
+    for (const node of knowledge.recovery.divergent.keys()) {
+      knowledge.recovery.divergent.set(node, 'behind')
+    }
   }
 
   /**
@@ -246,6 +301,8 @@ export class VerifiedAnswers {
   async #saveChainIfLonger(chain: ManifestChain): Promise<void> {
     const knowledge = this.#knowledge
     if (knowledge.chain !== undefined && chain.length <= knowledge.chain.length) return
+    // A Hello that began before the user accepted a recovery must not undo that.
+    if (firstValidEpochOf(chain) < firstValidEpochOf(knowledge.chain ?? [])) return
     await this.#deps.memory.saveManifests(chain)
     const known = knowledge.chain
     // A concurrent request may have adopted a longer chain meanwhile. Both chains were verified from the same genesis.
@@ -271,9 +328,11 @@ export class VerifiedAnswers {
     deadline: Deadline,
   ): Promise<Verified<Presence>[]> {
     if (nodes.some(({ epoch }) => epoch > this.newest.epoch)) await this.hello(node, deadline)
+    // While a recovery is on offer, its members are the only ones that can be reached.
+    const [chain = this.chain] = this.#knowledge.recovery.offers.values()
     const valid = nodes.flatMap((presence) => {
       try {
-        return [verifyPresenceInChain(presence, this.chain, this.#deps.signatures)]
+        return [verifyPresenceInChain(presence, chain, this.#deps.signatures)]
       } catch (error) {
         if (error instanceof RefusedError) return []
         throw error
@@ -290,6 +349,7 @@ export class VerifiedAnswers {
   async fetchManifestsUpToEpoch(epoch: number, node: string, deadline: Deadline): Promise<void> {
     if (epoch <= this.newest.epoch) return
     await this.hello(node, deadline)
+    await this.assertSameRecoveries(node, deadline)
     if (epoch <= this.newest.epoch) return
     throw misbehaviour(node, 'manifest', `it claims epoch ${epoch}, but has no manifest for it.`)
   }
@@ -333,6 +393,7 @@ export class VerifiedAnswers {
   /** Fetches the node's newer manifests, and repeats a verification that needed the manifest of an unknown epoch. */
   async #retryWithNewManifests<T>(verify: () => T | undefined, node: string, deadline: Deadline) {
     await this.hello(node, deadline)
+    await this.assertSameRecoveries(node, deadline)
     return verify()
   }
 }

@@ -1,6 +1,7 @@
 /** Verifies poll result files offline, and counts their ballots. See docs/protocol/polls.md, "Counting". */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
+import { parseInvite } from '../../../proto/invites/invite.js'
 import { type BallotCount, countBallots } from '../../../proto/polls/counting.js'
 import { type CheckSigners, isValidBallot } from '../../../proto/polls/poll-checks.js'
 import {
@@ -33,13 +34,14 @@ export interface CountedResult {
  */
 export async function countResultFiles(
   fileContents: readonly string[],
-  checks: CountChecks = {},
+  checks: CountChecks & { readonly invite?: string | undefined } = {},
 ): Promise<CountedResult> {
-  const { signatures = portableSignatures, check } = checks
+  const { signatures = portableSignatures, check, invite } = checks
   const yieldIfDue = createEventLoopYielder()
   try {
     const results = fileContents.map((text) => readPollResult(text))
-    const [manifest] = results.map((result) => verifyPollResult(result, signatures))
+    const recoveryId = invite === undefined ? undefined : parseInvite(invite).recoveryId
+    const [manifest] = results.map((result) => verifyPollResult(result, signatures, recoveryId))
     const result = mergePollResults(results)
     const quorum = manifest?.quorum ?? 0
     for (const [i, ballot] of result.ballots.entries()) {

@@ -52,7 +52,7 @@ export function rethrowUnlessNextNodeHelps(error: unknown): ClientError {
  * refusal that this client raised itself.
  */
 function canOtherNodeHelp({ code, details, cause }: ClientError): boolean {
-  if (code === 'refused') return details.node !== undefined
+  if (code === 'refused' || code === 'federation-recovery') return details.node !== undefined
   if (code === 'unreachable') {
     return cause instanceof CarrierError && cause.code === 'invalid-address'
   }
@@ -68,6 +68,7 @@ const failuresByPriority: readonly ((error: ClientError) => boolean)[] = [
   ({ details: { refusal } }) => refusal !== undefined && !nodeConditionCodes.includes(refusal.code),
   ({ code }) => code === 'clock',
   ({ code }) => code === 'refused',
+  ({ code }) => code === 'federation-recovery',
   isNodeTimeout,
   ({ code }) => code === 'timeout',
   ({ code }) => code === 'unreachable',

@@ -1,5 +1,6 @@
 /** Builds the invite that a user passes on, from what the home knows about the federation today. */
 import { formatInvite, parseInvite } from '../../../proto/invites/invite.js'
+import { newestRecoveryOf } from '../../../proto/members/recovery.js'
 import { contextOf } from '../../core/client-context.js'
 import type { Client } from '../../core/connect.js'
 import { selectInviteAddresses } from '../../core/nodes/invite-addresses.js'
@@ -9,7 +10,7 @@ import type { HomeStorage } from './storage-location.js'
 
 /**
  * Returns an invite that lists current members of the home's federation, or undefined if the home has not joined one.
- * It sends no request, and needs no passphrase.
+ * It names the recovery that the home has accepted, and never one that is only pending. It sends no request, and needs no passphrase.
  * @param client The home's client, if it is connected.
  */
 export async function currentInviteOf(
@@ -17,14 +18,21 @@ export async function currentInviteOf(
   client?: Client,
 ): Promise<string | undefined> {
   if (client !== undefined) {
-    const { id: federationId, knownNodes, newest } = contextOf(client).federation
-    return formatInvite({ federationId, addresses: selectInviteAddresses(knownNodes, newest) })
+    const { id: federationId, knownNodes, newest, chain } = contextOf(client).federation
+    const recoveryId = newestRecoveryOf(chain)?.recovery.id
+    return formatInvite({
+      federationId,
+      recoveryId,
+      addresses: selectInviteAddresses(knownNodes, newest),
+    })
   }
   const stored = storage.setting('invite')
-  const newest = (await storage.memory.loadManifests()).at(-1)?.manifest
+  const chain = await storage.memory.loadManifests()
+  const newest = chain.at(-1)?.manifest
   if (stored === undefined || newest === undefined) return stored
   const { federationId, addresses } = parseInvite(stored)
   const ports = { clock: systemClock, random: systemRandom }
   const nodes = await KnownNodes.load(storage.memory, addresses, ports)
-  return formatInvite({ federationId, addresses: selectInviteAddresses(nodes, newest) })
+  const recoveryId = newestRecoveryOf(chain)?.recovery.id
+  return formatInvite({ federationId, recoveryId, addresses: selectInviteAddresses(nodes, newest) })
 }

@@ -1,6 +1,7 @@
 /** Manages several active names that share one storage and one client. Each has its own Rookery. */
 import { normalizeName } from '../../core/names/lookup.js'
 import { assembleRookeryObject } from '../create-rookery.js'
+import { withRecoveryEvents } from '../federation-recovery/follow-recovery.js'
 import { createListeners } from '../listeners.js'
 import type { Rookery } from '../rookery.js'
 import type { ActiveNameDeps } from './active-name.js'
@@ -36,7 +37,7 @@ export function createActiveNames(deps: Omit<ActiveNameDeps, 'listeners' | 'othe
         {
           ...deps,
           options: { ...options, name },
-          listeners: createListeners(options.onEvent),
+          listeners: withRecoveryEvents(createListeners(options.onEvent), deps.client),
           others: { isFree, onClosed: () => opened.delete(entry) },
         },
         names,

@@ -3,12 +3,17 @@
  * it.
  */
 
+import { equalBytes } from '../../../proto/basics/bytes.js'
 import {
   decodeCertifiedManifest,
   encodeCertifiedManifest,
 } from '../../../proto/members/manifest.js'
 import { decodePresence, encodePresence } from '../../../proto/members/presence.js'
-import { decodeCertificate, encodeCertificate } from '../../../proto/names/certificate.js'
+import {
+  type Certificate,
+  decodeCertificate,
+  encodeCertificate,
+} from '../../../proto/names/certificate.js'
 import {
   decodeSignedRegistration,
   encodeSignedRegistration,
@@ -130,6 +135,25 @@ function createDirectoryStore(database: PageDatabase): Memory {
     (await readMetadataValue(database, name)) as Content | undefined
   const save = (name: string, content: unknown) =>
     runWriteTransaction(database, 'facts', (store) => store.put({ name, content }))
+  /** Stores `next` for a name, or deletes its row if that is undefined, in one transaction with the check. */
+  const writeCertificateIf = (
+    { registration: { name } }: Certificate,
+    next: Certificate | undefined,
+    isAllowed: (known: CertificateRow | undefined) => boolean,
+  ) =>
+    runWriteTransaction(database, 'certificates', (store) => {
+      const known: IDBRequest<CertificateRow | undefined> = store.get(name)
+      known.onsuccess = () => {
+        if (!isAllowed(known.result)) return
+        if (next === undefined) store.delete(name)
+        else
+          store.put({
+            name,
+            sequence: next.registration.sequence,
+            content: encodeCertificate(next),
+          })
+      }
+    })
   return {
     loadManifests: async () =>
       ((await load<Uint8Array[]>('manifests')) ?? []).map(decodeCertifiedManifest),
@@ -144,16 +168,18 @@ function createDirectoryStore(database: PageDatabase): Memory {
       )
       return row && decodeCertificate(row.content)
     },
-    saveCertificate(certificate) {
-      const { name, sequence } = certificate.registration
-      const row: CertificateRow = { name, sequence, content: encodeCertificate(certificate) }
-      return runWriteTransaction(database, 'certificates', (store) => {
-        const known: IDBRequest<CertificateRow | undefined> = store.get(name)
-        known.onsuccess = () => {
-          if (known.result === undefined || known.result.sequence < sequence) store.put(row)
-        }
-      })
-    },
+    saveCertificate: (certificate) =>
+      writeCertificateIf(
+        certificate,
+        certificate,
+        (known) => known === undefined || known.sequence < certificate.registration.sequence,
+      ),
+    replaceCertificate: (pinned, next) =>
+      writeCertificateIf(
+        pinned,
+        next,
+        (known) => known !== undefined && equalBytes(known.content, encodeCertificate(pinned)),
+      ),
     async loadDraft(name) {
       const bytes = await load<Uint8Array>(`draft ${name}`)
       return bytes && decodeSignedRegistration(bytes)

@@ -9,6 +9,8 @@ export interface CountOptions {
    * takes a tenth of the time. It must agree with `FastAggregateVerify` of the BLS signatures that Ethereum uses.
    */
   readonly check?: CheckSigners | undefined
+  /** Your invite. It is needed for a poll after a federation recovery that fewer than a quorum have signed. */
+  readonly invite?: string | undefined
 }
 
 /**

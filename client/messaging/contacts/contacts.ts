@@ -11,6 +11,7 @@ import type { Contact } from '../events.js'
 import { syncGroupsWithRegistration } from '../groups/pending-changes.js'
 import { unlistedTimesFieldAfter, withLostEarlier } from '../groups/removed-senders.js'
 import type { RecipientInfo } from '../mail/mail.js'
+import { isLaterRegistration, positionOf } from '../mail/registration-order.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -30,12 +31,12 @@ export function pinOwnerKeyIfNewContact(
   if (transaction.find('contacts', name) !== undefined) return
   const addressee = deps.nameCache.cachedRegistrationOf(name)
   if (addressee === undefined) return
-  const { ownerKey, sequence, devices } = addressee
+  const { ownerKey, devices } = addressee
   transaction.put('contacts', {
     key: name,
     pinnedKey: ownerKey,
     ownerKey,
-    sequence,
+    ...positionOf(addressee),
     devices,
     firstSeenMs: deps.clock.nowMs(),
     addresses: {},
@@ -51,12 +52,12 @@ export async function applyContactRegistration(
   deps: MessengerDeps,
   addressee: RecipientInfo,
 ): Promise<void> {
-  const { name, sequence } = addressee
+  const { name } = addressee
   const known = deps.transactions.find('contacts', name)
-  if (known === undefined || sequence <= known.sequence) return
+  if (known === undefined || !isLaterRegistration(addressee, known)) return
   await deps.transactions.step(async (transaction) => {
     const before = transaction.find('contacts', name)
-    if (before === undefined || sequence <= before.sequence) return
+    if (before === undefined || !isLaterRegistration(addressee, before)) return
     const { ownerKey, devices, issuedAtMs } = addressee
     // A change of our own key needs no approval, because the user made it.
     const pinnedKey = name === deps.name ? ownerKey : before.pinnedKey
@@ -66,7 +67,7 @@ export async function applyContactRegistration(
       ...before,
       pinnedKey,
       ownerKey,
-      sequence,
+      ...positionOf(addressee),
       devices,
       ...pruneUpdateSupport(before, devices),
       ...unlistedTimesFieldAfter(before, devices, Math.min(issuedAtMs, deps.timeMs())),

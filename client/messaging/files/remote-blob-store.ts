@@ -96,6 +96,6 @@ export function isConnectionLost(error: unknown): error is ClientError {
 /** Whether an error is temporary, so that a later attempt may succeed without any action by the user. */
 export function isTransientError(error: unknown): error is ClientError {
   if (isConnectionLost(error) || isBusyRefusal(error)) return true
-  const codes = ['pending', 'outdated', 'unsettled', 'clock']
+  const codes = ['pending', 'outdated', 'unsettled', 'clock', 'federation-recovery']
   return error instanceof ClientError && codes.includes(error.code)
 }

@@ -1,4 +1,5 @@
 /** Sends envelopes to mailboxes: to a home node of the recipient, or to another node that relays them there. */
+
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { CommitOrder, SendBody, SendOutcome } from '../../../proto/requests/messages.js'
 import type { Context } from '../../core/context.js'
@@ -13,6 +14,7 @@ import {
 import { withNodeByKey } from './home-nodes.js'
 import type { OrderedPostResult, OutgoingEnvelope, PostResult, RecipientInfo } from './mail.js'
 import { expectHomeNodes, type RecipientDirectory } from './recipient-directory.js'
+import { isLaterRegistration } from './registration-order.js'
 import { skipSilentNodeMs } from './timings.js'
 
 const noNode = new Uint8Array()
@@ -164,7 +166,7 @@ export class EnvelopeSender {
     try {
       const share = this.#context.federation.deadlineShareForNode(deadline, 2)
       const found = await this.#recipients.findNewest(known.name, share)
-      return found.sequence > known.sequence ? found : undefined
+      return isLaterRegistration(found, known) ? found : undefined
     } catch (error) {
       failures.set('lookup', rethrowUnlessNextNodeHelps(error))
       return undefined

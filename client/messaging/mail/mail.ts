@@ -23,6 +23,8 @@ export interface RecipientInfo {
   readonly name: string
   /** The sequence number, which rises with each registration of the name. */
   readonly sequence: number
+  /** See `registration-order.ts`. */
+  readonly recoveryEpoch?: number
   /** When the registration was signed, in ms since 1970 by its owner's clock. */
   readonly issuedAtMs: number
   /** The owner key: P-256, SEC1 compressed, 33 bytes. */

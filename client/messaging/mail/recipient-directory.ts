@@ -1,12 +1,13 @@
 /** Looks up the devices and home nodes of recipients in their certified registrations, and caches the results. */
-import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
+import { keysAllowedToLogIn } from '../../../proto/names/registration.js'
 import type { Context } from '../../core/context.js'
 import type { Deadline } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
-import { lookup } from '../../core/names/lookup.js'
+import { type FoundName, lookup } from '../../core/names/lookup.js'
 import type { Clock } from '../../core/ports.js'
 import { SharedWork } from '../../core/requests/shared-work.js'
 import type { CachedLookup, Mail, RecipientInfo } from './mail.js'
+import { isLaterRegistration, positionOf, recoveryEpochOf } from './registration-order.js'
 import { cachedRecipientsMax, recipientCacheMaxAgeMs } from './timings.js'
 
 /**
@@ -38,7 +39,7 @@ export class LookupCache {
     const earlier = this.#answers.get(recipient.name)?.addressee
     // Concurrent lookups can finish out of order: client/core only refuses results older than what it had verified when
     // each began.
-    const newest = earlier && earlier.sequence >= recipient.sequence ? earlier : recipient
+    const newest = earlier && !isLaterRegistration(recipient, earlier) ? earlier : recipient
     this.#set(recipient.name, { addressee: newest, atMs: this.#clock.elapsedMs() })
     return newest
   }
@@ -91,15 +92,17 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
       names.cacheAsUnregistered(name)
       throw new ClientError('unknown-name', { code: 'name-not-registered', name })
     }
-    return cacheRegistration(found.certificate.registration)
+    return cacheRegistration(found)
   }
 
-  function cacheRegistration(registration: Registration): RecipientInfo {
+  function cacheRegistration(found: Pick<FoundName, 'certificate' | 'pinned'>): RecipientInfo {
+    const { registration } = found.certificate
+    const recoveryEpoch = recoveryEpochOf(found, context.federation.chain)
     const { name, sequence, issuedAtMs, ownerKey, homeNodes } = registration
     const devices = keysAllowedToLogIn(registration)
     return names.cacheAndGetNewest({
       name,
-      sequence,
+      ...positionOf({ sequence, recoveryEpoch }),
       issuedAtMs,
       ownerKey,
       devices,
@@ -120,7 +123,7 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
     async findOwn(name, deadline) {
       const claim = context.recentClaims.take(name)
       return claim
-        ? cacheRegistration(claim.registration)
+        ? cacheRegistration({ certificate: claim })
         : lookUpNewestRegistration(name, deadline)
     },
     remembered: (name) => names.get(name),

@@ -6,6 +6,7 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { activeGroupOf, hasKey } from '../groups/group-states.js'
 import type { RecipientInfo } from '../mail/mail.js'
+import { isLaterRegistration } from '../mail/registration-order.js'
 import { historyPageMax, takenOverMessagesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { resendAgeMsMax } from '../runtime/timings.js'
@@ -27,7 +28,7 @@ function unlistedOwnDevices(
   addressee: RecipientInfo,
 ): readonly Uint8Array[] {
   const known = name === addressee.name ? transactions.find('contacts', name) : undefined
-  const isNewer = known !== undefined && known.sequence < addressee.sequence
+  const isNewer = known !== undefined && isLaterRegistration(addressee, known)
   if (!isNewer || !equalBytes(known.ownerKey, addressee.ownerKey)) return []
   if (!hasKey(addressee.devices, engine.deviceKey)) return []
   return known.devices.filter((key) => !hasKey(addressee.devices, key))

@@ -68,11 +68,12 @@ export function lookupResultToJson(found: LookupResult, chain: ManifestChain) {
   if (status === 'absent') {
     return { status, verified: true, name, epoch: found.absence.epoch, ...asked }
   }
-  const { certificate, formerHolder, settled } = found
+  const { certificate, formerHolder, settled, pinned } = found
   return {
     status,
     ...certificateToJson(certificate, chain),
     settled,
+    ...(pinned && { pinned }),
     keyChanged: formerHolder !== undefined,
     ...(formerHolder && { formerFingerprint: formerHolder.fingerprint }),
     ...asked,

@@ -68,6 +68,11 @@ export function toHomeNotification(
       const { kind, code, sentence, conversation } = event
       return { kind, data: { code, sentence, conversation } }
     }
+    case 'federation-recovery':
+    case 'name-conflict': {
+      const data = { code: event.kind, sentence: event.sentence, conversation: undefined }
+      return { kind: 'warning' as const, data }
+    }
     default:
       return undefined
   }

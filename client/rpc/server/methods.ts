@@ -21,6 +21,7 @@ import { certificateToJson } from '../answers/name-data.js'
 import { loadNameStatuses } from '../answers/own-states.js'
 import { chatRequests } from './chat-requests.js'
 import { defineMethod } from './define-method.js'
+import { federationRecoveryRequests } from './federation-recovery-requests.js'
 import { prepareAttachment, saveMessageFile, streamFileLazily } from './files.js'
 import { groupLinkRequests, groupRoleRequests } from './group-requests.js'
 import { nameRequests } from './name-requests.js'
@@ -87,6 +88,7 @@ export const requests = {
   ...groupRoleRequests,
   ...pollRequests,
   ...trafficRequests,
+  ...federationRecoveryRequests,
   whoami: defineMethod({}, async (_, { rookery, home }) => ({
     home: home.folder,
     name: rookery.name,

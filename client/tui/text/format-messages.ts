@@ -170,6 +170,7 @@ export const keyChangeTexts: Readonly<Record<KeyChange, string>> = {
 /** Returns the warning that the user must see at once for this event, if there is one. */
 export function urgentWarningOfEvent(event: RookeryEvent): string | undefined {
   if (event.kind === 'warning') return event.sentence
+  if (event.kind === 'federation-recovery' || event.kind === 'name-conflict') return event.sentence
   return event.kind === 'contact-changed' ? keyChangeWarningOf(event.contact) : undefined
 }
 

@@ -9,13 +9,13 @@ import { type FederationInvite, parseEnteredInvite, RefusedError } from '../../l
 export type InvitationFault = 'cut' | 'foreign'
 
 /**
- * Returns the invitation code in a link, or the reason why the link is unusable.
+ * Returns the invitation code and the federation recovery that a link names, or the reason why the link is unusable.
  * @param link The invite in the URL that the user opened.
  */
 export function parseInvitationCodeOrFault(
   link: string | undefined,
   { federationId }: FederationInvite,
-): { readonly code?: string | undefined; readonly fault?: InvitationFault } {
+): Pick<FederationInvite, 'code' | 'recoveryId'> & { readonly fault?: InvitationFault } {
   if (link === undefined) return {}
   let parsed: FederationInvite
   try {
@@ -25,7 +25,7 @@ export function parseInvitationCodeOrFault(
     throw error
   }
   return equalBytes(parsed.federationId, federationId)
-    ? { code: parsed.code }
+    ? { code: parsed.code, ...(parsed.recoveryId && { recoveryId: parsed.recoveryId }) }
     : { fault: 'foreign' }
 }
 

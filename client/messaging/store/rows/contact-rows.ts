@@ -13,6 +13,8 @@ export interface ContactRow extends Row {
    * (`../groups/pending-changes.ts`).
    */
   readonly sequence: number
+  /** Takes precedence over `sequence` (`../../mail/registration-order.ts`). */
+  readonly recoveryEpoch?: number
   readonly devices: readonly Uint8Array[]
   /** When this device last saw the list of devices change. */
   readonly devicesSinceMs?: number

@@ -59,6 +59,8 @@ export class Account {
   readonly isDeviceRemoved = signal(false)
   /** True if a home node has left the federation or the name has only one, and this browser could not change that. */
   readonly needsOtherHomeNodes = signal(false)
+  /** Counts the events about a recovery of the federation. */
+  readonly recoveryEvents = signal(0)
   /** The active name, if any. */
   readonly name: Signal<string | undefined> = signal(undefined)
   /** Incremented when an owner key replacement that began in an earlier visit has completed. */
@@ -125,6 +127,8 @@ export class Account {
     this.onEvent((event) => {
       if (event.kind === 'warning' && event.code === 'home-nodes')
         this.needsOtherHomeNodes.value = true
+      if (event.kind === 'federation-recovery' || event.kind === 'name-conflict')
+        this.recoveryEvents.value += 1
       if (event.kind !== 'home-state') return
       const before = homeNodes
       homeNodes = event.homes.map(({ node }) => node).join()

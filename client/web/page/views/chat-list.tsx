@@ -26,6 +26,7 @@ import { Avatar, PersonAvatar, PersonName } from './avatar.js'
 import { ConnectionStatusLine } from './connection-status-line.js'
 import { DeviceRemovedBanner } from './device-removed-banner.js'
 import type { Dialog, SearchResultPosition } from './dialogs.js'
+import { FederationRecoveryNotice } from './federation-recovery-notice.js'
 import { shortTimeText, systemMessageText } from './format-text.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
@@ -98,6 +99,7 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
         </button>
       </header>
       <ConnectionStatusLine account={account} />
+      <FederationRecoveryNotice session={session} />
       {account.needsOtherHomeNodes.value && <p class="banner">{translations.value.homes.advice}</p>}
       {newVersion.value !== undefined && (
         <p class="banner">

@@ -44,8 +44,8 @@ export function ShareableLink({ session, title, text, path }: ShareableLinkProps
  * Returns the invite to append to a link that has none. It names two nodes: one might be down, and more would make the
  * QR code hard to scan.
  */
-function inviteSuffixFor({ federationId, addresses }: FederationInvite, path: string): string {
+function inviteSuffixFor(invite: FederationInvite, path: string): string {
   return parseRoute(path).invite === undefined
-    ? `${path.includes('?') ? '&' : '?'}${formatInvite({ federationId, addresses: addresses.slice(0, 2) })}`
+    ? `${path.includes('?') ? '&' : '?'}${formatInvite({ ...invite, addresses: invite.addresses.slice(0, 2) })}`
     : ''
 }

@@ -9,6 +9,7 @@ import { route } from '../route.js'
 import { nameErrorText, parseTypedName, partialNameErrorText } from '../typed-names.js'
 import { AboutRookeryIntro } from './about.js'
 import { ConnectionStatusLine } from './connection-status-line.js'
+import { FederationRecoveryNotice } from './federation-recovery-notice.js'
 import { createSubmitHandler } from './form.js'
 import { lazyComponent } from './lazy-component.js'
 import { useNameGrammar } from './use-name-grammar.js'
@@ -76,6 +77,7 @@ export function RegistrationScreen({
   return (
     <main class="card">
       <AboutRookeryIntro />
+      <FederationRecoveryNotice session={session} />
       <h1>{begin.title}</h1>
       <p>
         {begin.text} {begin.forGood}

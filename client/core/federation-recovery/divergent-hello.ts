@@ -1,0 +1,170 @@
+/**
+ * Handles the answer to a Hello from a node whose recoveries differ from ours. Such a node is still introduced, because
+ * pinned registrations name it as a home node by its key, whatever its chain. Its directory is not trusted.
+ */
+import { equalBytes } from '../../../proto/basics/bytes.js'
+import { type ManifestChain, newestManifestOf } from '../../../proto/members/manifest.js'
+import type { Presence } from '../../../proto/members/presence.js'
+import { extendChainTrustingRecovery, newestRecoveryOf } from '../../../proto/members/recovery.js'
+import { helloVersions, type ResponseBody } from '../../../proto/requests/requests.js'
+import type { Verified } from '../../../proto/signatures/signatures.js'
+import type { Deadline } from '../deadlines.js'
+import { ClientError, misbehaviour, shortAddress } from '../errors.js'
+import { manifestPagesMax } from '../limits.js'
+import {
+  isMemberInEpoch,
+  verifyAndExtendChain,
+  verifyPresenceAt,
+} from '../names/verify-responses.js'
+import type { NodeKnowledge, VerifiedAnswersDeps } from '../nodes/verified-answers.js'
+import {
+  divergenceError,
+  emitRecoveryEvent,
+  findRecovery,
+  type Offer,
+  offerEventOf,
+  offerIn,
+  sharedLengthOf,
+  untilNextRecovery,
+} from './offers.js'
+import type { RecoveryState } from './state.js'
+
+export { divergenceError, extendChainTrustingRecovery }
+
+type HelloAnswer = Extract<ResponseBody, { kind: 'hello' }>
+
+export interface DivergentHello {
+  readonly address: string
+  readonly body: HelloAnswer
+  /** The verified chain that the Hello had named as known. */
+  readonly known: ManifestChain | undefined
+  readonly deadline: Deadline
+}
+
+export interface ExaminedHello {
+  /** The chain that this client may use. It has no recovery that the user has not accepted. */
+  readonly chain: ManifestChain
+  readonly presence: Verified<Presence>
+  /** False if nothing that we trust vouches for the node, so that its address is not worth storing. */
+  readonly isVouchedFor: boolean
+}
+
+/**
+ * Verifies the node's chain and presence, records how the chain differs from ours, and emits a new offer.
+ * @throws ClientError `outdated`, `misbehaviour`, and the errors of node requests
+ */
+export async function examineDivergentHello(
+  deps: VerifiedAnswersDeps,
+  knowledge: NodeKnowledge,
+  hello: DivergentHello,
+): Promise<ExaminedHello> {
+  const { address, body, known } = hello
+  const state = knowledge.recovery
+  const isNothingNew =
+    !body.manifests.some((one) => one.recovery) &&
+    (body.recoveryId === undefined || findRecovery(known ?? [], body.recoveryId))
+  if (known !== undefined && newestRecoveryOf(known) && isNothingNew) {
+    return introduceNodeBehind(state, hello, known)
+  }
+  const theirs = await fetchChainOfNode(deps, hello)
+  const presence = verifyPresenceAt(address, body.self, theirs, deps.signatures)
+  // The user may have accepted a recovery while the requests were under way.
+  const ours = knowledge.chain ?? firstChainOfNewcomer(theirs, state.invitedId, address)
+  const shared = sharedLengthOf(ours, theirs)
+  const chain = shared === ours.length ? untilNextRecovery(theirs, shared - 1) : ours
+  if (!theirs.slice(shared).some((one) => one.recovery)) {
+    if (shared < ours.length && newestRecoveryOf(ours.slice(shared))) {
+      return introduceNodeBehind(state, hello, ours)
+    }
+    if (shared < Math.min(ours.length, theirs.length)) {
+      throw misbehaviour(address, 'manifest', `Manifest ${shared} is not the one pinned here.`)
+    }
+    state.divergent.delete(address)
+    return { chain, presence, isVouchedFor: true }
+  }
+  const offer = offerIn(theirs, chain, state.invitedId)
+  state.divergent.set(address, offer ? 'offered' : 'needs-invite')
+  if (offer) recordOffer(deps, state, offer)
+  const isMember = isMemberInEpoch(presence.nodeKey, chain, chain.length - 1)
+  return { chain, presence, isVouchedFor: isMember || offer !== undefined }
+}
+
+/** Introduces a node that lacks our recovery, such as an old disk that has come back. That is no lie. */
+function introduceNodeBehind(
+  state: RecoveryState,
+  { address, body }: DivergentHello,
+  chain: ManifestChain,
+): ExaminedHello {
+  try {
+    const presence = verifyPresenceAt(address, body.self, chain, state.signatures)
+    state.divergent.set(address, 'behind')
+    return { chain, presence, isVouchedFor: true }
+  } catch (error) {
+    // The node may be a member of an epoch that the recovery has discarded.
+    throw error instanceof ClientError ? divergenceError('behind', address) : error
+  }
+}
+
+/** Returns the node's whole chain. Every signature in it is verified, but its recoveries are not trusted yet. */
+async function fetchChainOfNode(
+  { ask, federationId, signatures }: VerifiedAnswersDeps,
+  { address, body: first, known, deadline }: DivergentHello,
+): Promise<ManifestChain> {
+  const previous = first.manifests[0]?.manifest.previous
+  const isContinued = known && previous && equalBytes(previous, newestManifestOf(known).manifest.id)
+  // After a fork, the node's manifests do not follow ours, so its chain is fetched from the genesis.
+  let chain = isContinued ? known : undefined
+  let body = isContinued || known === undefined ? first : undefined
+  for (let page = 0; page < manifestPagesMax; page++) {
+    const before = chain?.length ?? 0
+    const knownEpoch = chain && chain.length - 1
+    const request = { kind: 'hello', versions: helloVersions, knownEpoch } as const
+    body ??= (await ask(address, request, deadline)).body
+    chain = verifyAndExtendChain(
+      chain,
+      body.manifests,
+      federationId,
+      signatures,
+      address,
+      extendChainTrustingRecovery,
+    )
+    if (!body.more) return chain
+    if (chain.length === before) break
+    body = undefined
+  }
+  throw misbehaviour(address, 'manifest', 'its chain has no end.')
+}
+
+/**
+ * Returns the chain with which a client without history starts. It trusts the record that its invite names just as it
+ * trusts the genesis.
+ * @throws ClientError `outdated` if the node lacks that record
+ */
+function firstChainOfNewcomer(
+  theirs: ManifestChain,
+  invitedId: Uint8Array | undefined,
+  node: string,
+): ManifestChain {
+  const invited = findRecovery(theirs, invitedId)
+  if (invitedId !== undefined && invited === undefined) {
+    const message = `Node ${shortAddress(node)} does not have the recovery that the invite names.`
+    throw new ClientError('outdated', message, { node })
+  }
+  return untilNextRecovery(theirs, invited?.manifest.epoch ?? 0)
+}
+
+function recordOffer(
+  { tell }: VerifiedAnswersDeps,
+  state: RecoveryState,
+  { chain, recovery }: Offer,
+): void {
+  const signatureCountOf = (one: ManifestChain): number =>
+    one
+      .flatMap((entry) => entry.recovery?.approvals ?? [])
+      .reduce((sum, { votingSignature }) => sum + (votingSignature ? 2 : 1), 0)
+  const earlier = state.offers.get(recovery.fingerprint)
+  // The id of a record does not cover its signatures, so a node can leave some out.
+  if (earlier && signatureCountOf(earlier) > signatureCountOf(chain)) return
+  state.offers.set(recovery.fingerprint, chain)
+  if (earlier === undefined) emitRecoveryEvent(state, tell, offerEventOf(recovery))
+}

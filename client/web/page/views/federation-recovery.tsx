@@ -1,0 +1,188 @@
+/** The banner and the dialogs with which the user decides about a recovery of the federation. */
+import { useEffect, useState } from 'preact/hooks'
+import type {
+  FederationRecoveries,
+  FederationRecovery,
+  FederationRecoveryStatus,
+  NameConflict,
+} from '../../../library/browser.js'
+import type { Account } from '../account/account.js'
+import { federationRecoveryTranslations } from '../i18n/federation-recovery-translations.js'
+import { Modal } from './modal.js'
+import { ErrorAlert } from './problem.js'
+import { useAsyncTaskState } from './use-task.js'
+
+interface BannerProps {
+  readonly account: Account
+  /** The invite in the URL, if it names a recovery. Anyone can send such a link, so it only raises the question. */
+  readonly link: string | undefined
+}
+
+type Decision = (recoveries: FederationRecoveries) => Promise<FederationRecoveryStatus>
+
+interface DecisionProps {
+  readonly isRunning: boolean
+  readonly onDecide: (decision: Decision) => void
+}
+
+export function FederationRecoveryBanner({ account, link }: BannerProps) {
+  const labels = federationRecoveryTranslations.value
+  const [status, setStatus] = useState<FederationRecoveryStatus | undefined>(undefined)
+  const [isOpen, setOpen] = useState(false)
+  const { run, isRunning, problem } = useAsyncTaskState()
+  const apply = async (decision: Decision): Promise<void> =>
+    setStatus(await decision((await account.waitForOnlineRookery()).federationRecovery))
+  // If these fail, the connection is lost, and the next one runs them again.
+  useEffect(() => {
+    apply((recoveries) => recoveries.status()).catch(() => {})
+  }, [account, account.recoveryEvents.value, account.turn.value])
+  useEffect(() => {
+    if (link) apply((recoveries) => recoveries.check({ invite: link })).catch(() => {})
+  }, [account, link, account.turn.value])
+  const { pending = [], conflicts = [] } = status ?? {}
+  const [first] = pending
+  const isDue = first !== undefined || conflicts.length > 0
+  useEffect(() => {
+    if (!isDue) setOpen(false)
+  }, [isDue])
+  if (!isDue) return null
+  const onDecide = (decision: Decision) => void run(() => apply(decision))
+  const names = conflicts.map(({ name }) => name).join(', ')
+  return (
+    <aside class="banner">
+      <p role="status">{first ? labels.banner[first.kind] : labels.banner.conflict(names)}</p>
+      <p class="buttons">
+        <button type="button" class="link" onClick={() => setOpen(true)}>
+          {labels.review}
+        </button>
+      </p>
+      {isOpen && (
+        <Modal
+          title={first ? labels.title[first.kind] : labels.conflictsTitle}
+          onClose={() => setOpen(false)}
+        >
+          {pending.map((recovery) => (
+            <RecoveryDetails
+              key={recovery.fingerprint}
+              recovery={recovery}
+              isRunning={isRunning}
+              onDecide={onDecide}
+              onLater={() => setOpen(false)}
+            />
+          ))}
+          {conflicts.map((one) => (
+            <ConflictDetails
+              key={one.name}
+              conflict={one}
+              isRunning={isRunning}
+              onDecide={onDecide}
+            />
+          ))}
+          {isRunning && <p role="status">{labels.working}</p>}
+          <ErrorAlert text={problem} />
+        </Modal>
+      )}
+    </aside>
+  )
+}
+
+function RecoveryDetails({
+  recovery: { kind, fingerprint, formerMembers, members },
+  isRunning,
+  onDecide,
+  onLater,
+}: DecisionProps & { readonly recovery: FederationRecovery; readonly onLater: () => void }) {
+  const labels = federationRecoveryTranslations.value
+  return (
+    <>
+      {/* The text takes the first focus, so that the dialog opens at its top and Enter accepts nothing. */}
+      <p tabIndex={-1} autofocus>
+        {labels.kind[kind]}
+      </p>
+      <section>
+        <h3>{labels.fingerprint}</h3>
+        <p class="code">{fingerprint}</p>
+        <p>{labels.compare}</p>
+      </section>
+      <section>
+        <h3>{labels.formerMembers}</h3>
+        <ul>
+          {formerMembers.map(({ nodeKey, signed }) => (
+            <li key={nodeKey}>
+              <code>{nodeKey.slice(0, 16)}</code> {labels.signed[signed]}
+            </li>
+          ))}
+        </ul>
+      </section>
+      <section>
+        <h3>{labels.members}</h3>
+        <ul>
+          {members.map(({ nodeKey, isNew }) => (
+            <li key={nodeKey}>
+              <code>{nodeKey.slice(0, 16)}</code> {isNew && labels.isNew}
+            </li>
+          ))}
+        </ul>
+      </section>
+      <p class="notice">{labels.loss}</p>
+      <p class="buttons">
+        <button type="button" onClick={onLater}>
+          {labels.later}
+        </button>
+        <button
+          type="button"
+          class="primary"
+          disabled={isRunning}
+          onClick={() => onDecide((recoveries) => recoveries.accept(fingerprint))}
+        >
+          {labels.accept}
+        </button>
+      </p>
+    </>
+  )
+}
+
+function ConflictDetails({
+  conflict: { name, kind, extraDevices, canRepeat },
+  isRunning,
+  onDecide,
+}: DecisionProps & { readonly conflict: NameConflict }) {
+  const labels = federationRecoveryTranslations.value
+  return (
+    <section aria-label={name}>
+      <h3 tabIndex={-1} autofocus>
+        {name}
+      </h3>
+      <p>
+        {labels.conflictKind[kind]} {extraDevices.length > 0 && labels.extraDevices}
+      </p>
+      {extraDevices.map((device) => (
+        <p key={device} class="code">
+          {device}
+        </p>
+      ))}
+      <p>
+        {labels.keeps} {!canRepeat && labels.ownerCan}
+      </p>
+      <p class="buttons">
+        {canRepeat && (
+          <button
+            type="button"
+            class="primary"
+            disabled={isRunning}
+            onClick={() => onDecide((recoveries) => recoveries.repeatChanges(name))}
+          >
+            {labels.repeat}
+          </button>
+        )}
+        <button
+          type="button"
+          disabled={isRunning}
+          onClick={() => onDecide((recoveries) => recoveries.acceptName(name))}
+        >
+          {labels.acceptName}
+        </button>
+      </p>
+    </section>
+  )
+}
