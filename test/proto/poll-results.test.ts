@@ -1,12 +1,14 @@
 /** Tests poll links and result files, including the detection of corruption. */
 import t from 'tap'
 import { countResultFiles } from '../../client/core/polls/count-result.js'
+import { formatInvite } from '../../proto/invites/invite.js'
 import { formatPollLink, parsePollLink } from '../../proto/invites/poll-link.js'
 import type { Ballot } from '../../proto/polls/ballot.js'
 import { readPollResult, writePollResult } from '../../proto/polls/result-file.js'
 import { labelBytes, testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { testBallot, testPoll, testResult } from '../support/polls.js'
+import { recoverFederation } from '../support/recovered-federation.js'
 
 const federationId = labelBytes('federation')
 const fileHash = labelBytes('poll')
@@ -108,4 +110,17 @@ t.test('detects corruption in each part of a result file', async (t) => {
   for (const text of ['', 'null', '7', '[]', whole.slice(0, -40)]) {
     await t.rejects(countResultFiles([text]), { code: 'invalid-input' }, text.slice(0, 9))
   }
+})
+
+t.test('a poll of a successor is counted only with an invite that names it', async (t) => {
+  const resultOf = (signers: readonly number[]) => {
+    const recovered = recoverFederation(four, { nodeKeys: signers })
+    const ids = { federationId: four.federationId, recoveryId: recovered.entry.recovery.id }
+    const file = testResult(recovered, testPoll(recovered), [], [[], [], []])
+    return { files: [file], invite: formatInvite({ ...ids, addresses: ['node'] }) }
+  }
+  matches(t, await countResultFiles(resultOf([0, 1, 2]).files), { members: { counted: 3 } })
+  const { files, invite } = resultOf([0, 1])
+  await t.rejects(countResultFiles(files), { code: 'invalid-input', message: /successor/ })
+  matches(t, await countResultFiles(files, { invite }), { members: { counted: 3 } })
 })
