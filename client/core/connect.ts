@@ -18,7 +18,6 @@ import { ClientError } from './errors.js'
 import type { ClientEvent, Tell } from './events.js'
 import { createKeyedMutex } from './keyed-mutex.js'
 import type { ClaimWishes, NameChangeResult, ServiceWishes } from './names/change-name.js'
-import { storeInvitation } from './names/invitation.js'
 import type { FriendInvites } from './names/invite-friends.js'
 import { type Assurance, type LookupResult, lookup, normalizeName } from './names/lookup.js'
 import { followPushedCertificates } from './names/pushed-certificates.js'
@@ -207,6 +206,7 @@ export async function connect(options: ConnectOptions): Promise<Client> {
     tell({ kind: 'stage', stage: 'asking' })
     await federation.withNodeFailover(connectDeadline, async () => {})
     if (invite.code !== undefined) {
+      const { storeInvitation } = await import('./names/invitation.js')
       // A failure to save the code, as on a full disk, must not prevent the connection.
       await storeInvitation(memory, invite.code).catch(() => {})
     }

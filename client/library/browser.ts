@@ -53,7 +53,8 @@ export {
   unsealWithKey,
   unsealWithPassphrase,
 } from './page/client-secrets.js'
-export { type CopiedHome, type CopyHomeOptions, copyHomeUnderNewKey } from './page/copy-home.js'
+export type { CopiedHome, CopyHomeOptions } from './page/copy-home.js'
+export { copyHomeUnderNewKey } from './page/lazy-copy-home.js'
 export { shrinkPicture, withoutMetadata } from './page/pictures.js'
 export {
   type PushRegistration,

@@ -18,10 +18,8 @@ import { createGroupsApi } from './chats/groups.js'
 import { MessageSender } from './chats/message-sender.js'
 import { createProfilesApi } from './chats/profiles.js'
 import { createDevicesApi } from './devices/devices.js'
-import { nameOfKey, recoverNameAndRotateKey, recoveryPhraseOf } from './devices/recovery.js'
-import { replaceBackedUpDevices } from './devices/replace-devices.js'
 import { createHomeNodeMaintenance } from './home-nodes/home-node-maintenance.js'
-import { createHomeNodesApi } from './home-nodes/home-nodes.js'
+import { createLazyHomeNodesApi } from './home-nodes/lazy-home-nodes.js'
 import { isTemporaryError, waitForHomeNodes } from './home-nodes/wait-for-home-nodes.js'
 import type { IncomingMessage } from './interface/messages.js'
 import { ActiveName, type ActiveNameDeps } from './messenger/active-name.js'
@@ -152,7 +150,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     contacts: createContactsApi(messenger, readOnlyMessenger, { activeName, sender }),
     profiles: createProfilesApi(messenger, readOnlyMessenger),
     devices: createDevicesApi({ activeName, place: storage, federationId, tell: listeners.tell }),
-    homeNodes: createHomeNodesApi(activeName, storage.keys),
+    homeNodes: createLazyHomeNodesApi(activeName, storage.keys),
     polls,
     passes: createPassesApi({ activeName, place: storage, whileOpen }),
     traffic: trafficControl && createTrafficApi(trafficControl),
@@ -207,11 +205,13 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     },
     async words() {
       activeName.assertOpen()
+      const { recoveryPhraseOf } = await import('./devices/recovery.js')
       return recoveryPhraseOf(storage, activeName.requireName())
     },
     async recover(words, { name: input, ...call } = {}) {
       const onlineClient = activeName.requireClient()
       const { parseRecoveryPhrase } = await import('./devices/recovery-phrase.js')
+      const { nameOfKey, recoverNameAndRotateKey } = await import('./devices/recovery.js')
       const privateKey = parseRecoveryPhrase(words)
       const name = input === undefined ? await nameOfKey(storage, privateKey) : normalizeName(input)
       if (name === undefined)
@@ -227,6 +227,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     async replaceDevices(call) {
       const onlineClient = activeName.requireClient()
       const name = activeName.requireName()
+      const { replaceBackedUpDevices } = await import('./devices/replace-devices.js')
       await replaceBackedUpDevices(storage, onlineClient, name, { timeoutMs, ...call })
       activeName.activateIfNoneActive(name)
     },

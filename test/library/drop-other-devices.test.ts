@@ -1,7 +1,8 @@
 /** Tests the clean-up on a restored device after it has dropped all other devices of its name. */
 import t from 'tap'
 import type { Client } from '../../client/core/connect.js'
-import { dropOtherDevices, keyToReplace } from '../../client/library/devices/lost-device.js'
+import { dropOtherDevices } from '../../client/library/devices/lost-device.js'
+import { keyToReplace } from '../../client/library/devices/owner-key.js'
 import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
 import { backedUpDeviceKeysOf, saveFormerDevices } from '../../client/store/former-devices.js'
 import {

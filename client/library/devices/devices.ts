@@ -22,7 +22,6 @@ import {
   requestedDeviceCode,
 } from './device-requests.js'
 import { devicesInRegistration, withDeviceAdded, withDeviceRemoved } from './listed-devices.js'
-import { dropOtherDevices, importOwnerKey } from './lost-device.js'
 import { lookUpOwnedRegistration, lookUpRegistration } from './registrations.js'
 
 export interface DevicesDeps {
@@ -169,6 +168,7 @@ export function createDevicesApi({
       const client = activeName.requireClient()
       const name = activeName.requireName()
       const call = withDefaultTimeout(given)
+      const { dropOtherDevices, importOwnerKey } = await import('./lost-device.js')
       let current: Registration | undefined
       if (backup !== undefined) {
         const { readOwnerKeys } = await import('../homes/read-backup.js')

@@ -2,7 +2,8 @@
  * Secures a name after a device was lost or stolen. A single registration replaces the owner key and removes all
  * devices except this one.
  */
-import { bytesToHex, equalBytes, hexToBytes } from '../../../proto/basics/bytes.js'
+
+import { equalBytes } from '../../../proto/basics/bytes.js'
 import { showTime } from '../../../proto/basics/show-time.js'
 import { isRotationBy, type Registration } from '../../../proto/names/registration.js'
 import { p256Signer, portableSignatures } from '../../../proto/signatures/portable-signatures.js'
@@ -13,38 +14,10 @@ import { saveFormerDevices } from '../../store/former-devices.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import { lostDeviceAttemptsMax } from '../limits.js'
 import { devicesInRegistration } from './listed-devices.js'
+import { saveKeyToReplace } from './owner-key.js'
 import { lookUpRegistration } from './registrations.js'
 
 export type KeyReplacementStorage = Pick<HomeStorage, 'keys' | 'memory' | 'saveSettings'>
-
-/**
- * The name of the setting that records the owner key to be replaced. It is saved before anything else changes and
- * cleared at the end, so that an interrupted replacement can resume.
- */
-const keyToReplaceSetting = (name: string) => `owner key to replace of ${name}`
-
-/** Returns the public owner key whose replacement is unfinished, or undefined if no replacement is in progress. */
-export function keyToReplace(
-  storage: Pick<HomeStorage, 'setting'>,
-  name: string,
-): Uint8Array | undefined {
-  const key = storage.setting(keyToReplaceSetting(name)) ?? ''
-  return key === '' ? undefined : hexToBytes(key)
-}
-
-/**
- * Records the owner key that is about to be replaced.
- * @param key The public key. Undefined clears the record, once the key has been replaced or cannot be.
- */
-export async function saveKeyToReplace(
-  storage: Pick<HomeStorage, 'saveSettings'>,
-  name: string,
-  key: Uint8Array | undefined,
-): Promise<void> {
-  await storage.saveSettings({
-    [keyToReplaceSetting(name)]: key === undefined ? '' : bytesToHex(key),
-  })
-}
 
 /**
  * Replaces the owner key and removes every device except this one, including devices that this home does not know of.

@@ -1,4 +1,5 @@
 /** Recovers a name from the recovery phrase of its owner key, and makes this home its only device. */
+
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Registration } from '../../../proto/names/registration.js'
 import { p256Signer } from '../../../proto/signatures/portable-signatures.js'
@@ -11,23 +12,9 @@ import {
   importOwnerKey,
   isKeyChangePending,
   type KeyReplacementStorage,
-  keyToReplace,
-  saveKeyToReplace,
 } from './lost-device.js'
+import { keyToReplace, localOwnerKey, saveKeyToReplace } from './owner-key.js'
 import { requireRegistration } from './registrations.js'
-
-/**
- * Returns the owner key pair of a name, or undefined if this home knows no registration of the name or lacks the
- * private key.
- */
-export async function localOwnerKey(
-  { keys, memory }: Pick<HomeStorage, 'keys' | 'memory'>,
-  name: string,
-): Promise<{ readonly publicKey: Uint8Array; readonly privateKey: Uint8Array } | undefined> {
-  const publicKey = (await memory.loadCertificate(name))?.registration.ownerKey
-  const privateKey = publicKey && (await keys.privateKey(publicKey))
-  return publicKey && privateKey && { publicKey, privateKey }
-}
 
 /**
  * Returns the recovery phrase of the name's owner key, according to the locally stored registration. Makes no network

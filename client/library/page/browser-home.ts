@@ -10,7 +10,7 @@ import type { ScryptCost } from '../../store/cipher.js'
 import { backedUpDeviceKeysOf } from '../../store/former-devices.js'
 import type { Vault } from '../../store/vault.js'
 import { pendingDeviceRequests } from '../devices/device-requests.js'
-import { localOwnerKey, resumeKeyReplacement } from '../devices/recovery.js'
+import { keyToReplace, localOwnerKey } from '../devices/owner-key.js'
 import { openInPlace } from '../homes/open-in-place.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import { createListeners } from '../listeners.js'
@@ -155,7 +155,12 @@ async function finishReplacementsAndStart(
   // If the nodes refuse it, everything else goes on, and the next connection tries again.
   const isKeyReplaced =
     client !== undefined &&
-    (await resumeKeyReplacement(place, client, name, call).catch(createErrorCodeIgnorer('refused')))
+    keyToReplace(place, name) !== undefined &&
+    (await (
+      await import('../devices/recovery.js')
+    )
+      .resumeKeyReplacement(place, client, name, call)
+      .catch(createErrorCodeIgnorer('refused')))
   if (isKeyReplaced) onKeyReplaced?.()
   // The holder of the owner key may have added this device already, and kept the old one.
   if (hasBackedUpDevicesToReplace(place, name))

@@ -53,10 +53,7 @@ export interface CopiedHome {
   readonly conversations: readonly string[]
 }
 
-/**
- * Copies a home under a new key and passphrase, so that the old passphrase opens nothing in the copy. The original stays.
- * @throws HomeError `locked` (a tab has one of them open), `passphrase`, `damaged`, `exists`; the browser's error if the disk is full
- */
+/** Implements the function of this name in `lazy-copy-home.ts`, and throws the same errors. */
 export async function copyHomeUnderNewKey(options: CopyHomeOptions): Promise<void> {
   const { onProgress = () => {}, onCopied } = options
   const from = { name: options.from.home, passphrase: options.from.passphrase }

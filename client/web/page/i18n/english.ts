@@ -1,7 +1,5 @@
-import type { RecoveryPhraseProblem } from '../../../library/browser.js'
 import {
   describeReason,
-  type HistoryTrouble,
   type KeyChange,
   type NameFault,
   type NameGrammar,
@@ -12,8 +10,6 @@ import type { Reminder } from '../account/backup-reminders.js'
 
 /** The name of the person who acted, or undefined for the user. */
 export type Actor = string | undefined
-
-const messagesText = (count: string) => (count === '1' ? '1 message' : `${count} messages`)
 
 /** The library's reasons for non-delivery, without the quotes around names, which this page does not use. */
 const withoutQuotes = (reason: Reason & { readonly name: string }) =>
@@ -433,73 +429,13 @@ export const english = {
     asking: 'Loading …',
   },
 
-  group: {
-    title: (title: string) => `About ${title}`,
-    create: 'New group',
-    name: 'Group name',
-    members: 'Members',
-    invited: 'Names, separated by spaces',
-    make: 'Create group',
-    making: 'Creating the group …',
-    alikeAgain: 'To continue anyway, press the button again.',
-    invite: 'Add',
-    remove: (name: string) => `Remove ${name}`,
-    removeSure: (name: string) => `Remove ${name} from this group?`,
-    rename: 'Rename',
-    leave: 'Leave group',
-    sure: 'Leave this group? You will no longer receive its messages.',
-    stuck: 'Changes not going through?',
-    recreateText: 'Create the group again, with the same members.',
-    recreate: 'Create again',
-    waiting: 'Saving changes …',
-    madeBy: (name: string) => `Created by ${name}`,
-  },
-
+  /** The other texts of the settings are in `dialog-translations.ts`. */
   settings: {
     title: 'Settings',
-    language: 'Language',
-    notifications: 'Notifications',
-    off: 'Off',
-    plain: 'Without name and message',
-    names: 'With name and message',
-    blocked: 'Your browser blocks notifications from this page. Allow them in its settings.',
-    namesLocked:
-      'With a passphrase set, notifications show no names or messages, because browsers store notifications unencrypted.',
-    kept: 'Your browser will keep your messages.',
-    notKept: 'Your browser may delete your messages when space runs out. Save a backup.',
-    askToKeep: 'Ask the browser to keep them',
-    backup: 'Backup',
-    backupText:
-      'A file with your keys, contacts and messages, encrypted with a passphrase that you choose.',
-    wordsText: 'To get back just your name, 24 words on paper are enough.',
-    showWords: 'Show the 24 words',
-    makeBackup: 'Save a backup',
-    backupRunning: 'Creating the backup …',
-    backupMade: (file: string) =>
-      `Saved as ${file}. Keep the file and its passphrase where you can find them without this browser.`,
-    passphrase: 'Passphrase',
-    passphraseAgain: 'Repeat passphrase',
-    differ: 'The passphrases do not match.',
-    guessable: 'This passphrase is easy to guess. Use three or more unrelated words.',
-    lock: 'Lock',
-    lockText: 'Ask for a passphrase whenever the page opens.',
-    lockNow: 'Set a passphrase',
-    unlockNow: 'Remove the passphrase',
-    locked: 'Passphrase set. The page will ask for it when it opens.',
-    lockGone:
-      'Your backup is restored. The page no longer asks for a passphrase: to lock your messages again, set one.',
-    notLocked: (problem: string) => `${problem} No passphrase was set.`,
-    direct: 'Direct mode',
-    directText:
-      'Send messages straight to people who use direct mode too, without a node in between. They will see your mixnet address.',
-    devices: 'Devices',
-    homes: 'Home nodes',
-    homesText: 'They store your messages until you receive them.',
-    about: 'About',
-    federation: 'Community ID',
     version: 'A new version is available.',
     reload: 'Update now',
   },
+
   restoring: {
     title: 'Restore a backup',
     text: 'This browser will replace the device that the backup was made on. If you still use that device, add this browser to your name instead.',
@@ -518,108 +454,12 @@ export const english = {
     code: 'Code of this browser',
     waiting: 'Waiting for your other device …',
   },
-  recovering: {
-    title: 'Enter your 24 words',
-    text: 'They bring back your name, and remove it from all other devices. To get your messages back, you need a backup.',
-    name: 'Name on your paper',
-    words: 'Your 24 words, in order',
-    open: 'Get the name back',
-    running: 'Creating a new key for your name …',
-    fault(fault: RecoveryPhraseProblem): string {
-      switch (fault.kind) {
-        case 'count':
-          return `You entered ${fault.count} words instead of 24.`
-        case 'unknown':
-          return `Word ${fault.place}, “${fault.word}”, is not on the list. Did you mean “${fault.nearest}”?`
-        case 'checksum':
-          return 'A word is wrong, or in the wrong place. Compare them with your paper.'
-      }
-    },
-    otherName: (name: string) => `These are not the words of ${name}.`,
-    replaced: (name: string) =>
-      `These words no longer work: ${name} has a new key. If that was not you, someone else has taken the name.`,
-  },
-  paper: {
-    title: 'Your name on paper',
-    text: 'If you lose all your devices, these 24 words bring your name back. Write them down, with the name and the address of this page.',
-    secret:
-      'Anyone who has these words can take your name. Never share them, and do not take a photo.',
-    written: 'I have written them down',
-    checkTitle: 'Do you still have your 24 words?',
-    checkText: 'Find your paper and enter these three words.',
-    word: (place: number) => `Word ${place}`,
-    check: 'Check',
-    otherWords: (places: string, count: number) =>
-      count === 1 ? `Word ${places} is wrong.` : `Words ${places} are wrong.`,
-    lost: 'Show the words again',
-  },
-  loss: {
-    title: 'Lost or stolen device',
-    text: 'This removes all devices except this browser, including any that a thief has added, and gives your name a new key. You can add your own devices again afterwards. Your contacts will be asked to trust the new key.',
-    thief: 'Do this soon, before a thief does.',
-    elsewhere:
-      'The key to your name is on another device. You need a backup from that device, or your 24 words.',
-    drop: 'Remove all other devices',
-    running: 'Creating a new key for your name …',
-    done: 'Done. Your old backups and 24 words no longer work. Make new ones.',
-  },
   dropped: {
     text: (name: string) =>
       `This browser was removed from ${name}. Your messages are still here. To send messages again, open Settings > Devices on your other device, and add this code:`,
     ownerText: (name: string) =>
       `This browser was removed from ${name}. Your messages are still here, and you can add it again. If one of your devices was lost or stolen, remove all other devices in the settings afterwards.`,
     comeBack: 'Add this browser again',
-  },
-  devices: {
-    first: 'Save a backup first',
-    firstText:
-      'If this device is ever stolen, a backup lets you remove it and keep your name. Store the file somewhere else.',
-    addNow: 'Add the device',
-    addWithout: 'Add without a backup',
-    here: 'this device',
-    remove: 'Remove',
-    removeSure: (device: string) =>
-      `Remove ${device}? It will no longer send or receive your messages.`,
-    code: 'Code from your other device',
-    wrongCode: 'This code is incomplete, or belongs to another community. Copy the whole code.',
-    add: 'Add',
-    scan: 'Scan code',
-    asking: 'Updating …',
-    elsewhere:
-      'You can only do this on the device where you claimed your name or last got it back.',
-  },
-  bringing: {
-    question: 'Transfer your chats?',
-    size: (messages: string, minutes: string) =>
-      `${messagesText(messages)}, about ${minutes}. Only your other device can read them. Keep Rookery open on both.`,
-    none: 'There are no messages to transfer yet.',
-    yes: 'Transfer',
-    later: 'Later',
-    bring: 'Transfer chats',
-    bringTo: (device: string) => `Transfer chats to ${device}`,
-    out: 'Transferring your chats to your other device',
-    in: 'Getting your chats from your other device',
-    far: (done: string, all: string) => `${done} of ${all} messages.`,
-    left: (minutes: string) => `About ${minutes} left.`,
-    stop: 'Stop',
-    done: (messages: string) => `${messagesText(messages)} transferred.`,
-    ended: (messages: string) => `Stopped after ${messagesText(messages)}.`,
-    troubles: {
-      offline: 'Continues when this browser is online.',
-      'not-in-chats':
-        'The new device is still joining your chats. This takes a few minutes once it is online.',
-      'earlier-program': 'The other device has an older version of Rookery. Update it there.',
-      'not-taken': 'Open Rookery on the other device.',
-      'nothing-sent': 'Open Rookery on the other device.',
-      'nodes-full': 'Your home nodes are full. Continues when they have space again.',
-      'disk-full': 'This device is full. Free up some space to continue.',
-      'half-sent':
-        'Older messages will follow within two weeks, to leave space for pictures on your home nodes.',
-      removed: 'The other device was removed from your name.',
-      expired: 'The other device did not receive them within two weeks.',
-    } as Readonly<Record<HistoryTrouble, string>>,
-    brought: (who: string) =>
-      `Transferred from your other device. This device cannot check that ${who} wrote it.`,
   },
   homes: {
     answers: 'online',

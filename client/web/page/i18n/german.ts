@@ -13,8 +13,6 @@ type GenericErrorCode = keyof typeof genericErrorTexts
 
 const subjectWithHaben = (who: Actor) => (who === undefined ? 'Du hast' : `${who} hat`)
 
-const messagesText = (count: string) => (count === '1' ? '1 Nachricht' : `${count} Nachrichten`)
-
 /** Puts a duration into the dative case, as in `nach 2 Tagen`. */
 const dative = (time: string) => time.replace(/Tage$/, 'Tagen')
 
@@ -418,76 +416,12 @@ export const german: Translations = {
     asking: 'Wird geladen …',
   },
 
-  group: {
-    title: (title) => `Über ${title}`,
-    create: 'Neue Gruppe',
-    name: 'Gruppenname',
-    members: 'Mitglieder',
-    invited: 'Namen, durch Leerzeichen getrennt',
-    make: 'Gruppe erstellen',
-    making: 'Die Gruppe wird erstellt …',
-    alikeAgain: 'Um trotzdem fortzufahren, drücke den Button noch einmal.',
-    invite: 'Hinzufügen',
-    remove: (name) => `${name} entfernen`,
-    removeSure: (name) => `${name} aus dieser Gruppe entfernen?`,
-    rename: 'Umbenennen',
-    leave: 'Gruppe verlassen',
-    sure: 'Gruppe verlassen? Du bekommst dann keine Nachrichten mehr aus dieser Gruppe.',
-    stuck: 'Änderungen kommen nicht an?',
-    recreateText: 'Erstelle die Gruppe neu, mit denselben Mitgliedern.',
-    recreate: 'Neu erstellen',
-    waiting: 'Änderungen werden gespeichert …',
-    madeBy: (name) => `Erstellt von ${name}`,
-  },
-
   settings: {
     title: 'Einstellungen',
-    language: 'Sprache',
-    notifications: 'Benachrichtigungen',
-    off: 'Aus',
-    plain: 'Ohne Namen und Nachricht',
-    names: 'Mit Namen und Nachricht',
-    blocked:
-      'Dein Browser blockiert Benachrichtigungen dieser Seite. Erlaube sie in seinen Einstellungen.',
-    namesLocked:
-      'Wenn ein Passwort festgelegt ist, zeigen Benachrichtigungen weder Namen noch Nachrichten, denn Browser speichern Benachrichtigungen unverschlüsselt.',
-    kept: 'Dein Browser behält deine Nachrichten.',
-    notKept:
-      'Dein Browser löscht deine Nachrichten vielleicht, wenn der Speicher knapp wird. Speichere eine Sicherung.',
-    askToKeep: 'Browser bitten, sie zu behalten',
-    backup: 'Sicherung',
-    backupText:
-      'Eine Datei mit deinen Schlüsseln, Kontakten und Nachrichten, verschlüsselt mit einem Passwort, das du wählst.',
-    wordsText: 'Um nur deinen Namen zurückzuholen, genügen 24 Wörter auf Papier.',
-    showWords: 'Die 24 Wörter anzeigen',
-    makeBackup: 'Sicherung speichern',
-    backupRunning: 'Die Sicherung wird erstellt …',
-    backupMade: (file) =>
-      `Gespeichert als ${file}. Bewahre die Datei und ihr Passwort dort auf, wo du sie ohne diesen Browser findest.`,
-    passphrase: 'Passwort',
-    passphraseAgain: 'Passwort wiederholen',
-    differ: 'Die Passwörter stimmen nicht überein.',
-    guessable:
-      'Dieses Passwort ist leicht zu erraten. Nimm mindestens drei Wörter, die nichts miteinander zu tun haben.',
-    lock: 'Sperre',
-    lockText: 'Beim Öffnen der Seite nach einem Passwort fragen.',
-    lockNow: 'Passwort festlegen',
-    unlockNow: 'Passwort entfernen',
-    locked: 'Passwort festgelegt. Die Seite fragt beim Öffnen danach.',
-    lockGone:
-      'Deine Sicherung ist wiederhergestellt. Die Seite fragt nicht mehr nach einem Passwort: Um deine Nachrichten wieder zu sperren, lege eines fest.',
-    notLocked: (problem) => `${problem} Es wurde kein Passwort festgelegt.`,
-    direct: 'Direktmodus',
-    directText:
-      'Nachrichten ohne einen Knoten dazwischen an Leute senden, die den Direktmodus auch benutzen. Sie sehen dann deine Mixnet-Adresse.',
-    devices: 'Geräte',
-    homes: 'Heimatknoten',
-    homesText: 'Sie speichern deine Nachrichten, bis du sie empfängst.',
-    about: 'Info',
-    federation: 'Community-ID',
     version: 'Eine neue Version ist verfügbar.',
     reload: 'Jetzt aktualisieren',
   },
+
   restoring: {
     title: 'Sicherung wiederherstellen',
     text: 'Dieser Browser ersetzt das Gerät, auf dem die Sicherung erstellt wurde. Wenn du das Gerät noch benutzt, füge stattdessen diesen Browser zu deinem Namen hinzu.',
@@ -507,110 +441,12 @@ export const german: Translations = {
     code: 'Code dieses Browsers',
     waiting: 'Warten auf dein anderes Gerät …',
   },
-  recovering: {
-    title: 'Gib deine 24 Wörter ein',
-    text: 'Damit holst du deinen Namen zurück und entfernst ihn von allen anderen Geräten. Für deine Nachrichten brauchst du eine Sicherung.',
-    name: 'Name auf deinem Zettel',
-    words: 'Deine 24 Wörter in der richtigen Reihenfolge',
-    open: 'Namen zurückholen',
-    running: 'Dein Name bekommt einen neuen Schlüssel …',
-    fault(fault) {
-      switch (fault.kind) {
-        case 'count':
-          return `Du hast ${fault.count} statt 24 Wörter eingegeben.`
-        case 'unknown':
-          return `Wort ${fault.place}, „${fault.word}“, steht nicht auf der Liste. Meinst du „${fault.nearest}“?`
-        case 'checksum':
-          return 'Ein Wort ist falsch oder steht an der falschen Stelle. Vergleiche sie mit deinem Zettel.'
-      }
-    },
-    otherName: (name) => `Das sind nicht die Wörter von ${name}.`,
-    replaced: (name) =>
-      `Diese Wörter gelten nicht mehr: ${name} hat einen neuen Schlüssel. Wenn du das nicht warst, hat jemand anderes den Namen übernommen.`,
-  },
-  paper: {
-    title: 'Dein Name auf Papier',
-    text: 'Wenn du alle deine Geräte verlierst, holen diese 24 Wörter deinen Namen zurück. Schreib sie auf, mit dem Namen und der Adresse dieser Seite.',
-    secret:
-      'Wer diese Wörter hat, kann deinen Namen übernehmen. Gib sie niemandem, und mach kein Foto davon.',
-    written: 'Ich habe sie aufgeschrieben',
-    checkTitle: 'Hast du deine 24 Wörter noch?',
-    checkText: 'Nimm deinen Zettel, und gib diese drei ein.',
-    word: (place) => `Wort ${place}`,
-    check: 'Prüfen',
-    otherWords: (places, count) =>
-      count === 1 ? `Wort ${places} ist falsch.` : `Die Wörter ${places} sind falsch.`,
-    lost: 'Die Wörter noch einmal anzeigen',
-  },
-  loss: {
-    title: 'Gerät verloren oder gestohlen',
-    text: 'Das entfernt alle Geräte außer diesem Browser, auch solche, die ein Dieb hinzugefügt hat, und gibt deinem Namen einen neuen Schlüssel. Deine eigenen Geräte kannst du danach wieder hinzufügen. Deine Kontakte werden gebeten, dem neuen Schlüssel zu vertrauen.',
-    thief: 'Mach das bald, bevor es ein Dieb tut.',
-    elsewhere:
-      'Der Schlüssel deines Namens ist auf einem anderen Gerät. Du brauchst eine Sicherung von dort oder deine 24 Wörter.',
-    drop: 'Alle anderen Geräte entfernen',
-    running: 'Dein Name bekommt einen neuen Schlüssel …',
-    done: 'Fertig. Deine alten Sicherungen und 24 Wörter gelten nicht mehr. Erstelle neue.',
-  },
   dropped: {
     text: (name) =>
       `Dieser Browser gehört nicht mehr zu ${name}. Deine Nachrichten sind noch hier. Um wieder zu schreiben, öffne auf deinem anderen Gerät Einstellungen > Geräte, und füge diesen Code hinzu:`,
     ownerText: (name) =>
       `Dieser Browser gehört nicht mehr zu ${name}. Deine Nachrichten sind noch hier, und du kannst ihn wieder hinzufügen. Wenn eines deiner Geräte verloren gegangen ist oder gestohlen wurde, entferne danach in den Einstellungen alle anderen Geräte.`,
     comeBack: 'Diesen Browser wieder hinzufügen',
-  },
-  devices: {
-    first: 'Speichere zuerst eine Sicherung',
-    firstText:
-      'Wird dieses Gerät einmal gestohlen, kannst du es mit einer Sicherung entfernen und behältst deinen Namen. Bewahre die Datei woanders auf.',
-    addNow: 'Gerät hinzufügen',
-    addWithout: 'Ohne Sicherung hinzufügen',
-    here: 'dieses Gerät',
-    remove: 'Entfernen',
-    removeSure: (device) =>
-      `${device} entfernen? Es kann deine Nachrichten dann nicht mehr senden oder empfangen.`,
-    code: 'Code deines anderen Geräts',
-    wrongCode:
-      'Dieser Code ist unvollständig oder gehört zu einer anderen Community. Kopiere den ganzen Code.',
-    add: 'Hinzufügen',
-    scan: 'Code scannen',
-    asking: 'Wird aktualisiert …',
-    elsewhere:
-      'Das geht nur auf dem Gerät, auf dem du deinen Namen registriert oder zuletzt zurückgeholt hast.',
-  },
-  bringing: {
-    question: 'Deine Chats übertragen?',
-    size: (messages, minutes) =>
-      `${messagesText(messages)}, etwa ${minutes}. Nur dein anderes Gerät kann sie lesen. Lass Rookery auf beiden offen.`,
-    none: 'Es gibt noch keine Nachrichten zu übertragen.',
-    yes: 'Übertragen',
-    later: 'Später',
-    bring: 'Chats übertragen',
-    bringTo: (device) => `Chats auf ${device} übertragen`,
-    out: 'Deine Chats werden auf dein anderes Gerät übertragen',
-    in: 'Deine Chats werden von deinem anderen Gerät übertragen',
-    far: (done, all) => `${done} von ${all} Nachrichten.`,
-    left: (minutes) => `Noch etwa ${minutes}.`,
-    stop: 'Abbrechen',
-    done: (messages) => `${messagesText(messages)} übertragen.`,
-    ended: (messages) => `Abgebrochen nach ${messagesText(messages)}.`,
-    troubles: {
-      offline: 'Es geht weiter, sobald dieser Browser online ist.',
-      'not-in-chats':
-        'Das neue Gerät tritt deinen Chats noch bei. Das dauert einige Minuten, sobald es online ist.',
-      'earlier-program':
-        'Das andere Gerät hat eine ältere Version von Rookery. Aktualisiere sie dort.',
-      'not-taken': 'Öffne Rookery auf dem anderen Gerät.',
-      'nothing-sent': 'Öffne Rookery auf dem anderen Gerät.',
-      'nodes-full': 'Deine Heimatknoten sind voll. Es geht weiter, sobald sie wieder Platz haben.',
-      'disk-full': 'Dieses Gerät ist voll. Gib Speicherplatz frei, dann geht es weiter.',
-      'half-sent':
-        'Ältere Nachrichten folgen innerhalb von zwei Wochen, damit auf deinen Heimatknoten Platz für Bilder bleibt.',
-      removed: 'Das andere Gerät gehört nicht mehr zu deinem Namen.',
-      expired: 'Das andere Gerät hat sie nicht innerhalb von zwei Wochen empfangen.',
-    },
-    brought: (who) =>
-      `Von deinem anderen Gerät übertragen. Ob ${who} das geschrieben hat, kann dieses Gerät nicht prüfen.`,
   },
   homes: {
     answers: 'online',

@@ -1,6 +1,6 @@
 /** Offers a full backup or the recovery phrase. It appears in the settings, and as a dialog that a reminder opens. */
 
-import { translations } from '../i18n/translations.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 import type { AccountSession } from '../page.js'
 import { CreateBackupForm } from './create-backup.js'
 import { Modal } from './modal.js'
@@ -13,7 +13,7 @@ interface BackupProps {
 }
 
 export function BackupSection({ session, onShowPhrase }: BackupProps) {
-  const labels = translations.value.settings
+  const labels = dialogTranslations.value.settings
   return (
     <>
       <PersistentStorageStatus />
@@ -29,7 +29,7 @@ export function BackupSection({ session, onShowPhrase }: BackupProps) {
 }
 
 export function BackupDialog(props: BackupProps & { readonly onClose: () => void }) {
-  const { backup } = translations.value.settings
+  const { backup } = dialogTranslations.value.settings
   return (
     <Modal title={backup} onClose={props.onClose}>
       <section aria-label={backup}>

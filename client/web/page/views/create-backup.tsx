@@ -1,5 +1,5 @@
 import { signal, useSignal } from '@preact/signals'
-import { translations } from '../i18n/translations.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 import type { AccountSession } from '../page.js'
 import { saveBlobAsDownload } from '../save-blob.js'
 import { NewPassphraseForm } from './new-passphrase.js'
@@ -11,7 +11,7 @@ export const backupsMade = signal(0)
 
 /** The form that saves the whole home as an encrypted backup file. */
 export function CreateBackupForm({ session }: { readonly session: AccountSession }) {
-  const labels = translations.value.settings
+  const labels = dialogTranslations.value.settings
   const task = useAsyncTaskState()
   const saved = useSignal<string | undefined>(undefined)
   const createBackup = async (passphrase: string) => {

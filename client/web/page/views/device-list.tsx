@@ -1,9 +1,10 @@
 /** Lists the name's devices, and lets the user remove one or add one by its device code. */
+
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { type Device, parseDeviceCode, type Rookery } from '../../../library/browser.js'
 import { isTransferActive } from '../account/history-transfers.js'
-import { translations } from '../i18n/translations.js'
+import { deviceTranslations } from '../i18n/device-translations.js'
 import type { AccountSession } from '../page.js'
 import { ConfirmButton } from './confirm-button.js'
 import { CreateBackupForm } from './create-backup.js'
@@ -16,7 +17,7 @@ import { runAsOwner } from './run-as-owner.js'
 import { useAsyncTaskState } from './use-task.js'
 
 export function DeviceList({ session }: { readonly session: AccountSession }) {
-  const { devices: labels, bringing } = translations.value
+  const { devices: labels, bringing } = deviceTranslations.value
   const { account, reminders: keeping, transfers: oldMessages } = session
   const [devices, setDevices] = useState<readonly Device[] | undefined>(undefined)
   const [isScanning, setScanning] = useState(false)
@@ -140,6 +141,6 @@ function publicKeyFromDeviceCode(code: string, { invite }: AccountSession): Uint
   try {
     return parseDeviceCode(code, invite.federationId).key
   } catch (cause) {
-    throw new Error(translations.value.devices.wrongCode, { cause })
+    throw new Error(deviceTranslations.value.devices.wrongCode, { cause })
   }
 }

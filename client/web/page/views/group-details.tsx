@@ -1,4 +1,5 @@
 /** The details of a group: its members, and everything that the user's role allows changing. */
+
 import {
   ClientError,
   displayTitleOf,
@@ -7,8 +8,8 @@ import {
   type RoleChange,
   type Rookery,
 } from '../../../library/browser.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
-import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { parseTypedNames, requirePossibleName } from '../typed-names.js'
 import { ConfirmButton } from './confirm-button.js'
@@ -36,7 +37,7 @@ export function GroupDetailsDialog({
   onClose,
   onOpen,
 }: GroupDetailsProps) {
-  const { group } = translations.value
+  const { group } = dialogTranslations.value
   const { account, chats } = session
   const task = useAsyncTaskState()
   const lookAlikes = useLookAlikeWarnings(chats)

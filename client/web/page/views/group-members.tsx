@@ -1,10 +1,12 @@
 /** The members of a group in its details, with the controls that the user's role allows. */
+
 import {
   type Conversation,
   isAdminOf,
   isAllowedTo,
   type RoleChange,
 } from '../../../library/browser.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
@@ -35,7 +37,7 @@ export function GroupMembers(props: GroupMembersProps) {
 function GroupMemberRow(props: GroupMembersProps & { readonly name: string }) {
   const { session, group, name, isBusy, onRemove, onChangeRoles } = props
   const labels = groupAdminTranslations.value
-  const { remove, removeSure } = translations.value.group
+  const { remove, removeSure } = dialogTranslations.value.group
   const ownName = session.account.name.value ?? ''
   const isSelf = name === ownName
   // A former member is no longer told about changes of roles.

@@ -1,8 +1,10 @@
 /** Offers to transfer the chat history to another device, and shows the progress of transfers. */
+
 import { useEffect, useState } from 'preact/hooks'
 import type { HistoryProgress, HistorySize } from '../../../library/browser.js'
 import { isTransferActive } from '../account/history-transfers.js'
-import { locale, translateStateReason, translations } from '../i18n/translations.js'
+import { deviceTranslations } from '../i18n/device-translations.js'
+import { locale, translateStateReason } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -19,7 +21,7 @@ interface OfferProps extends TransferProps {
 }
 
 export function HistoryTransferOffer({ session: { account }, device, onAnswer }: OfferProps) {
-  const labels = translations.value.bringing
+  const labels = deviceTranslations.value.bringing
   const [size, setSize] = useState<HistorySize | undefined>(undefined)
   const task = useAsyncTaskState()
   useEffect(() => {
@@ -64,7 +66,7 @@ interface ProgressProps {
 }
 
 export function HistoryTransferProgress({ session: { account }, progress }: ProgressProps) {
-  const labels = translations.value.bringing
+  const labels = deviceTranslations.value.bringing
   const { direction, state, doneMessages, messages, remainingMs, reason, trouble } = progress
   const task = useAsyncTaskState()
   const title = labels[direction]

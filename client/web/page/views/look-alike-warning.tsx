@@ -1,4 +1,4 @@
-import { translations } from '../i18n/translations.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 import type { LookAlikeWarnings } from './use-look-alike-warnings.js'
 
 /** Warns about look-alike names. It appears above the button, which proceeds when the user presses it again. */
@@ -13,7 +13,7 @@ export function LookAlikeWarning({
       {shown.map((warning) => (
         <p key={warning}>{warning}</p>
       ))}
-      <p>{translations.value.group.alikeAgain}</p>
+      <p>{dialogTranslations.value.group.alikeAgain}</p>
     </div>
   )
 }

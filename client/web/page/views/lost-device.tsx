@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'preact/hooks'
 import type { Device, LossOptions } from '../../../library/browser.js'
-import { translations } from '../i18n/translations.js'
+import { deviceTranslations } from '../i18n/device-translations.js'
 import type { AccountSession } from '../page.js'
 import { BackupFields } from './backup-fields.js'
 import { ErrorAlert } from './problem.js'
@@ -16,7 +16,7 @@ interface LostDeviceProps {
 }
 
 export function RemoveLostDevicesForm({ session, onDropped }: LostDeviceProps) {
-  const { loss } = translations.value
+  const { loss } = deviceTranslations.value
   const { account, reminders: keeping } = session
   const [isOwner, setOwner] = useState(true)
   const [isDone, setDone] = useState(false)

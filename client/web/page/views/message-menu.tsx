@@ -4,6 +4,7 @@ import { useSignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
 import { truncateEnd } from '../../../../proto/basics/truncate.js'
 import { type Message, readOpenPoll } from '../../../library/browser.js'
+import { deviceTranslations } from '../i18n/device-translations.js'
 import { translations } from '../i18n/translations.js'
 import type { Dialog } from './dialogs.js'
 import { EmojiButtons } from './emoji-picker.js'
@@ -114,7 +115,7 @@ export function MessageMenu(props: MessageMenuProps) {
             {message.text}
           </p>
           {message.isBrought && (
-            <p class="hint">{translations.value.bringing.brought(message.sender)}</p>
+            <p class="hint">{deviceTranslations.value.bringing.brought(message.sender)}</p>
           )}
           {isWritable && (
             <button

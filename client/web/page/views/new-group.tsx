@@ -1,4 +1,4 @@
-import { translations } from '../i18n/translations.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 import type { AccountSession } from '../page.js'
 import { parseTypedNames, requirePossibleName } from '../typed-names.js'
 import { PersonName } from './avatar.js'
@@ -18,7 +18,7 @@ interface NewGroupProps {
 
 /** The dialog for creating a group, with a title and members chosen from the contacts or typed by name. */
 export function NewGroupDialog({ session, onClose, onOpen }: NewGroupProps) {
-  const { group } = translations.value
+  const { group } = dialogTranslations.value
   const task = useAsyncTaskState()
   const contactNames = [...session.chats.contacts.value.keys()].sort()
   const lookAlikes = useLookAlikeWarnings(session.chats)

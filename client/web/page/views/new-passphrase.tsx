@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { translations } from '../i18n/translations.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 import { createSubmitHandler } from './form.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -14,7 +14,7 @@ export function NewPassphraseForm({
   readonly isRunning: boolean
   readonly onChosen: (passphrase: string) => void
 }) {
-  const labels = translations.value.settings
+  const labels = dialogTranslations.value.settings
   const [fault, setFault] = useState<string | undefined>(undefined)
   const check = useAsyncTaskState()
   const choose = async (first: string, second: string | undefined) => {

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks'
 import { savePlainSecret } from '../account/home-secret.js'
-import { translations } from '../i18n/translations.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 import type { AccountSession, PageController } from '../page.js'
 import { NewPassphraseForm } from './new-passphrase.js'
 import { ErrorAlert } from './problem.js'
@@ -14,7 +14,7 @@ export function PassphraseLockSettings({
   readonly page: PageController
   readonly session: AccountSession
 }) {
-  const labels = translations.value.settings
+  const labels = dialogTranslations.value.settings
   const task = useAsyncTaskState()
   const outcome = page.lockOutcome.value
   const section = useRef<HTMLDetailsElement>(null)

@@ -2,7 +2,7 @@
 
 import { useSignal } from '@preact/signals'
 import { ClientError, checkRecoveryPhrase } from '../../../library/browser.js'
-import { translations } from '../i18n/translations.js'
+import { deviceTranslations } from '../i18n/device-translations.js'
 import type { AccountSession } from '../page.js'
 import { parseTypedName, requirePossibleName } from '../typed-names.js'
 import { createSubmitHandler } from './form.js'
@@ -20,7 +20,7 @@ export function RecoverNameForm({
   session: { account, reminders: keeping },
   name: known,
 }: RecoverNameProps) {
-  const { recovering } = translations.value
+  const { recovering } = deviceTranslations.value
   const task = useAsyncTaskState()
   const text = useSignal('')
   const recover = async (typed: string) => {

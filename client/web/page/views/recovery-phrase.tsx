@@ -1,7 +1,8 @@
 /** The dialogs that show the recovery phrase for writing down, and that ask for three of its words some days later. */
+
 import { useEffect, useState } from 'preact/hooks'
 import { checkRecoveryPhrase, inputLimits } from '../../../library/browser.js'
-import { translations as said } from '../i18n/translations.js'
+import { deviceTranslations } from '../i18n/device-translations.js'
 import type { AccountSession } from '../page.js'
 import { createSubmitHandler } from './form.js'
 import { formatListWithAnd } from './format-text.js'
@@ -25,7 +26,7 @@ function useRecoveryPhrase({ reminders: keeping }: AccountSession): readonly str
 }
 
 export function RecoveryPhraseDialog({ session, onClose }: PhraseDialogProps) {
-  const { paper, devices } = said.value
+  const { paper, devices } = deviceTranslations.value
   const phrase = useRecoveryPhrase(session)
   const name = session.account.name.value ?? ''
   if (phrase?.length === 0) {
@@ -77,7 +78,7 @@ export function RecoveryPhraseCheck({
   /** Shows the recovery phrase again, for a user who has lost the paper. */
   readonly onWords: () => void
 }) {
-  const { paper } = said.value
+  const { paper } = deviceTranslations.value
   const phrase = useRecoveryPhrase(session)
   const [positions] = useState(() => pickRandomWordPositions(inputLimits.recoveryPhraseLength))
   const [wrong, setWrong] = useState<readonly number[]>([])

@@ -1,6 +1,7 @@
 /** Wraps operations that only the device with the owner key can perform. */
+
 import { ClientError } from '../../../library/browser.js'
-import { translations } from '../i18n/translations.js'
+import { deviceTranslations } from '../i18n/device-translations.js'
 
 /**
  * Runs `work`.
@@ -11,6 +12,8 @@ export async function runAsOwner<Result>(work: () => Promise<Result>): Promise<R
     return await work()
   } catch (error) {
     const isNotOwner = error instanceof ClientError && error.code === 'not-owner'
-    throw isNotOwner ? new Error(translations.value.devices.elsewhere, { cause: error }) : error
+    throw isNotOwner
+      ? new Error(deviceTranslations.value.devices.elsewhere, { cause: error })
+      : error
   }
 }

@@ -1,7 +1,9 @@
 /** The settings dialog, with the user's preferences and the state of the account. Most sections have their own file. */
+
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { formatInvite } from '../../../library/browser.js'
 import { settings, updateAndSaveSettings } from '../account/settings.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 import { language, languages, saveAndActivateLanguage, translations } from '../i18n/translations.js'
 import type { AccountSession, PageController } from '../page.js'
 import { BackupSection } from './backup-dialog.js'
@@ -26,11 +28,11 @@ interface SettingsProps {
 }
 
 export function SettingsScreen({ page, session, onClose, onShowPhrase }: SettingsProps) {
-  const labels = translations.value.settings
+  const labels = dialogTranslations.value.settings
   const languageTask = useAsyncTaskState()
   const invite = useCurrentInvite(session)
   return (
-    <Modal title={labels.title} onClose={onClose}>
+    <Modal title={translations.value.settings.title} onClose={onClose}>
       <OwnProfileEditor session={session} />
       <label>
         {labels.language}
@@ -95,7 +97,7 @@ export function SettingsScreen({ page, session, onClose, onShowPhrase }: Setting
 const notificationKinds = ['off', 'plain', 'names'] as const
 
 function NotificationSettings({ session }: { readonly session: AccountSession }) {
-  const labels = translations.value.settings
+  const labels = dialogTranslations.value.settings
   const isLocked = session.isLocked.value
   const { notifications } = settings.value
   const chosen = isLocked && notifications === 'names' ? 'plain' : notifications

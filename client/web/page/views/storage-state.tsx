@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks'
-import { translations } from '../i18n/translations.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 
 /** Shows whether the browser has granted persistent storage, and offers a button to request it. */
 export function PersistentStorageStatus() {
-  const labels = translations.value.settings
+  const labels = dialogTranslations.value.settings
   const [isPersistent, setPersistent] = useState<boolean | undefined>(undefined)
   useEffect(() => {
     void navigator.storage?.persisted().then(setPersistent)

@@ -1,0 +1,211 @@
+/** Translations for devices, the recovery phrase and history transfers, loaded with their dialogs. */
+import { computed, type ReadonlySignal } from '@preact/signals'
+import type { HistoryTrouble, RecoveryPhraseProblem } from '../../../library/browser.js'
+import { language } from './translations.js'
+
+const englishCount = (count: string) => (count === '1' ? '1 message' : `${count} messages`)
+const germanCount = (count: string) => (count === '1' ? '1 Nachricht' : `${count} Nachrichten`)
+
+const english = {
+  recovering: {
+    title: 'Enter your 24 words',
+    text: 'They bring back your name, and remove it from all other devices. To get your messages back, you need a backup.',
+    name: 'Name on your paper',
+    words: 'Your 24 words, in order',
+    open: 'Get the name back',
+    running: 'Creating a new key for your name …',
+    fault(fault: RecoveryPhraseProblem): string {
+      switch (fault.kind) {
+        case 'count':
+          return `You entered ${fault.count} words instead of 24.`
+        case 'unknown':
+          return `Word ${fault.place}, “${fault.word}”, is not on the list. Did you mean “${fault.nearest}”?`
+        case 'checksum':
+          return 'A word is wrong, or in the wrong place. Compare them with your paper.'
+      }
+    },
+    otherName: (name: string) => `These are not the words of ${name}.`,
+    replaced: (name: string) =>
+      `These words no longer work: ${name} has a new key. If that was not you, someone else has taken the name.`,
+  },
+  paper: {
+    title: 'Your name on paper',
+    text: 'If you lose all your devices, these 24 words bring your name back. Write them down, with the name and the address of this page.',
+    secret:
+      'Anyone who has these words can take your name. Never share them, and do not take a photo.',
+    written: 'I have written them down',
+    checkTitle: 'Do you still have your 24 words?',
+    checkText: 'Find your paper and enter these three words.',
+    word: (place: number) => `Word ${place}`,
+    check: 'Check',
+    otherWords: (places: string, count: number) =>
+      count === 1 ? `Word ${places} is wrong.` : `Words ${places} are wrong.`,
+    lost: 'Show the words again',
+  },
+  loss: {
+    title: 'Lost or stolen device',
+    text: 'This removes all devices except this browser, including any that a thief has added, and gives your name a new key. You can add your own devices again afterwards. Your contacts will be asked to trust the new key.',
+    thief: 'Do this soon, before a thief does.',
+    elsewhere:
+      'The key to your name is on another device. You need a backup from that device, or your 24 words.',
+    drop: 'Remove all other devices',
+    running: 'Creating a new key for your name …',
+    done: 'Done. Your old backups and 24 words no longer work. Make new ones.',
+  },
+  devices: {
+    first: 'Save a backup first',
+    firstText:
+      'If this device is ever stolen, a backup lets you remove it and keep your name. Store the file somewhere else.',
+    addNow: 'Add the device',
+    addWithout: 'Add without a backup',
+    here: 'this device',
+    remove: 'Remove',
+    removeSure: (device: string) =>
+      `Remove ${device}? It will no longer send or receive your messages.`,
+    code: 'Code from your other device',
+    wrongCode: 'This code is incomplete, or belongs to another community. Copy the whole code.',
+    add: 'Add',
+    scan: 'Scan code',
+    asking: 'Updating …',
+    elsewhere:
+      'You can only do this on the device where you claimed your name or last got it back.',
+  },
+  bringing: {
+    question: 'Transfer your chats?',
+    size: (messages: string, minutes: string) =>
+      `${englishCount(messages)}, about ${minutes}. Only your other device can read them. Keep Rookery open on both.`,
+    none: 'There are no messages to transfer yet.',
+    yes: 'Transfer',
+    later: 'Later',
+    bring: 'Transfer chats',
+    bringTo: (device: string) => `Transfer chats to ${device}`,
+    out: 'Transferring your chats to your other device',
+    in: 'Getting your chats from your other device',
+    far: (done: string, all: string) => `${done} of ${all} messages.`,
+    left: (minutes: string) => `About ${minutes} left.`,
+    stop: 'Stop',
+    done: (messages: string) => `${englishCount(messages)} transferred.`,
+    ended: (messages: string) => `Stopped after ${englishCount(messages)}.`,
+    troubles: {
+      offline: 'Continues when this browser is online.',
+      'not-in-chats':
+        'The new device is still joining your chats. This takes a few minutes once it is online.',
+      'earlier-program': 'The other device has an older version of Rookery. Update it there.',
+      'not-taken': 'Open Rookery on the other device.',
+      'nothing-sent': 'Open Rookery on the other device.',
+      'nodes-full': 'Your home nodes are full. Continues when they have space again.',
+      'disk-full': 'This device is full. Free up some space to continue.',
+      'half-sent':
+        'Older messages will follow within two weeks, to leave space for pictures on your home nodes.',
+      removed: 'The other device was removed from your name.',
+      expired: 'The other device did not receive them within two weeks.',
+    } as Readonly<Record<HistoryTrouble, string>>,
+    brought: (who: string) =>
+      `Transferred from your other device. This device cannot check that ${who} wrote it.`,
+  },
+}
+
+const german: typeof english = {
+  recovering: {
+    title: 'Gib deine 24 Wörter ein',
+    text: 'Damit holst du deinen Namen zurück und entfernst ihn von allen anderen Geräten. Für deine Nachrichten brauchst du eine Sicherung.',
+    name: 'Name auf deinem Zettel',
+    words: 'Deine 24 Wörter in der richtigen Reihenfolge',
+    open: 'Namen zurückholen',
+    running: 'Dein Name bekommt einen neuen Schlüssel …',
+    fault(fault) {
+      switch (fault.kind) {
+        case 'count':
+          return `Du hast ${fault.count} statt 24 Wörter eingegeben.`
+        case 'unknown':
+          return `Wort ${fault.place}, „${fault.word}“, steht nicht auf der Liste. Meinst du „${fault.nearest}“?`
+        case 'checksum':
+          return 'Ein Wort ist falsch oder steht an der falschen Stelle. Vergleiche sie mit deinem Zettel.'
+      }
+    },
+    otherName: (name) => `Das sind nicht die Wörter von ${name}.`,
+    replaced: (name) =>
+      `Diese Wörter gelten nicht mehr: ${name} hat einen neuen Schlüssel. Wenn du das nicht warst, hat jemand anderes den Namen übernommen.`,
+  },
+  paper: {
+    title: 'Dein Name auf Papier',
+    text: 'Wenn du alle deine Geräte verlierst, holen diese 24 Wörter deinen Namen zurück. Schreib sie auf, mit dem Namen und der Adresse dieser Seite.',
+    secret:
+      'Wer diese Wörter hat, kann deinen Namen übernehmen. Gib sie niemandem, und mach kein Foto davon.',
+    written: 'Ich habe sie aufgeschrieben',
+    checkTitle: 'Hast du deine 24 Wörter noch?',
+    checkText: 'Nimm deinen Zettel, und gib diese drei ein.',
+    word: (place) => `Wort ${place}`,
+    check: 'Prüfen',
+    otherWords: (places, count) =>
+      count === 1 ? `Wort ${places} ist falsch.` : `Die Wörter ${places} sind falsch.`,
+    lost: 'Die Wörter noch einmal anzeigen',
+  },
+  loss: {
+    title: 'Gerät verloren oder gestohlen',
+    text: 'Das entfernt alle Geräte außer diesem Browser, auch solche, die ein Dieb hinzugefügt hat, und gibt deinem Namen einen neuen Schlüssel. Deine eigenen Geräte kannst du danach wieder hinzufügen. Deine Kontakte werden gebeten, dem neuen Schlüssel zu vertrauen.',
+    thief: 'Mach das bald, bevor es ein Dieb tut.',
+    elsewhere:
+      'Der Schlüssel deines Namens ist auf einem anderen Gerät. Du brauchst eine Sicherung von dort oder deine 24 Wörter.',
+    drop: 'Alle anderen Geräte entfernen',
+    running: 'Dein Name bekommt einen neuen Schlüssel …',
+    done: 'Fertig. Deine alten Sicherungen und 24 Wörter gelten nicht mehr. Erstelle neue.',
+  },
+  devices: {
+    first: 'Speichere zuerst eine Sicherung',
+    firstText:
+      'Wird dieses Gerät einmal gestohlen, kannst du es mit einer Sicherung entfernen und behältst deinen Namen. Bewahre die Datei woanders auf.',
+    addNow: 'Gerät hinzufügen',
+    addWithout: 'Ohne Sicherung hinzufügen',
+    here: 'dieses Gerät',
+    remove: 'Entfernen',
+    removeSure: (device) =>
+      `${device} entfernen? Es kann deine Nachrichten dann nicht mehr senden oder empfangen.`,
+    code: 'Code deines anderen Geräts',
+    wrongCode:
+      'Dieser Code ist unvollständig oder gehört zu einer anderen Community. Kopiere den ganzen Code.',
+    add: 'Hinzufügen',
+    scan: 'Code scannen',
+    asking: 'Wird aktualisiert …',
+    elsewhere:
+      'Das geht nur auf dem Gerät, auf dem du deinen Namen registriert oder zuletzt zurückgeholt hast.',
+  },
+  bringing: {
+    question: 'Deine Chats übertragen?',
+    size: (messages, minutes) =>
+      `${germanCount(messages)}, etwa ${minutes}. Nur dein anderes Gerät kann sie lesen. Lass Rookery auf beiden offen.`,
+    none: 'Es gibt noch keine Nachrichten zu übertragen.',
+    yes: 'Übertragen',
+    later: 'Später',
+    bring: 'Chats übertragen',
+    bringTo: (device) => `Chats auf ${device} übertragen`,
+    out: 'Deine Chats werden auf dein anderes Gerät übertragen',
+    in: 'Deine Chats werden von deinem anderen Gerät übertragen',
+    far: (done, all) => `${done} von ${all} Nachrichten.`,
+    left: (minutes) => `Noch etwa ${minutes}.`,
+    stop: 'Abbrechen',
+    done: (messages) => `${germanCount(messages)} übertragen.`,
+    ended: (messages) => `Abgebrochen nach ${germanCount(messages)}.`,
+    troubles: {
+      offline: 'Es geht weiter, sobald dieser Browser online ist.',
+      'not-in-chats':
+        'Das neue Gerät tritt deinen Chats noch bei. Das dauert einige Minuten, sobald es online ist.',
+      'earlier-program':
+        'Das andere Gerät hat eine ältere Version von Rookery. Aktualisiere sie dort.',
+      'not-taken': 'Öffne Rookery auf dem anderen Gerät.',
+      'nothing-sent': 'Öffne Rookery auf dem anderen Gerät.',
+      'nodes-full': 'Deine Heimatknoten sind voll. Es geht weiter, sobald sie wieder Platz haben.',
+      'disk-full': 'Dieses Gerät ist voll. Gib Speicherplatz frei, dann geht es weiter.',
+      'half-sent':
+        'Ältere Nachrichten folgen innerhalb von zwei Wochen, damit auf deinen Heimatknoten Platz für Bilder bleibt.',
+      removed: 'Das andere Gerät gehört nicht mehr zu deinem Namen.',
+      expired: 'Das andere Gerät hat sie nicht innerhalb von zwei Wochen empfangen.',
+    },
+    brought: (who) =>
+      `Von deinem anderen Gerät übertragen. Ob ${who} das geschrieben hat, kann dieses Gerät nicht prüfen.`,
+  },
+}
+
+export const deviceTranslations: ReadonlySignal<typeof english> = computed(() =>
+  language.value === 'de' ? german : english,
+)

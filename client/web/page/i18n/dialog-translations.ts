@@ -1,0 +1,142 @@
+/** Translations for the settings and the dialogs of groups, loaded with the dialogs. */
+import { computed, type ReadonlySignal } from '@preact/signals'
+import { language } from './translations.js'
+
+const english = {
+  settings: {
+    language: 'Language',
+    notifications: 'Notifications',
+    off: 'Off',
+    plain: 'Without name and message',
+    names: 'With name and message',
+    blocked: 'Your browser blocks notifications from this page. Allow them in its settings.',
+    namesLocked:
+      'With a passphrase set, notifications show no names or messages, because browsers store notifications unencrypted.',
+    kept: 'Your browser will keep your messages.',
+    notKept: 'Your browser may delete your messages when space runs out. Save a backup.',
+    askToKeep: 'Ask the browser to keep them',
+    backup: 'Backup',
+    backupText:
+      'A file with your keys, contacts and messages, encrypted with a passphrase that you choose.',
+    wordsText: 'To get back just your name, 24 words on paper are enough.',
+    showWords: 'Show the 24 words',
+    makeBackup: 'Save a backup',
+    backupRunning: 'Creating the backup …',
+    backupMade: (file: string) =>
+      `Saved as ${file}. Keep the file and its passphrase where you can find them without this browser.`,
+    passphrase: 'Passphrase',
+    passphraseAgain: 'Repeat passphrase',
+    differ: 'The passphrases do not match.',
+    guessable: 'This passphrase is easy to guess. Use three or more unrelated words.',
+    lock: 'Lock',
+    lockText: 'Ask for a passphrase whenever the page opens.',
+    lockNow: 'Set a passphrase',
+    unlockNow: 'Remove the passphrase',
+    locked: 'Passphrase set. The page will ask for it when it opens.',
+    lockGone:
+      'Your backup is restored. The page no longer asks for a passphrase: to lock your messages again, set one.',
+    notLocked: (problem: string) => `${problem} No passphrase was set.`,
+    direct: 'Direct mode',
+    directText:
+      'Send messages straight to people who use direct mode too, without a node in between. They will see your mixnet address.',
+    devices: 'Devices',
+    homes: 'Home nodes',
+    homesText: 'They store your messages until you receive them.',
+    about: 'About',
+    federation: 'Community ID',
+  },
+  group: {
+    title: (title: string) => `About ${title}`,
+    create: 'New group',
+    name: 'Group name',
+    members: 'Members',
+    invited: 'Names, separated by spaces',
+    make: 'Create group',
+    making: 'Creating the group …',
+    alikeAgain: 'To continue anyway, press the button again.',
+    invite: 'Add',
+    remove: (name: string) => `Remove ${name}`,
+    removeSure: (name: string) => `Remove ${name} from this group?`,
+    rename: 'Rename',
+    leave: 'Leave group',
+    sure: 'Leave this group? You will no longer receive its messages.',
+    stuck: 'Changes not going through?',
+    recreateText: 'Create the group again, with the same members.',
+    recreate: 'Create again',
+    waiting: 'Saving changes …',
+    madeBy: (name: string) => `Created by ${name}`,
+  },
+}
+
+const german: typeof english = {
+  settings: {
+    language: 'Sprache',
+    notifications: 'Benachrichtigungen',
+    off: 'Aus',
+    plain: 'Ohne Namen und Nachricht',
+    names: 'Mit Namen und Nachricht',
+    blocked:
+      'Dein Browser blockiert Benachrichtigungen dieser Seite. Erlaube sie in seinen Einstellungen.',
+    namesLocked:
+      'Wenn ein Passwort festgelegt ist, zeigen Benachrichtigungen weder Namen noch Nachrichten, denn Browser speichern Benachrichtigungen unverschlüsselt.',
+    kept: 'Dein Browser behält deine Nachrichten.',
+    notKept:
+      'Dein Browser löscht deine Nachrichten vielleicht, wenn der Speicher knapp wird. Speichere eine Sicherung.',
+    askToKeep: 'Browser bitten, sie zu behalten',
+    backup: 'Sicherung',
+    backupText:
+      'Eine Datei mit deinen Schlüsseln, Kontakten und Nachrichten, verschlüsselt mit einem Passwort, das du wählst.',
+    wordsText: 'Um nur deinen Namen zurückzuholen, genügen 24 Wörter auf Papier.',
+    showWords: 'Die 24 Wörter anzeigen',
+    makeBackup: 'Sicherung speichern',
+    backupRunning: 'Die Sicherung wird erstellt …',
+    backupMade: (file) =>
+      `Gespeichert als ${file}. Bewahre die Datei und ihr Passwort dort auf, wo du sie ohne diesen Browser findest.`,
+    passphrase: 'Passwort',
+    passphraseAgain: 'Passwort wiederholen',
+    differ: 'Die Passwörter stimmen nicht überein.',
+    guessable:
+      'Dieses Passwort ist leicht zu erraten. Nimm mindestens drei Wörter, die nichts miteinander zu tun haben.',
+    lock: 'Sperre',
+    lockText: 'Beim Öffnen der Seite nach einem Passwort fragen.',
+    lockNow: 'Passwort festlegen',
+    unlockNow: 'Passwort entfernen',
+    locked: 'Passwort festgelegt. Die Seite fragt beim Öffnen danach.',
+    lockGone:
+      'Deine Sicherung ist wiederhergestellt. Die Seite fragt nicht mehr nach einem Passwort: Um deine Nachrichten wieder zu sperren, lege eines fest.',
+    notLocked: (problem) => `${problem} Es wurde kein Passwort festgelegt.`,
+    direct: 'Direktmodus',
+    directText:
+      'Nachrichten ohne einen Knoten dazwischen an Leute senden, die den Direktmodus auch benutzen. Sie sehen dann deine Mixnet-Adresse.',
+    devices: 'Geräte',
+    homes: 'Heimatknoten',
+    homesText: 'Sie speichern deine Nachrichten, bis du sie empfängst.',
+    about: 'Info',
+    federation: 'Community-ID',
+  },
+  group: {
+    title: (title) => `Über ${title}`,
+    create: 'Neue Gruppe',
+    name: 'Gruppenname',
+    members: 'Mitglieder',
+    invited: 'Namen, durch Leerzeichen getrennt',
+    make: 'Gruppe erstellen',
+    making: 'Die Gruppe wird erstellt …',
+    alikeAgain: 'Um trotzdem fortzufahren, drücke den Button noch einmal.',
+    invite: 'Hinzufügen',
+    remove: (name) => `${name} entfernen`,
+    removeSure: (name) => `${name} aus dieser Gruppe entfernen?`,
+    rename: 'Umbenennen',
+    leave: 'Gruppe verlassen',
+    sure: 'Gruppe verlassen? Du bekommst dann keine Nachrichten mehr aus dieser Gruppe.',
+    stuck: 'Änderungen kommen nicht an?',
+    recreateText: 'Erstelle die Gruppe neu, mit denselben Mitgliedern.',
+    recreate: 'Neu erstellen',
+    waiting: 'Änderungen werden gespeichert …',
+    madeBy: (name) => `Erstellt von ${name}`,
+  },
+}
+
+export const dialogTranslations: ReadonlySignal<typeof english> = computed(() =>
+  language.value === 'de' ? german : english,
+)
