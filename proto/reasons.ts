@@ -29,6 +29,11 @@ export const reasonTemplates = {
 
   // Names and devices
   'name-not-registered': "'{name}' is not registered.",
+  'name-suspended': "The operators have suspended '{name}'. This name receives no messages.",
+  'own-name-suspended':
+    "The operators have suspended your name '{name}'. You cannot send or receive messages.",
+  'suspension-claimed':
+    'A node refuses this, and says that the name is suspended. Only a lookup can confirm that.',
   'device-code-invalid': 'This device code has a typo, or belongs to another federation.',
   'other-device-newer': 'The other device runs a newer version of Rookery. Update this one.',
   'display-name-like-contact': "This name looks like that of your contact '{name}'.",

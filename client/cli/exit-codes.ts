@@ -58,6 +58,7 @@ const exitCodeByClientError: Readonly<Record<ClientErrorCode, ExitCode>> = {
   'no-mailbox': exitCodes.failed,
   'no-device': exitCodes.failed,
   'key-changed': exitCodes.taken,
+  suspended: exitCodes.failed,
   'not-invited': exitCodes.failed,
   'invalid-name': exitCodes.usage,
   'invalid-input': exitCodes.usage,

@@ -1,18 +1,18 @@
 /** Formats the nodes of a federation: their presence, and whether they answer. */
-import { hexToBytes } from '../../proto/basics/bytes.js'
+
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
-import { keyPrefixHex } from '../library/helpers.js'
 import type { listedNodeToJson, missingMemberData } from '../rpc/answers/node-data.js'
+import { formatMemberKey } from '../tui/text/suspension-lines.js'
 import { formatLabelValueTable } from '../tui/text/table.js'
 
 export function formatNodeTable(node: ReturnType<typeof listedNodeToJson>): string[] {
-  const { nodeKey, member, role, state, epoch, names, mixnetAddress, version } = node
+  const { member, role, state, epoch, registrations, mixnetAddress, version } = node
   const seat = member === undefined ? role : `member ${member}`
   return formatLabelValueTable([
-    ['node', keyPrefixHex(hexToBytes(nodeKey))],
+    ...identityRows(node),
     ['role', `${seat}, ${state}`],
     ['address', mixnetAddress],
-    ['epoch', `${epoch}, ${countWithNoun(names, 'name')}`],
+    ['epoch', `${epoch}, ${countWithNoun(registrations, 'registration')}`],
     ['version', version],
     ...nodeResponsivenessRows(node),
   ])
@@ -23,12 +23,14 @@ function nodeResponsivenessRows({ answers, ms, reason }: ReturnType<typeof liste
   return [['answers', answers ? `yes, in ${ms} ms` : `no: ${reason}`] as const]
 }
 
-export function missingMemberLines({
-  member,
-  nodeKey,
-}: ReturnType<typeof missingMemberData>): string[] {
+export function missingMemberLines(node: ReturnType<typeof missingMemberData>): string[] {
   return formatLabelValueTable([
-    ['node', keyPrefixHex(hexToBytes(nodeKey))],
-    ['role', `member ${member}, state unknown`],
+    ...identityRows(node),
+    ['role', `member ${node.member}, state unknown`],
   ])
+}
+
+function identityRows(node: Omit<ReturnType<typeof missingMemberData>, 'member'>) {
+  const contact = node.contact ? [['contact', node.contact] as const] : []
+  return [['node', formatMemberKey(node)] as const, ...contact]
 }

@@ -2,6 +2,7 @@
  * The commands for names and the federation: `init`, `register`, `rotate`, `retire`, `lookup`, `nodes` and `whoami`.
  * Each returns its exit code and throws on failure.
  */
+
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { ClientError, formatInvite, newestManifestOf, normalizeName } from '../library/helpers.js'
@@ -11,6 +12,7 @@ import { presenceToJson } from '../rpc/answers/node-data.js'
 import { exclusiveAccessError, runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import type { ResultOf } from '../rpc/server/methods.js'
+import { formatSuspension } from '../tui/text/suspension-lines.js'
 import { formatLabelValueTable } from '../tui/text/table.js'
 import type { CommandContext } from './command-context.js'
 import { confirmRetirement } from './confirm-retirement.js'
@@ -234,6 +236,9 @@ function printLookupResult(
     return exitCodes.notFound
   }
   const lines = formatCertificateTable(found, quorum)
+  if (found.suspension) {
+    lines.push(`'${name}' is suspended by the operators ${formatSuspension(found.suspension)}.`)
+  }
   if (!found.settled) {
     context.feedback.show('Warning: no node is up to date. This registration may be outdated.')
   }

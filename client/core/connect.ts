@@ -2,6 +2,7 @@
  * Implements `connect`, which turns an invite into a client that looks up and registers names. See docs/library.md,
  * "Names only: connect".
  */
+
 import { RefusedError } from '../../proto/errors.js'
 import { type FederationInvite, parseInvite } from '../../proto/invites/invite.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
@@ -21,6 +22,7 @@ import type { ClaimWishes, NameChangeResult, ServiceWishes } from './names/chang
 import type { FriendInvites } from './names/invite-friends.js'
 import { type Assurance, type LookupResult, lookup, normalizeName } from './names/lookup.js'
 import { followPushedCertificates } from './names/pushed-certificates.js'
+import { KnownSuspensions } from './names/suspensions.js'
 import { createMemberDiscovery, followMovedNode } from './nodes/discover-members.js'
 import { Federation } from './nodes/federation.js'
 import { fetchPresences } from './nodes/fetch-presences.js'
@@ -192,8 +194,13 @@ export async function connect(options: ConnectOptions): Promise<Client> {
       onLeft: (node, deadline) => followMovedNode(federation, node, deadline),
     })
     const discovery = createMemberDiscovery(federation, () => backgroundDeadline(clock, timeoutMs))
+    const suspensions = await KnownSuspensions.load(memory)
+    suspensions.onChange((name) =>
+      tell({ kind: 'suspension-changed', name, suspension: suspensions.of(name) }),
+    )
     const parts = {
       ...shared,
+      suspensions,
       federation,
       keys,
       closed,

@@ -2,6 +2,7 @@ import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { Deadline } from './deadlines.js'
 import type { Tell } from './events.js'
 import type { RecentClaims } from './names/recent-claims.js'
+import type { KnownSuspensions } from './names/suspensions.js'
 import type { Federation } from './nodes/federation.js'
 import type { Clock, Keys, Memory, RandomBytes } from './ports.js'
 
@@ -20,6 +21,7 @@ export interface Context {
   readonly random: RandomBytes
   readonly tell: Tell
   readonly recentClaims: RecentClaims
+  readonly suspensions: KnownSuspensions
   /** This client's mixnet address. All lanes share it, so a request that contained it would link them. */
   readonly address: string
   /**

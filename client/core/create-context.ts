@@ -26,7 +26,10 @@ export type OpenLane = (
 ) => Promise<RequestExchange>
 
 export interface ContextDeps
-  extends Pick<Context, 'federation' | 'keys' | 'memory' | 'clock' | 'random' | 'tell' | 'closed'> {
+  extends Pick<
+    Context,
+    'federation' | 'keys' | 'memory' | 'clock' | 'random' | 'tell' | 'closed' | 'suspensions'
+  > {
   /** The exchange of the main lane. `unasked` has the listeners for its unsolicited messages. */
   readonly exchange: RequestExchange
   readonly unasked: PushListeners
@@ -77,6 +80,7 @@ export function createContext(deps: ContextDeps): OpenContext {
     random,
     tell,
     recentClaims: new RecentClaims(clock),
+    suspensions: deps.suspensions,
     async about(name, deadline, work) {
       if (await isOwnName(context, name)) return work(context)
       return context.apart(name, deadline, work)

@@ -1,8 +1,10 @@
 /** Defines the errors of a client. Error codes are stable; error messages may change. */
+
 import { truncateErrorMessage } from '../../proto/basics/truncate.js'
 import { describeReason, type Reason, reasonFromEnglishText } from '../../proto/reasons.js'
 import type { Refusal } from '../../proto/requests/requests.js'
 import type { Holder, QuorumView } from './names/quorum-view.js'
+import type { Suspension } from './names/suspensions.js'
 
 export type { Holder }
 
@@ -43,6 +45,8 @@ export type ClientErrorCode =
   | 'no-device'
   /** A contact's owner key has changed. Nothing is sent to the contact until the new key is accepted. */
   | 'key-changed'
+  /** The operators have suspended the recipient or the user's own name (`details.suspension`). */
+  | 'suspended'
   /** There is no active name: either none is registered yet, or there are several and none was selected. */
   | 'no-name'
   /** This device does not have the name's key (`details.holder`). */
@@ -65,7 +69,7 @@ export type ClientErrorCode =
   | 'closed'
 
 /** The kind of data from a node that failed verification. */
-export type Statement = 'answer' | 'manifest' | 'presence' | 'certificate' | 'absence'
+export type Statement = 'answer' | 'manifest' | 'presence' | 'certificate' | 'absence' | 'order'
 
 /** Details of a ClientError. Its `code` determines which of them are set. */
 export interface ClientErrorDetails {
@@ -75,6 +79,7 @@ export interface ClientErrorDetails {
   readonly node?: string
   readonly holder?: Holder
   readonly quorum?: QuorumView
+  readonly suspension?: Suspension
   /** The key of a home node that was not removed from the name because it does not respond. */
   readonly silentNode?: Uint8Array
 }

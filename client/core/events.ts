@@ -1,8 +1,10 @@
 /** Defines the events that a client emits while it works, for logs, progress indicators and warnings. */
+
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Verified } from '../../proto/signatures/signatures.js'
 import type { ClientError } from './errors.js'
 import type { Holder } from './names/quorum-view.js'
+import type { Suspension } from './names/suspensions.js'
 
 /** An event that a client emits while it talks to nodes. `kind` identifies the event. */
 export type ClientEvent =
@@ -35,6 +37,12 @@ export type ClientEvent =
       readonly name: string
       readonly formerHolder: Holder
       readonly holder: Holder
+    }
+  /** A lookup has verified a new order about a name. `suspension` is undefined if the order lifts the suspension. */
+  | {
+      readonly kind: 'suspension-changed'
+      readonly name: string
+      readonly suspension: Suspension | undefined
     }
   | { readonly kind: 'working'; readonly tried: number; readonly expected: number }
   | { readonly kind: 'stage'; readonly stage: Stage }

@@ -4,6 +4,7 @@ import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Registration } from '../../proto/names/registration.js'
+import type { SuspensionReason } from '../../proto/orders/entry.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { ClientTransport, TransportEvents } from '../mixnet/transport.js'
 import type { Opener } from './hpke.js'
@@ -84,6 +85,12 @@ export interface Memory {
    */
   saveCertificate(certificate: Certificate): Promise<void>
   /**
+   * Returns the newest verified order about each name that has one. If a store omits this method or `saveNameOrders`,
+   * orders are kept only until the program ends.
+   */
+  loadNameOrders?(): Promise<readonly StoredNameOrder[]>
+  saveNameOrders?(orders: readonly StoredNameOrder[]): Promise<void>
+  /**
    * Returns the name's draft, a signed registration that is not decided yet. The client saves it before sending it, and
    * resends the same bytes until the outcome is known, since two different claims by one owner would compete with each
    * other.
@@ -101,6 +108,17 @@ export interface Memory {
    * @param kept Undefined deletes the invitation, because it is used up.
    */
   saveInvitation?(kept: KeptInvitation | undefined): Promise<void>
+}
+
+/** The suspension of a name, or its lifting. It can be stored as JSON. */
+export interface StoredNameOrder {
+  readonly name: string
+  readonly epoch: number
+  readonly issuedAtMs: number
+  /** The id of the order, in hex. */
+  readonly id: string
+  /** Absent if the order lifts the suspension. */
+  readonly reason?: SuspensionReason
 }
 
 export interface KeptInvitation {

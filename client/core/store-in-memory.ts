@@ -7,7 +7,14 @@ import type { Registration } from '../../proto/names/registration.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { createHpkeOpener, type Opener } from './hpke.js'
-import type { KeptInvitation, KeyEntry, Keys, Memory, RandomBytes } from './ports.js'
+import type {
+  KeptInvitation,
+  KeyEntry,
+  Keys,
+  Memory,
+  RandomBytes,
+  StoredNameOrder,
+} from './ports.js'
 import { systemRandom } from './ports.js'
 
 export function createInMemoryKeys(random: RandomBytes = systemRandom): Keys {
@@ -35,6 +42,7 @@ export function createInMemoryStore(): Memory {
   let nodes: readonly Presence[] = []
   const certificates = new Map<string, Certificate>()
   const drafts = new Map<string, Registration>()
+  let orders: readonly StoredNameOrder[] = []
   let invitation: KeptInvitation | undefined
   return {
     loadManifests: async () => manifests,
@@ -51,6 +59,10 @@ export function createInMemoryStore(): Memory {
       const known = certificates.get(name)
       if (known !== undefined && known.registration.sequence >= sequence) return
       certificates.set(name, certificate)
+    },
+    loadNameOrders: async () => orders,
+    saveNameOrders: async (stored) => {
+      orders = stored
     },
     loadDraft: async (name) => drafts.get(name),
     saveDraft: async (draft) => {

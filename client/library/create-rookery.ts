@@ -4,6 +4,7 @@
  */
 
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import { contextOf } from '../core/client-context.js'
 import type { CallOptions } from '../core/connect.js'
 import { ClientError } from '../core/errors.js'
 import { fingerprintOf } from '../core/fingerprint.js'
@@ -86,6 +87,12 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     messenger,
     get homes() {
       return activeName.openMessenger?.homes ?? []
+    },
+    get suspension() {
+      return client && contextOf(client).suspensions.of(activeName.name ?? '')
+    },
+    async operators(call = {}) {
+      return (await import('./home-nodes/operators.js')).findOperators(activeName, call)
     },
     login: (call) =>
       withMessengerWithin(messenger, { signal: call?.signal }, (opened) =>

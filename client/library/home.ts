@@ -25,6 +25,7 @@ export {
 export {
   describeNodesFromCache,
   fetchFederationNodes,
+  fetchLabelsIfPossible,
   type KnownNode,
   type ListedNode,
 } from './home-nodes/federation-nodes.js'

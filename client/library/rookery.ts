@@ -1,12 +1,14 @@
 /**
  * The public interface of the library, which is the same in Node.js and in web pages. docs/library.md is the manual.
  */
+
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Verified } from '../../proto/signatures/signatures.js'
 import type { CallOptions, Client, LookupOptions } from '../core/connect.js'
 import type { ClientEvent } from '../core/events.js'
 import type { ClaimWishes } from '../core/names/change-name.js'
 import type { Assurance, LookupResult } from '../core/names/lookup.js'
+import type { Suspension } from '../core/names/suspensions.js'
 import type {
   Conversation,
   ConversationMarks,
@@ -21,7 +23,7 @@ import type { TrafficMode } from '../mixnet/traffic-modes.js'
 import type { Contacts, Profiles } from './interface/contacts.js'
 import type { Devices } from './interface/devices.js'
 import type { Groups } from './interface/groups.js'
-import type { HomeNodes } from './interface/home-nodes.js'
+import type { HomeNodes, Operators } from './interface/home-nodes.js'
 import type {
   ArchivingOptions,
   FileContent,
@@ -145,7 +147,8 @@ export interface Rookery {
   register(name: string, options?: CallOptions & ClaimWishes): Promise<Registered>
   /**
    * Looks up the owner of a name. The result's `status` is `held` (registered), `retired`, `absent` or `pending`. This
-   * device verifies the answer, and does not take a node's word for it.
+   * device verifies the answer, and does not take a node's word for it. The result has `suspension` if the operators
+   * have suspended the name.
    * @throws ClientError `invalid-name`, `timeout`, `unreachable`, `no-quorum`
    */
   lookup(name: string, options?: LookupOptions): Promise<LookupResult>
@@ -155,7 +158,8 @@ export interface Rookery {
    * `reason`, if the message has `failed`, or is `waiting` because the recipient is registered but cannot receive
    * messages yet. A waiting message is sent as soon as that is possible, within 14 days.
    * @throws ClientError `unknown-name` (the name is not registered), `invalid-name`, `invalid-input` (the text is empty
-   *   or too long), `key-changed` (see `contacts.accept`), `refused` (too many messages are in flight)
+   *   or too long), `key-changed` (see `contacts.accept`), `refused` (too many messages are in flight), `suspended` (the
+   *   operators have suspended the recipient or the active name)
    */
   send(to: string, text: string, options?: SendOptions): Promise<SentMessage>
   /**
@@ -333,7 +337,7 @@ export interface Rookery {
    * Fetches all messages that wait at the home nodes, for a program that exits soon. Afterwards they are available from
    * `messages()` and `history`. If the list of home nodes is incomplete, it is repaired first (see `HomeNodes`).
    * @returns the number of envelopes that still wait at the home nodes, normally those that arrived during the call
-   * @throws ClientError `timeout` if no home node answers
+   * @throws ClientError `timeout` if no home node answers, `suspended`
    */
   fetch(options?: Pick<CallOptions, 'signal'>): Promise<number>
   /**
@@ -343,6 +347,16 @@ export interface Rookery {
   unsent(): Promise<number>
   /** The current state of the active name's home nodes. Empty before `login`. */
   readonly homes: readonly HomeState[]
+  /**
+   * The suspension of the active name, as far as this device has verified one. Undefined while offline. The event
+   * `suspension-changed` reports changes, and a running Rookery resumes by itself after a lift.
+   */
+  readonly suspension: Suspension | undefined
+  /**
+   * Asks the nodes how to reach the operators, for example to ask about a suspension.
+   * @throws ClientError `timeout`, `unreachable`
+   */
+  operators(options?: CallOptions): Promise<Operators>
 
   /**
    * Yields an encrypted backup, which has everything that a new home needs to take over from this one. It is the same

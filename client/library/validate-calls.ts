@@ -76,6 +76,7 @@ const rookeryMethods: MethodSchemas<Rookery> = {
   replaceDevices: timed,
   invite: {},
   report: timed,
+  operators: timed,
   onEvent: { listener: callback },
   messenger: {},
   close: {},
@@ -174,7 +175,7 @@ const userActions = {
   rookery: [
     ...(['register', 'lookup', 'login', 'fetch', 'recover', 'replaceDevices', 'report'] as const),
     ...(['send', 'sendFile', 'fileOf', 'retryFile', 'react', 'edit', 'deleteForAll'] as const),
-    ...(['retry', 'acceptRequest', 'setLifetime', 'deleteConversation'] as const),
+    ...(['retry', 'acceptRequest', 'setLifetime', 'deleteConversation', 'operators'] as const),
   ] satisfies MethodNames<Rookery>,
   groups: [
     ...(['create', 'send', 'sendFile', 'invite', 'remove', 'changeRoles', 'rename'] as const),

@@ -1,4 +1,5 @@
 /** The types that a messenger exposes to its user: conversations, messages, contacts, and the events about them. */
+import type { Suspension } from '../core/names/suspensions.js'
 import type { AttachedFile } from './content/attached-file.js'
 import type { GroupEntry } from './content/group-link-content.js'
 import type { HomeState } from './mail/mail.js'
@@ -189,6 +190,8 @@ export interface Contact {
   readonly keyChange?: KeyChange
   /** Whether the user has blocked the contact. Its direct messages are then hidden. */
   readonly isBlocked: boolean
+  /** Set while the operators have suspended the name. Its new messages are then hidden, and it receives none. */
+  readonly suspension?: Suspension
 }
 
 /** The reason why a history transfer is waiting or has failed. */

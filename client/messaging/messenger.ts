@@ -3,6 +3,7 @@
  * assembles it. README.md describes the layout of this folder. docs/library.md has an example, under "Conversations:
  * `openMessenger`".
  */
+
 import type { RingPlace } from '../../proto/requests/push.js'
 import type { SignatureVerifier, Signer } from '../../proto/signatures/signatures.js'
 import { remainingMs, resultWithinTimeout } from '../core/deadlines.js'
@@ -18,6 +19,7 @@ import {
 } from './calls.js'
 import { createOwnTokenStore } from './contacts/contact-tokens.js'
 import type { ProfileChange } from './contacts/own-profile.js'
+import { syncSuspensions } from './contacts/suspended-names.js'
 import { createHistoryTransferState, type HasTransfers } from './conversations/history-transfers.js'
 import { makeAllExpiryChecksDue } from './conversations/message-expiry.js'
 import type {
@@ -367,7 +369,12 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
   })
   mailbox = opened
   const homes = watchHomeNodes(deps, opened, emit)
+  const stopFollowingSuspensions = deps.mail.suspensions?.onChange(() => {
+    // A failure of the store is reported by the next operation that uses it.
+    transactions.step((transaction) => syncSuspensions(deps, transaction)).catch(() => {})
+  })
   await transactions.step(async (transaction) => {
+    await syncSuspensions(deps, transaction)
     resumePostponedWork(deps, transaction)
     await scheduleLeafUpdates(deps, transaction)
   })
@@ -400,6 +407,7 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
       if (closing.signal.aborted) return
       closing.abort()
       homes.close()
+      stopFollowingSuspensions?.()
       // The workers close first. Their aborted work stays due, and they would restart it again and again while the
       // mailbox closes.
       const ended = workers.close()

@@ -15,7 +15,7 @@ import {
 } from '../library/helpers.js'
 import { FileError } from '../platform/files/errors.js'
 import { OutputError } from '../platform/files/stdout.js'
-import { quorumViewToJson } from './answers/name-data.js'
+import { quorumViewToJson, suspensionField } from './answers/name-data.js'
 
 /** The command line or the parameters of a request are invalid. */
 export class UsageError extends Error {
@@ -103,6 +103,7 @@ function errorDetailsToJson({ details }: ClientError) {
   return {
     ...(quorum && { quorum: quorumViewToJson(quorum) }),
     ...(node && { node }),
+    ...suspensionField(details.suspension),
     ...(silentNode && { silentNode: bytesToHex(silentNode) }),
     ...(statement && { statement }),
     ...(refusal && { refusal: { code: refusal.code, retryAfterMs: refusal.retryAfterMs } }),

@@ -21,6 +21,7 @@ interface Row {
 }
 
 const silencesKey = 'silences'
+const nameOrdersKey = 'name orders'
 const invitationKey = 'invitation'
 
 export function createSqliteClientStore(database: HomeDatabase): Memory {
@@ -89,6 +90,10 @@ export function createSqliteClientStore(database: HomeDatabase): Memory {
            WHERE excluded.sequence > certificates.sequence`,
         )
         .run(name, sequence, encodeCertificate(certificate))
+    },
+    loadNameOrders: async () => JSON.parse(setting(nameOrdersKey) ?? '[]'),
+    async saveNameOrders(orders) {
+      saveSetting(nameOrdersKey, JSON.stringify(orders))
     },
     async loadDraft(name) {
       const [bytes] = contents('SELECT content FROM drafts WHERE name = ?', name)

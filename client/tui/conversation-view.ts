@@ -1,4 +1,5 @@
 /** The view model of a conversation: it turns messages and events into the items that the chat screen shows. */
+
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import {
   ClientError,
@@ -33,6 +34,11 @@ import {
   splitSafetyNumber,
 } from './text/format-messages.js'
 import { formatLifetime, parseLifetimeMs } from './text/lifetime.js'
+import {
+  formatSuspension,
+  type SuspensionData,
+  watchOwnSuspension,
+} from './text/suspension-lines.js'
 
 export interface ConversationView {
   readonly port: ChatPort
@@ -67,6 +73,11 @@ export async function openConversationView(
   // Failures are ignored, because both requests are only early attempts at work that also happens later.
   calls.ask('checkDeliveries', { conversation }).catch(() => {})
   calls.ask('attend', {}).catch(() => {})
+  // A suspension that was known before the chat opened causes no event.
+  calls.ask('login', {}).then(
+    ({ homes }) => homes.some(({ suspension }) => suspension) && view.showHomeStates(homes),
+    () => {},
+  )
   return view
 }
 
@@ -75,7 +86,10 @@ class ConversationViewModel implements ConversationView {
   readonly #calls: HomeCalls
   readonly #conversation: string
   readonly #conversations = new Map<string, Conversation>()
-  #homes: readonly { readonly state: string }[] = []
+  #homes: readonly { readonly state: string; readonly suspension?: SuspensionData }[] = []
+  readonly #explainOwnSuspension: ReturnType<typeof watchOwnSuspension>
+  /** Whether the user was told that the peer of this direct conversation is suspended. */
+  #isPeerSuspended = false
   readonly #listeners = new Set<() => void>()
   readonly #messages = new Map<string, Message>()
   #items = new WeakMap<Message, ChatItem>()
@@ -111,6 +125,9 @@ class ConversationViewModel implements ConversationView {
   ) {
     this.#calls = calls
     this.#conversation = conversation
+    this.#explainOwnSuspension = watchOwnSuspension(calls, (lines) =>
+      this.showWarning(lines.join('\n')),
+    )
     this.#tools = openTools?.({
       messages: () => this.#messagesByPosition(),
       notice: (noticeText, quoted) => {
@@ -149,7 +166,36 @@ class ConversationViewModel implements ConversationView {
 
   async #readDisplayName(): Promise<void> {
     const { contacts } = await this.#calls.ask('contacts.list', {})
-    this.#displayName = contacts.find(({ name }) => `@${name}` === this.#conversation)?.displayName
+    const peer = contacts.find(({ name }) => `@${name}` === this.#conversation)
+    this.#displayName = peer?.displayName
+    if (peer !== undefined) this.#announcePeerSuspension(peer)
+    this.#emitChange()
+  }
+
+  #announcePeerSuspension({
+    name,
+    suspension,
+  }: {
+    name: string
+    suspension?: SuspensionData
+  }): void {
+    if (`@${name}` !== this.#conversation || this.#isPeerSuspended === (suspension !== undefined))
+      return
+    this.#isPeerSuspended = suspension !== undefined
+    if (suspension === undefined) this.showNotice(`The suspension of ${name} was lifted.`)
+    else
+      this.showWarning(
+        `${name} is suspended by the operators ${formatSuspension(suspension)}, and can neither send nor receive messages.`,
+      )
+  }
+
+  /** Shows the state of the home nodes, and explains a suspension of the user's name. */
+  showHomeStates(
+    homes: readonly { readonly state: string; readonly suspension?: SuspensionData }[],
+  ): void {
+    this.#homes = homes
+    // If the chat closes meanwhile, there is nobody left to tell.
+    this.#explainOwnSuspension(homes).catch(() => {})
     this.#emitChange()
   }
 
@@ -246,7 +292,8 @@ class ConversationViewModel implements ConversationView {
   }
 
   handleHomeEvent({ kind, data }: HomeEvent): void {
-    if (kind === 'home-state') this.#homes = data.homes
+    if (kind === 'home-state') this.showHomeStates(data.homes)
+    if (kind === 'contact-changed') this.#announcePeerSuspension(data)
     if (kind === 'group-changed') {
       this.#conversations.set(data.key, data)
       // Rebuild the items, because the actions that a message offers depend on the user's role.
@@ -266,7 +313,7 @@ class ConversationViewModel implements ConversationView {
       this.#messages.clear()
       this.#emitChange()
     }
-    if (kind === 'home-state' || kind === 'group-changed') this.#emitChange()
+    if (kind === 'group-changed') this.#emitChange()
     if (kind === 'message' || kind === 'state-change' || kind === 'message-changed') {
       this.#handleMessage(kind, data)
     }
@@ -367,6 +414,7 @@ class ConversationViewModel implements ConversationView {
   #connectionStatusText(): string {
     if (!this.#calls.isOnline) return 'offline: messages will be sent later'
     const homes = this.#homes
+    if (homes.some(({ suspension }) => suspension)) return 'your name is suspended'
     const live = homes.filter(({ state }) => state === 'live').length
     if (live === homes.length) return 'online'
     if (live > 0) return `online at ${live} of ${homes.length} home nodes`

@@ -1,9 +1,11 @@
 /** The `contacts` commands: list, show, accept and block contacts, and check whether their keys have changed. */
+
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { fingerprintOf, normalizeName } from '../../library/helpers.js'
 import type { contactToJson } from '../../rpc/answers/json-results.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { keyChangeTexts, splitSafetyNumber } from '../../tui/text/format-messages.js'
+import { formatSuspension } from '../../tui/text/suspension-lines.js'
 import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
@@ -123,7 +125,7 @@ function getContact({ ask }: HomeCalls, name: string): Promise<ContactData> {
 
 function describeContactState(
   { options }: CommandContext,
-  { name, state, isBlocked, isRequest }: ContactData,
+  { name, state, isBlocked, isRequest, suspension }: ContactData,
 ): string {
   const describe = () => {
     if (isBlocked) return `blocked; to unblock: rookery contacts unblock ${name}`
@@ -133,7 +135,8 @@ function describeContactState(
       ? `message request: rookery contacts accept ${name}, dismiss or block`
       : 'known'
   }
-  return addHomeOption(describe(), options.typedHome)
+  const prefix = suspension ? `suspended ${formatSuspension(suspension)}; ` : ''
+  return prefix + addHomeOption(describe(), options.typedHome)
 }
 
 function fingerprintOfHex(key: string): string {

@@ -1,4 +1,5 @@
 /** The `inbox` command: fetches messages, and shows the unread ones or the recent history. */
+
 import { ClientError, inputLimits, normalizeName } from '../../library/helpers.js'
 import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
@@ -9,6 +10,7 @@ import {
   formatMessageLines,
   shortKeyOf,
 } from '../../tui/text/format-messages.js'
+import { explainOwnSuspension, type SuspensionData } from '../../tui/text/suspension-lines.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
@@ -44,36 +46,49 @@ export function runInboxCommand(context: CommandContext, options: InboxOptions):
   const { as } = options
   if (options.watch) return watchInbox(context, options)
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
-    const isFetched = await tryFetchNewMessages(context, calls)
+    const { exitCode, suspension } = await tryFetchNewMessages(context, calls)
     await printMessagesOfConversations(
       context,
       calls,
       await selectedOrAllConversations(calls, options),
       options,
+      suspension,
     )
-    return isFetched ? exitCodes.ok : exitCodes.timeout
+    return exitCode
   })
 }
 
 function watchInbox(context: CommandContext, options: InboxOptions): Promise<ExitCode> {
   const wanted = { as: options.as, staysAs: 'rookery inbox --watch' }
   return withHomeCalls(context, wanted, async (calls) => {
-    await tryFetchNewMessages(context, calls)
+    const { suspension } = await tryFetchNewMessages(context, calls)
     const chosen = await selectedOrAllConversations(calls, options)
     if (options.all) await printMessagesOfConversations(context, calls, chosen, options)
     const isOne = options.name !== undefined || options.group !== undefined
-    await printUnreadAndArrivingMessages(context, calls, isOne ? chosen[0]?.key : undefined)
+    await printUnreadAndArrivingMessages(
+      context,
+      calls,
+      isOne ? chosen[0]?.key : undefined,
+      suspension,
+    )
     return exitCodes.ok
   })
 }
 
-/**
- * Fetches new messages.
- * @returns False if no home node could be asked. The stored messages can still be shown.
- */
-async function tryFetchNewMessages(context: CommandContext, calls: HomeCalls): Promise<boolean> {
+interface FetchOutcome {
+  readonly exitCode: ExitCode
+  /** Set if nothing was fetched because the user's name is suspended. */
+  readonly suspension?: SuspensionData
+}
+
+/** Fetches new messages. If no home node could be asked, the stored messages can still be shown. */
+async function tryFetchNewMessages(
+  context: CommandContext,
+  calls: HomeCalls,
+): Promise<FetchOutcome> {
   const { feedback } = context
-  if (!calls.isOnline) return false
+  const notFetched = { exitCode: exitCodes.timeout }
+  if (!calls.isOnline) return notFetched
   try {
     const homes = await fetchFromAllHomeNodes(context, calls)
     const { length } = homes.filter(({ state }) => state !== 'live')
@@ -85,20 +100,25 @@ async function tryFetchNewMessages(context: CommandContext, calls: HomeCalls): P
   } catch (error) {
     feedback.done()
     const failure = toReportableFailure(error)
+    if (failure?.code === 'suspended') {
+      const suspension = failure.details?.suspension as SuspensionData
+      for (const line of await explainOwnSuspension(calls, suspension)) feedback.show(line)
+      return { exitCode: exitCodes.failed, suspension }
+    }
     if (failure?.code === 'not-owner') {
       // This device is not in the registration, as after restoring a backup.
       feedback.show(failure.message)
       feedback.show('Until then, you can read the messages on this device.')
-      return false
+      return notFetched
     }
     if (failure === undefined || !['timeout', 'unreachable'].includes(failure.code)) throw error
     feedback.show(`No home node of '${calls.name}' answers. Showing only messages on this device.`)
     feedback.show(replaceHomeNodeAdvice)
-    return false
+    return notFetched
   }
   // Ask the user's other devices to sync. If that fails, the stored messages can still be shown.
   await calls.ask('attend', {}).catch(() => {})
-  return true
+  return { exitCode: exitCodes.ok }
 }
 
 /**
@@ -130,6 +150,7 @@ async function printMessagesOfConversations(
   calls: HomeCalls,
   chosen: readonly Conversation[],
   { all, limit }: InboxOptions,
+  suspension?: SuspensionData,
 ): Promise<void> {
   if (all && calls.isOnline) await refreshDeliveryStates(context, calls, chosen)
   const shown: (PrintedConversation & { readonly left: number })[] = []
@@ -144,6 +165,7 @@ async function printMessagesOfConversations(
   const data = {
     ok: true,
     name: calls.name,
+    ...(suspension && { suspension }),
     conversations: shown.map(({ conversation: { unread, ...conversation }, messages, left }) => ({
       ...conversation,
       left,

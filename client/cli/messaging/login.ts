@@ -1,8 +1,10 @@
 /** The `login` command: logs this device in at all home nodes of its name, either briefly or until Ctrl-C. */
+
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { displayTitleOf, fingerprintOf, keyPrefixHex } from '../../library/helpers.js'
 import type { homeStateData } from '../../rpc/answers/json-results.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
+import { explainOwnSuspension } from '../../tui/text/suspension-lines.js'
 import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
@@ -46,10 +48,12 @@ async function logInFetchAndPrintStatus(
   const { conversations } = await ask('conversations', {})
   const withUnread = conversations.filter(({ unread }) => unread > 0)
   const { unsent } = await ask('unsent', {})
+  const suspension = homes.find((home) => home.suspension)?.suspension
   const data = {
     ok: isLive,
     name,
     device,
+    ...(suspension && { suspension }),
     homes: homes.map(({ node, state, reason }) => ({ node, state, reason })),
     newMessages: Object.fromEntries(withUnread.map((one) => [displayTitleOf(one), one.unread])),
     onTheirWay: unsent,
@@ -63,6 +67,10 @@ async function logInFetchAndPrintStatus(
       ['new', unreadLines.length === 0 ? ['nothing'] : unreadLines],
     ]),
   ])
+  if (suspension) {
+    for (const line of await explainOwnSuspension(calls, suspension)) context.feedback.show(line)
+    return exitCodes.failed
+  }
   if (homes.some(({ state }) => state === 'unreachable'))
     context.feedback.show(replaceHomeNodeAdvice)
   return isLive ? exitCodes.ok : exitCodes.timeout

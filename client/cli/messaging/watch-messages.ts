@@ -5,6 +5,7 @@ import { awaitIgnoringAbort, type HomeCalls } from '../../rpc/home-calls.js'
 import type { HomeEvent } from '../../rpc/server/home-events.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
 import { formatMessageLines } from '../../tui/text/format-messages.js'
+import { type SuspensionData, watchOwnSuspension } from '../../tui/text/suspension-lines.js'
 import { assertStoppedByUser, type CommandContext } from '../command-context.js'
 import { watchPageMax } from '../limits.js'
 import type { Terminal } from '../terminal.js'
@@ -21,12 +22,18 @@ type Conversation = Extract<HomeEvent, { readonly kind: 'group-changed' }>['data
 /**
  * Prints the unread messages, and then new ones as they arrive. With `--json`, each message is one object.
  * @param only The key of the only conversation to print. If undefined, all are printed.
+ * @param suspension The suspension of the user's name, if the command has explained it already.
  */
 export async function printUnreadAndArrivingMessages(
   { feedback, print, terminal }: PrintContext,
-  { ask, follow, signal }: Pick<HomeCalls, 'ask' | 'follow' | 'signal'>,
+  { ask, follow, signal, name }: Pick<HomeCalls, 'ask' | 'follow' | 'signal' | 'name'>,
   only?: string,
+  suspension?: SuspensionData,
 ): Promise<void> {
+  const showLines = (lines: readonly string[]) => {
+    for (const line of lines) feedback.show(line)
+  }
+  const onHomeStates = watchOwnSuspension({ ask, name }, showLines, suspension)
   const isSelected = (conversation: string) => only === undefined || conversation === only
   const groups = new Map<string, Conversation>()
   let tail = Promise.resolve()
@@ -58,6 +65,7 @@ export async function printUnreadAndArrivingMessages(
   }
   await follow(({ kind, data }) => {
     if (kind === 'group-changed') groups.set(data.key, data)
+    if (kind === 'home-state') enqueue(() => onHomeStates(data.homes))
     if (kind !== 'message' || data.direction !== 'in' || signal.aborted) return
     // Print the message even if another command has marked it as read in the meantime.
     if (isSelected(data.conversation)) {
@@ -69,7 +77,9 @@ export async function printUnreadAndArrivingMessages(
     if (kind === 'group') groups.set(key, conversation)
     if (isSelected(key) && unread > 0) enqueue(() => showUnread(key))
   }
-  feedback.show('Online. Press Ctrl-C to stop.')
+  feedback.show(
+    `${suspension ? 'Waiting for the suspension to end' : 'Online'}. Press Ctrl-C to stop.`,
+  )
   await untilAborted(signal)
   await awaitIgnoringAbort(tail)
   assertStoppedByUser({ signal })

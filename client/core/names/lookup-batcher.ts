@@ -32,6 +32,8 @@ interface WaitingLookup {
 /** The lookups for one node. */
 interface NodeQueue {
   readonly address: string
+  /** Whether the requests ask for the names' suspensions, which older nodes refuse. */
+  readonly withOrders: boolean
   /** The calls that are not part of a request yet. */
   waiting: WaitingLookup[]
   requestsInFlight: number
@@ -54,8 +56,13 @@ export class LookupBatcher {
    * @returns The node's response or refusal for this name alone.
    * @throws ClientError as `Exchange.ask`
    */
-  async ask(address: string, name: string, deadline: Deadline): Promise<NodeResponse> {
-    const queue = this.#queueFor(address)
+  async ask(
+    address: string,
+    name: string,
+    deadline: Deadline,
+    { withOrders = false } = {},
+  ): Promise<NodeResponse> {
+    const queue = this.#queueFor({ address, withOrders })
     const { promise, ...settlers } = withSettlers<NodeResponse>()
     // Avoids an unhandled rejection if the caller has stopped waiting.
     promise.catch(() => {})
@@ -82,17 +89,19 @@ export class LookupBatcher {
     }
   }
 
-  #queueFor(address: string): NodeQueue {
-    const known = this.#queues.get(address)
+  #queueFor({ address, withOrders }: Pick<NodeQueue, 'address' | 'withOrders'>): NodeQueue {
+    const key = `${address} ${withOrders}`
+    const known = this.#queues.get(key)
     if (known !== undefined) return known
     const queue: NodeQueue = {
       address,
+      withOrders,
       waiting: [],
       requestsInFlight: 0,
       cancelTimer: undefined,
       namesMax: lookupNamesMax,
     }
-    this.#queues.set(address, queue)
+    this.#queues.set(key, queue)
     return queue
   }
 
@@ -136,7 +145,8 @@ export class LookupBatcher {
     lookups: readonly WaitingLookup[],
   ) {
     const [name = '', ...more] = names
-    const body = { kind: 'lookup', name, ...(more.length > 0 && { more }) } as const
+    const orders = queue.withOrders && { withOrders: true }
+    const body = { kind: 'lookup', name, ...(more.length > 0 && { more }), ...orders } as const
     const answered = await this.#exchange.ask(queue.address, body, batchDeadline(lookups))
     if (isBatchUnsupported(answered.body, names)) queue.namesMax = 1
     const responses = splitResponseByName(names, answered, queue)

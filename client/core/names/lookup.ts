@@ -11,8 +11,11 @@ import type { Deadline } from '../deadlines.js'
 import { ClientError, shortAddress } from '../errors.js'
 import { fingerprintOf } from '../fingerprint.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
+import { isRefusedFor } from '../requests/failures.js'
+import { rememberOrderFromNode, verifyNameOrder } from './name-orders.js'
 import { hasPrivateKey } from './own-keys.js'
 import type { Holder, QuorumView } from './quorum-view.js'
+import type { NameOrder, Suspension } from './suspensions.js'
 import { assertNotOlder } from './verify-responses.js'
 
 /**
@@ -44,6 +47,8 @@ export interface FoundName extends LookupResultBase {
   readonly formerHolder: Holder | undefined
   /** False if the client found no node that has caught up with its epoch, so the registration may be outdated. */
   readonly settled: boolean
+  /** Set if the operators have suspended the name. It then keeps its owner, but can neither send nor receive messages. */
+  readonly suspension?: Suspension
 }
 
 /** The result of a lookup for a name that is not registered. The node that was asked has signed this as `absence`. */
@@ -85,7 +90,9 @@ export async function lookup(
 ): Promise<LookupResult> {
   let unsettled: FoundName | undefined
   try {
-    const { federation } = context
+    // A client prefers one node, which could keep a name suspended by withholding the lift.
+    const isSuspended = context.suspensions.of(name) !== undefined
+    const federation = isSuspended ? context.federation.inRandomOrder() : context.federation
     return await federation.withNodeFailover(deadline, async (node, nodeDeadline) => {
       const found = await lookupAtNodeRejectingStale(
         context,
@@ -133,6 +140,8 @@ export type NodeLookupResponse =
       readonly certificate: Verified<Certificate>
       /** Whether the node has settled in the newest epoch that this client knows. */
       readonly settled: boolean
+      /** The node's newest order about the name, if it has one. */
+      readonly order?: NameOrder | undefined
     }
   | { readonly kind: 'absence'; readonly absence: Verified<SignedNameAbsence> }
   | { readonly kind: 'pending'; readonly id: Uint8Array; readonly epoch: number }
@@ -144,12 +153,19 @@ export type NodeLookupResponse =
  *   `misbehaviour`, and the errors of node requests
  */
 export async function fetchVerifiedLookup(
-  { federation }: Context,
-  { address: node, presence }: IntroducedNode,
+  context: Context,
+  { address: node, presence, supportsOrders }: IntroducedNode,
   name: string,
   deadline: Deadline,
 ): Promise<NodeLookupResponse> {
-  const { requestId, body } = await federation.ask(node, { kind: 'lookup', name }, deadline)
+  const { federation } = context
+  const ask = (withOrders: boolean) =>
+    federation.ask(node, { kind: 'lookup', name, withOrders }, deadline)
+  const { requestId, body } = await ask(supportsOrders).catch((error: unknown) => {
+    // The node may have returned to an older version since its Hello.
+    if (supportsOrders && isRefusedFor(error, 'malformed')) return ask(false)
+    throw error
+  })
   if (body.outcome === 'absent') {
     const question = { name, requestId, nodeKey: presence.nodeKey, node }
     const absence = await federation.answers.verifyAbsence(question, body.absence, deadline)
@@ -165,7 +181,8 @@ export async function fetchVerifiedLookup(
     deadline,
   )
   const settled = body.settled && epoch === federation.newest.epoch
-  return { kind: 'certificate', certificate, settled }
+  const order = body.order && verifyNameOrder(context, name, body.order, node)
+  return { kind: 'certificate', certificate, settled, order }
 }
 
 /**
@@ -188,7 +205,10 @@ export async function lookupAtNodeRejectingStale(
   }
   const { certificate, settled } = statement
   const formerHolder = await storeNewestCertificate(context, certificate, answered.node)
-  return { ...answered, ...lookupFieldsOf(certificate), formerHolder, settled }
+  await rememberOrderFromNode(context, statement.order, answered.node, deadline)
+  const suspension = context.suspensions.of(name)
+  const suspended = suspension && { suspension }
+  return { ...answered, ...lookupFieldsOf(certificate), formerHolder, settled, ...suspended }
 }
 
 /**

@@ -238,7 +238,13 @@ async function resultIfQuorum(
     const { node, certificate } = best
     try {
       const formerHolder = await storeNewestCertificate(context, certificate, node)
-      return { name, node, quorum, ...lookupFieldsOf(certificate), formerHolder, settled: true }
+      const statements = [...inquiry.opinions.values()].map(({ statement }) => statement)
+      await context.suspensions.remember(
+        statements.map((one) => (one?.kind === 'certificate' ? one.order : undefined)),
+      )
+      const suspension = context.suspensions.of(name)
+      const fields = { ...lookupFieldsOf(certificate), ...(suspension && { suspension }) }
+      return { name, node, quorum, ...fields, formerHolder, settled: true }
     } catch (error) {
       // A concurrent call has just verified a newer certificate, so these members lag behind.
       if (error instanceof ClientError && error.code === 'outdated') return undefined

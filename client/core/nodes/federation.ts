@@ -2,9 +2,11 @@
  * Chooses the node for each request, and fails over. A node receives requests only after its introduction, that is, a
  * verified response to Hello. If it does not respond or misbehaves, the next node is tried.
  */
+
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { FederationInvite } from '../../../proto/invites/invite.js'
 import type { Manifest, ManifestChain, Member } from '../../../proto/members/manifest.js'
+import { suspendedRefusalCode } from '../../../proto/orders/refusal.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
 import type { SignatureVerifier } from '../../../proto/signatures/signatures.js'
 import {
@@ -127,6 +129,15 @@ export class Federation {
    */
   copyForLane(exchange: RequestExchange): Federation {
     return new Federation({ ...this.#options, exchange }, this.#knowledge, { isSeparate: true })
+  }
+
+  /** Returns an instance on the same lane that tries the members in random order, instead of preferring one. */
+  inRandomOrder(): Federation {
+    return this.#isSeparate ? this : this.copyForLane(this.#options.exchange)
+  }
+
+  get signatures(): FederationOptions['signatures'] {
+    return this.#options.signatures
   }
 
   get #nodes(): KnownNodes {
@@ -391,14 +402,20 @@ export class Federation {
       const isTemporary = body.retry && body.code !== 'mailbox-full'
       const shouldRetry = isTemporary && attempt < refusalAttemptsMax
       if (!shouldRetry || pauseMs >= remainingMs(deadline)) {
-        throw new ClientError('refused', body.sentence, { refusal: body, node: address })
+        // Only a lookup can prove a suspension, so a node's claim is not passed on as a fact.
+        const isClaim = body.code === suspendedRefusalCode && request.kind !== 'register'
+        const message = isClaim ? ({ code: 'suspension-claimed' } as const) : body.sentence
+        throw new ClientError('refused', message, { refusal: body, node: address })
       }
       await sleep(pauseMs, deadline)
     }
   }
 
   #requestOnce(address: string, request: RequestBody, deadline: Deadline): Promise<NodeResponse> {
-    if (request.kind === 'lookup') return this.#lookups.ask(address, request.name, deadline)
+    if (request.kind === 'lookup')
+      return this.#lookups.ask(address, request.name, deadline, {
+        withOrders: !!request.withOrders,
+      })
     return this.#options.exchange.ask(address, request, deadline)
   }
 }

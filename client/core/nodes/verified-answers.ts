@@ -17,6 +17,7 @@ import {
   contactTokensVersion,
   helloVersions,
   keySharesVersion,
+  ordersVersion,
   pollVersion,
   pushVersion,
   quickLoginVersion,
@@ -66,6 +67,8 @@ export interface IntroducedNode {
   readonly hasKeyShares: boolean
   /** Whether a login at the node can carry contact tokens. */
   readonly acceptsTokensInLogin: boolean
+  /** Whether the node returns suspensions with lookups, and serves the labels of members. */
+  readonly supportsOrders: boolean
   /** The name that this node announces for reports of abuse. One node's word is not enough: see report-recipient.ts. */
   readonly reportsTo?: string | undefined
 }
@@ -235,6 +238,7 @@ export class VerifiedAnswers {
       supportsPolls: version >= pollVersion,
       hasKeyShares: version >= keySharesVersion,
       acceptsTokensInLogin: version >= quickLoginVersion,
+      supportsOrders: version >= ordersVersion,
       reportsTo,
     }
     this.#knowledge.nodes.markResponsive(address)

@@ -2,6 +2,7 @@
  * Sends messages to names and groups in the order of the calls, and waits for the delivery state that the caller asks
  * for.
  */
+import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { resultWithinTimeout } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
@@ -45,7 +46,9 @@ export class MessageSender {
     const key = `@${name}`
     return this.#sendInOrder(key, call, name, async (messenger) => {
       const isNew = messenger.conversation(key) === undefined
-      if (isNew && this.#client !== undefined && call.wait !== 'written') {
+      // A suspension may have been lifted since the last lookup.
+      const needsLookup = this.#isSuspended(name) || (isNew && call.wait !== 'written')
+      if (needsLookup && this.#client !== undefined) {
         await this.#assertRecipientRegistered(messenger, name, call)
       }
       return () => messenger.send(name, text, { ...toWriteOptions(call), ...attached })
@@ -99,6 +102,8 @@ export class MessageSender {
     prepare: (messenger: Messenger) => Promise<() => Promise<Message>>,
   ) {
     const messenger = await this.#activeName.getOrOpenMessenger()
+    if (this.#isSuspended(messenger.name))
+      await this.#assertRecipientRegistered(messenger, messenger.name, call)
     const write = await prepare(messenger)
     if (this.#waitsForDelivery(call) && !(await this.#maySkipFetch(messenger, name))) {
       await this.#fetchBeforeFirstSend(messenger)
@@ -123,6 +128,10 @@ export class MessageSender {
       const isPending = error instanceof ClientError && error.code === 'pending'
       if (!isPending && !isUnreachableError(error)) throw error
     }
+  }
+
+  #isSuspended(name: string): boolean {
+    return this.#client !== undefined && contextOf(this.#client).suspensions.of(name) !== undefined
   }
 
   #waitsForDelivery({ wait }: SendOptions): boolean {

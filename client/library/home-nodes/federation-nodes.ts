@@ -4,7 +4,10 @@ import type { Presence } from '../../../proto/members/presence.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
+import { deadlineIn } from '../../core/deadlines.js'
 import { nodeShareMsDefault, timeoutMsDefault } from '../../core/default-timeouts.js'
+import { fetchMemberLabels, type MemberLabel } from '../../core/nodes/member-labels.js'
+import { isUnreachableError } from '../../core/requests/failures.js'
 import { type Answer, indexInNewestManifest, toPingAnswer } from './node-info.js'
 
 /** The details of a node that the client knows without sending a request. */
@@ -53,4 +56,22 @@ export async function fetchFederationNodes(
     answer: ping ? await answerOf(presence.mixnetAddress) : undefined,
   }))
   return Promise.all(nodes)
+}
+
+/**
+ * Asks a node for the labels of the members. Returns none if no node answers, so that the nodes can still be listed.
+ * @throws ClientError `misbehaviour`, `aborted`, `closed`
+ */
+export async function fetchLabelsIfPossible(
+  client: Client,
+  { timeoutMs = timeoutMsDefault, signal }: CallOptions,
+): Promise<readonly MemberLabel[]> {
+  const { federation, clock } = contextOf(client)
+  const deadline = deadlineIn(clock, Math.min(timeoutMs, nodeShareMsDefault), signal)
+  try {
+    return await fetchMemberLabels(federation, deadline)
+  } catch (error) {
+    if (isUnreachableError(error)) return []
+    throw error
+  }
 }

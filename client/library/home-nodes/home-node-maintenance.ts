@@ -37,6 +37,8 @@ export function createHomeNodeMaintenance(
   async function repairIfNeeded(): Promise<void> {
     const { openMessenger: messenger, isWriting, timeoutMs } = activeName
     if (client === undefined || messenger === undefined || isWriting) return
+    // Nodes refuse a suspended name, so its mailboxes could not be emptied before a change.
+    if (contextOf(client).suspensions.of(activeName.requireName())) return
     const { manifests } = client
     const wanted = Math.min(homeNodesMax, newestManifestOf(manifests).manifest.members.length)
     const { homes } = messenger

@@ -1,4 +1,5 @@
 import type { CallOptions } from '../../core/connect.js'
+import type { MemberLabel } from '../../core/nodes/member-labels.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
 import type { Answer } from '../home-nodes/node-info.js'
 import type { ChangeOptions } from './devices.js'
@@ -11,6 +12,14 @@ export type HomeNode = Answer & {
   readonly member: number | undefined
   /** The node's mixnet address. Undefined if it could not be found. */
   readonly mixnetAddress: string | undefined
+}
+
+/** The ways to reach the operators of a federation. */
+export interface Operators {
+  /** The members that have a label, in the order of the manifest. A quorum of operators has signed each label. */
+  readonly members: readonly MemberLabel[]
+  /** The name that receives reports, if most members announce one. A suspended name cannot write to it. */
+  readonly reportsTo?: string
 }
 
 /** Options of `homeNodes.add`. */

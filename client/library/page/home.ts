@@ -13,7 +13,7 @@ import {
   decodeSignedRegistration,
   encodeSignedRegistration,
 } from '../../../proto/names/registration.js'
-import type { Memory } from '../../core/ports.js'
+import type { Memory, StoredNameOrder } from '../../core/ports.js'
 import { portableCipher } from '../../store/portable-sealing.js'
 import { createKeyStore, type SealedKeyEntry } from '../homes/key-store.js'
 import type { HomeStorage } from '../homes/storage-location.js'
@@ -154,6 +154,8 @@ function createDirectoryStore(database: PageDatabase): Memory {
         }
       })
     },
+    loadNameOrders: async () => (await load<StoredNameOrder[]>('name orders')) ?? [],
+    saveNameOrders: (orders) => save('name orders', orders),
     async loadDraft(name) {
       const bytes = await load<Uint8Array>(`draft ${name}`)
       return bytes && decodeSignedRegistration(bytes)

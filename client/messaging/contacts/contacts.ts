@@ -3,6 +3,7 @@
  * another key may belong to the same person or to a different one, so nothing is sent to the name until the user
  * accepts the new key.
  */
+
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import { safetyNumber } from '../content/safety-number.js'
@@ -16,6 +17,7 @@ import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { deleteDisplayNameAndPicture } from './drop-profile.js'
 import { classifyKeyChange } from './key-changes.js'
+import { suspensionFieldsOf } from './suspended-names.js'
 import { pruneUpdateSupport } from './update-support.js'
 
 /**
@@ -40,6 +42,7 @@ export function pinOwnerKeyIfNewContact(
     firstSeenMs: deps.clock.nowMs(),
     addresses: {},
     toldUntilMs: 0,
+    ...suspensionFieldsOf(deps, name),
   })
 }
 
@@ -155,6 +158,7 @@ export function contactFromRow(row: ContactRow): Contact {
     ownerKey: row.ownerKey,
     firstSeenMs: row.firstSeenMs,
     isBlocked: row.isBlocked ?? false,
+    ...(row.suspension && { suspension: row.suspension }),
     ...(hasKeyChanged(row) && row.keyChange && { keyChange: row.keyChange }),
   }
 }

@@ -268,7 +268,16 @@ export async function recordDeliveryReport(
   const before = row?.deliveries?.[name]
   const next = before && deliveryAfterReport(before, reported, reporter)
   if (row === undefined || next === undefined) return
-  const changed: HistoryRow = { ...row, deliveries: { ...row.deliveries, [name]: next } }
+  await putDeliveries(transaction, row, { ...row.deliveries, [name]: next })
+}
+
+/** Replaces the delivery states of our own message, and announces the change. */
+export async function putDeliveries(
+  transaction: Transaction,
+  row: HistoryRow,
+  deliveries: Readonly<Record<string, Delivery>>,
+): Promise<void> {
+  const changed: HistoryRow = { ...row, deliveries }
   transaction.put('history', changed)
   if (row.amends !== undefined) return copyEditDeliveries(transaction, changed)
   const message = messageFromRow(changed)

@@ -1,7 +1,9 @@
 /** Implements the user's group operations, such as inviting and leaving. `roles/permissions.ts` checks the user's role. */
+
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
+import { assertNotSuspended } from '../contacts/suspended-names.js'
 import { formerNamesMax } from '../content/group-link-content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
@@ -53,6 +55,7 @@ export async function createGroupConversation(
 ): Promise<string> {
   const others = [...new Set(names)].filter((name) => name !== deps.name)
   assertKeysTrusted(deps.transactions, others)
+  assertNotSuspended(deps)
   const members = await gatherKeyPackages(deps, others, newRequestDeadline(deps))
   return stepWithLookups(deps, async (transaction) => {
     assertKeysTrusted(transaction, others)
@@ -101,6 +104,7 @@ export async function inviteMembers(
     const group = requireWritableGroup(transaction, requireGroupConversation(transaction, key))
     assertPermission(group, deps.name, 'invite', 'invite people')
     assertKeysTrusted(transaction, names)
+    assertNotSuspended(deps)
     for (const name of names) queueGroupChange(deps, transaction, group.key, { want: 'add', name })
   })
 }
@@ -185,6 +189,7 @@ export async function setGroupTitle(
     const before = requireGroupConversation(transaction, key)
     const group = requireWritableGroup(transaction, before)
     assertPermission(group, deps.name, 'rename', 'rename it')
+    assertNotSuspended(deps)
     await encryptAndQueueContent(deps, transaction, group, {
       kind: 'group-note',
       note: 'renamed',
@@ -231,6 +236,8 @@ export async function continueInNewMlsGroup(
   const others = recipientNamesWithOwn(old).filter((one) => one !== name)
   const isAutomatic = reason === sequencerGoneReason
   if (!isAutomatic) assertKeysTrusted(transactions, others)
+  // The members would decline the new group.
+  assertNotSuspended(deps)
   const gathered =
     row.kind === 'pair'
       ? { members: await gatherKeyPackages(deps, others, newRequestDeadline(deps)), absent: [] }

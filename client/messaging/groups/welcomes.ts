@@ -1,8 +1,10 @@
 /** Handles MLS Welcomes: decides whether to join the group, and creates or updates its conversation. */
+
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
+import { isSenderSuspended } from '../contacts/suspended-names.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { describeGroup, type GroupDescription, type Member } from '../mls/group.js'
@@ -112,6 +114,7 @@ async function acceptWelcome(
   const { unchecked } = joined
   const checked = description.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
   for (const { name } of checked) pinOwnerKeyIfNewContact(deps, transaction, name)
+  const isSuspended = isSenderSuspended(deps, inviter)
   const fresh = {
     isConfirmed: false,
     isSuperseded: false,
@@ -123,7 +126,7 @@ async function acceptWelcome(
   if (
     before === undefined &&
     !wasRequested &&
-    isUnwantedInvitation(transaction, description, inviter, isTrustedInvitation)
+    (isSuspended || isUnwantedInvitation(transaction, description, inviter, isTrustedInvitation))
   ) {
     const conversation = conversationKey(deps, description)
     if (description.kind === 'pair' && known === undefined) {
@@ -148,7 +151,7 @@ async function acceptWelcome(
     return queueLeaveNote(deps, transaction, group)
   }
   const isOut = before?.standing === 'left' || (before?.standing === 'removed' && !before.isAwaited)
-  const isBlocked = transaction.find('contacts', inviter)?.isBlocked
+  const isBlocked = isSuspended || transaction.find('contacts', inviter)?.isBlocked
   if (isOut && isBlocked && description.kind === 'group' && !wasRequested) {
     // The group is kept apart from its former conversation, so that nothing of it is shown there.
     removeMlsGroupRows(transaction, key)

@@ -19,6 +19,7 @@ export function createMail(
   return {
     addressee: (name, deadline, { isFresh = false } = {}) =>
       isFresh ? recipients.findNewest(name, deadline) : recipients.find(name, deadline),
+    suspensions: context.suspensions,
     remembered: recipients.remembered,
     post: (outgoing, deadline) => sender.post(outgoing, deadline),
     postInOrder: (...ordered) => sender.postInOrder(...ordered),

@@ -75,10 +75,12 @@ export class EnvelopeSender {
     if (to.homeNodes.length === 0) {
       to = await this.#recipients.findNewest(outgoing.recipient, deadline)
     }
+    this.#context.suspensions.assertNone(to.name)
     const responsive = this.#responsiveHomeNodes(expectHomeNodes(to))
     const first = await this.#postAtHomes(attempt, responsive)
     if (first !== undefined) return first
     const newer = responsive.length > 0 ? await this.#findNewerRegistration(to, attempt) : undefined
+    this.#context.suspensions.assertNone(to.name)
     if (newer !== undefined) {
       failures.clear()
       to = newer

@@ -1,10 +1,15 @@
 /** Fetches the key packages of other names, one for each device. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import { suspendedRefusalCode } from '../../../proto/orders/refusal.js'
 import type { DeviceKeyPackage } from '../../../proto/requests/messages.js'
 import type { Context } from '../../core/context.js'
 import type { Deadline } from '../../core/deadlines.js'
 import type { ClientError } from '../../core/errors.js'
-import { mostInformativeError, rethrowUnlessNextNodeHelps } from '../../core/requests/failures.js'
+import {
+  isRefusedFor,
+  mostInformativeError,
+  rethrowUnlessNextNodeHelps,
+} from '../../core/requests/failures.js'
 import { withNodeByKey } from './home-nodes.js'
 import type { RecipientInfo } from './mail.js'
 import { expectHomeNodes, type RecipientDirectory } from './recipient-directory.js'
@@ -13,7 +18,7 @@ import { expectHomeNodes, type RecipientDirectory } from './recipient-directory.
  * Fetches key packages from the first home node that has any for the name, or for `device` if it is given. Packages of
  * the devices that this node lacks come from the other home nodes. The packages are not validated here.
  * @returns An empty list if home nodes answer but have no packages.
- * @throws ClientError `unknown-name`, `no-mailbox`, or a home node's error if none answers
+ * @throws ClientError `unknown-name`, `no-mailbox`, `suspended`, or a home node's error if none answers
  */
 export function fetchKeyPackages(
   context: Context,
@@ -36,6 +41,7 @@ async function fetchFromHomeNodes(
 ): Promise<readonly DeviceKeyPackage[]> {
   const { federation } = context
   let owner = await recipients.find(name, deadline)
+  context.suspensions.assertNone(name)
   const listed = expectHomeNodes(owner)
   const isSilent = (node: Uint8Array) => federation.timedOutInLastMinute(node)
   // Responsive nodes come first, since a node that just failed to answer will probably fail again.
@@ -73,6 +79,10 @@ async function fetchFromHomeNodes(
     } catch (error) {
       failures.push(rethrowUnlessNextNodeHelps(error))
     }
+  }
+  if (failures.some((failure) => isRefusedFor(failure, suspendedRefusalCode))) {
+    await recipients.findNewest(name, deadline)
+    context.suspensions.assertNone(name)
   }
   if (failures.length === homes.length) throw mostInformativeError(failures)
   return found

@@ -164,6 +164,10 @@ export class HomeMailbox {
     this.#session.wake()
   }
 
+  onSuspensionChanged(): void {
+    this.#session.onSuspensionChanged()
+  }
+
   /** Acknowledges a pushed envelope. A home node that does not have the envelope ignores the acknowledgement. */
   acknowledgePushedEnvelope(messageId: Uint8Array, isNew: boolean): void {
     // After the next login the envelope is fetched again, recognised as a duplicate, and acknowledged.

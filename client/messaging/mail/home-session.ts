@@ -1,5 +1,7 @@
 /** Keeps this device logged in at one home node: logs in, renews the session, and backs off after failures. */
+
 import { retryDelayMs } from '../../../proto/basics/exponential-delay.js'
+import { suspendedRefusalCode } from '../../../proto/orders/refusal.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../../core/context.js'
 import {
@@ -10,6 +12,7 @@ import {
   sleep,
 } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
+import { type Suspension, suspendedError } from '../../core/names/suspensions.js'
 import { findNewAddress } from '../../core/nodes/discover-members.js'
 import { isNodeUnresponsive, isRefusedFor } from '../../core/requests/failures.js'
 import { loginAtNode } from '../../core/requests/sessions.js'
@@ -30,6 +33,8 @@ export interface HomeSessionDeps {
   readonly timings: MailboxTimings
   /** Whether the name changed so recently that the home node may not have received the change yet. */
   readonly isNameChangeRecent: () => boolean
+  /** Looks our name up, because a home node says that it is suspended. It does not reject if the lookup fails. */
+  readonly checkSuspension: () => Promise<void>
   /** The calls that wait for a fetch. They shorten timeouts and pauses, and are rejected when the session fails. */
   readonly waiters: FetchWaiters
   readonly onChange: () => void
@@ -68,6 +73,8 @@ export class HomeSession {
   /** When the home node stopped answering. */
   #silentSinceMs: number | undefined
   #addressLookupAtMs = -never
+  /** When the pause after a failure ends. */
+  #retryAtMs = -never
 
   constructor(node: Uint8Array, deps: HomeSessionDeps, work: SessionWork) {
     this.#node = node
@@ -108,6 +115,13 @@ export class HomeSession {
   /** Ends the current `sleepUnlessWoken`. */
   wake(): void {
     this.#wake()
+  }
+
+  /** Ends the session or the pause, because our name was suspended or its suspension was lifted. */
+  onSuspensionChanged(): void {
+    this.#renewAtMs = Math.min(this.#renewAtMs, this.#nowMs)
+    this.#retryAtMs = -never
+    this.wake()
   }
 
   /** Resets the backoff, because a request has shown that the session works. */
@@ -165,8 +179,10 @@ export class HomeSession {
   async #runSessionsUntilClosed(): Promise<void> {
     try {
       for (;;) {
+        await this.#waitWhileSuspended()
         const failure = await this.#runSession()
-        if (failure !== undefined) await this.#backOff(failure)
+        if (isRefusedFor(failure, suspendedRefusalCode)) await this.#deps.checkSuspension()
+        if (failure !== undefined && this.#suspension === undefined) await this.#backOff(failure)
       }
     } catch (error) {
       this.#deps.waiters.failAll(error instanceof ClientError ? closedError() : error)
@@ -176,6 +192,27 @@ export class HomeSession {
       }
     }
     await this.#work.onClosed()
+  }
+
+  get #suspension(): Suspension | undefined {
+    return this.#deps.context.suspensions.of(this.#deps.name)
+  }
+
+  /** Sends no request while our name is suspended. The mailbox's regular lookup of the name finds the lift. */
+  async #waitWhileSuspended(): Promise<void> {
+    const { name, waiters, onChange, timings } = this.#deps
+    for (let suspension = this.#suspension; suspension; suspension = this.#suspension) {
+      const error = suspendedError(name, suspension, { isOwn: true })
+      waiters.failAll(error)
+      if (this.#state.suspension?.sinceMs !== suspension.sinceMs) {
+        this.#work.onFailure()
+        this.#state = { node: this.#node, state: 'refused', reason: error.message, suspension }
+        onChange()
+      }
+      // A listener may have called `fetch`, which adds a waiter before this sleep can be woken.
+      if (waiters.isEmpty) await this.sleepUnlessWoken(timings.backoffMsMax)
+    }
+    if (this.#state.suspension !== undefined) this.#setState('connecting')
   }
 
   /** Logs in and works until the session is due for renewal. Returns the error that ended the session early, if any. */
@@ -260,9 +297,9 @@ export class HomeSession {
       this.#addressLookupAtMs = this.#nowMs
       await this.#refreshHomeNodeAddress()
     }
-    const untilMs = this.#nowMs + delayMs * (0.8 + (0.4 * (context.random(1)[0] ?? 0)) / 255)
-    while (this.#nowMs < untilMs && this.#deps.waiters.isEmpty) {
-      await this.sleepUnlessWoken(untilMs - this.#nowMs)
+    this.#retryAtMs = this.#nowMs + delayMs * (0.8 + (0.4 * (context.random(1)[0] ?? 0)) / 255)
+    while (this.#nowMs < this.#retryAtMs && this.#deps.waiters.isEmpty) {
+      await this.sleepUnlessWoken(this.#retryAtMs - this.#nowMs)
     }
   }
 

@@ -14,6 +14,7 @@ import type {
 import type { RingPlace } from '../../../proto/requests/push.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Deadline } from '../../core/deadlines.js'
+import type { KnownSuspensions, Suspension } from '../../core/names/suspensions.js'
 
 /**
  * The data that sending needs from the newest certified registration of a name. This client has verified the
@@ -117,7 +118,7 @@ export interface Mail {
   /**
    * Sends an envelope to a home node of its recipient, in order of preference, or else to any other node, which relays
    * it. Sending it again later, to any node, is harmless.
-   * @throws ClientError `unknown-name`, `no-mailbox` (the name lists no home node), `refused` (mailbox-full)
+   * @throws ClientError `unknown-name`, `no-mailbox` (the name lists no home node), `suspended`, `refused` (mailbox-full)
    */
   post(outgoing: OutgoingEnvelope, deadline: Deadline): Promise<PostResult>
   /**
@@ -145,7 +146,7 @@ export interface Mail {
    * Fetches one key package for each device of a name, starting at the first home node that has any. The packages are
    * not parsed. The list is empty if home nodes answer but have none.
    * @param device If given, only this device's package is fetched.
-   * @throws ClientError `unknown-name`, `no-mailbox`
+   * @throws ClientError `unknown-name`, `no-mailbox`, `suspended`
    */
   takeKeyPackages(
     name: string,
@@ -159,6 +160,8 @@ export interface Mail {
   sendDirect(address: string, outgoing: OutgoingEnvelope): Promise<void>
   /** Our own mixnet address, to which contacts send with `sendDirect`. */
   readonly address: string
+  /** The suspensions that lookups have verified. Absent while offline. */
+  readonly suspensions?: Pick<KnownSuspensions, 'of' | 'liftedAtMs' | 'onChange'>
 }
 
 /** The source of the key packages that this device publishes. It is asked for more when a home node has few left. */
@@ -221,6 +224,8 @@ export interface HomeState {
   readonly state: 'connecting' | 'live' | 'unreachable' | 'refused'
   /** Why the connection is not working, as a sentence for the user. Undefined while it is `live`. */
   readonly reason: string | undefined
+  /** Set if `state` is `refused` because the operators have suspended our name. */
+  readonly suspension?: Suspension
   /**
    * When this device had last fetched everything from the node, by the node's clock. Absent if that has not happened
    * since the mailbox was opened.
@@ -250,7 +255,7 @@ export interface Mailbox {
    * Fetches up to about 2 MB from each home node now. To get everything, repeat the call until no home node reports
    * `waiting`. When it resolves, the envelopes are acknowledged and our key packages are published.
    * @returns The number of accepted envelopes.
-   * @throws ClientError if no home node answers
+   * @throws ClientError `suspended`, or another one if no home node answers
    */
   fetch(deadline: Deadline): Promise<number>
   /**

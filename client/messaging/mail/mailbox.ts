@@ -102,6 +102,7 @@ class OpenMailbox implements Mailbox {
   #closingFormerHomes: Promise<void> = Promise.resolve()
   #closing: Promise<void> | undefined
   #pushSetting: PushSetting | undefined
+  #checkingSuspension: Promise<void> | undefined
 
   constructor(
     online: OnlineLane,
@@ -121,8 +122,21 @@ class OpenMailbox implements Mailbox {
     const isOnlyDevice = own.sequence === 0 && own.devices.length === 1
     const isNameChangeRecent = () => context.federation.timeMs - own.issuedAtMs < recentNameChangeMs
     const ofDevice = { name, device, keyPackages, words, isOnlyDevice, isNameChangeRecent }
-    this.#deps = { ...ofDevice, context, incoming, timings, onChange, onRead, ring }
+    const checkSuspension = () => this.#checkSuspension()
+    this.#deps = {
+      ...ofDevice,
+      context,
+      incoming,
+      timings,
+      onChange,
+      onRead,
+      ring,
+      checkSuspension,
+    }
     this.#unsubscribe = [
+      context.suspensions.onChange((changed) => {
+        if (changed === name) for (const home of this.#homeMailboxes) home.onSuspensionChanged()
+      }),
       context.onPushed('arrived', ({ message }) => {
         const isOffered =
           message !== undefined &&
@@ -155,6 +169,8 @@ class OpenMailbox implements Mailbox {
   }
 
   async fetch(deadline: Deadline): Promise<number> {
+    // The suspension may have been lifted since the last regular lookup.
+    if (this.#context.suspensions.of(this.#deps.name)) await this.#checkSuspension()
     const outcomes = await Promise.allSettled(
       this.#homeMailboxes.map((home) =>
         resultWithinTimeout(home.fetch(), remainingMs(deadline), deadline),
@@ -207,6 +223,24 @@ class OpenMailbox implements Mailbox {
     await this.#closingFormerHomes
     await this.#online.leave()
     for (const one of ended) if (one.status === 'rejected') throw one.reason
+  }
+
+  /** Looks our name up. The sessions at all home nodes share one lookup. */
+  #checkSuspension(): Promise<void> {
+    const { clock } = this.#context
+    const deadline = backgroundDeadline(clock, this.#timings.requestMs, this.#stop.signal)
+    this.#checkingSuspension ??= this.#recipients
+      .findNewest(this.#deps.name, deadline)
+      .then(
+        () => {},
+        (error: unknown) => {
+          if (!(error instanceof ClientError)) throw error
+        },
+      )
+      .finally(() => {
+        this.#checkingSuspension = undefined
+      })
+    return this.#checkingSuspension
   }
 
   #emitChange(): void {

@@ -76,6 +76,7 @@ import { handleText } from './incoming-texts.js'
 import { type MessageContext, receiptTargetOf } from './message-context.js'
 import { scheduleRefusedReceipt, withholdMessage } from './receipts.js'
 import { applyOwnDeviceDecision } from './requests-and-blocking.js'
+import { dropIfSenderSuspended } from './suspended-senders.js'
 
 type Application = Extract<ReceiveResult, { kind: 'application' }>
 
@@ -100,6 +101,8 @@ export async function handleApplicationMessage(
   const isConfirmed = row.isConfirmed || (isAccepted && sender.name !== deps.name)
   const group = saveGroupAfterMessage(deps, transaction, received.group, { ...row, isConfirmed })
   if (isAccepted) stopTrackingDeviceWelcome(transaction, group.key, sender)
+  const from = { conversation: group.conversation, sender: sender.name }
+  if (dropIfSenderSuspended(deps, transaction, from, content)) return
   const warnUnreadable = (sentence: string) => {
     const { conversation } = group
     transaction.emitAfterCommit({ kind: 'warning', code: 'unreadable', sentence, conversation })

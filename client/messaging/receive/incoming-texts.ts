@@ -1,6 +1,7 @@
 /** Handles an incoming text message or an edit of one. */
 
 import { hasKeyChanged } from '../contacts/contacts.js'
+import { suspensionOf } from '../contacts/suspended-names.js'
 import type { EditContent, TextContent } from '../content/content.js'
 import { sanitizeFileName } from '../content/safe-file-name.js'
 import { findEarlyUpdates, storeEarlyUpdates } from '../conversations/early-message-updates.js'
@@ -195,7 +196,10 @@ async function putNewText(
     return storeEarlyUpdates(transaction, key, { isDeleted: true })
   }
   const deliveries: Record<string, Delivery> = {}
-  for (const name of isOwn ? audience.filter((one) => one !== deps.name) : []) {
+  const others = isOwn ? audience.filter((one) => one !== deps.name) : []
+  // The device that wrote the message has left suspended members out too.
+  const reached = others.filter((one) => suspensionOf(deps, one) === undefined)
+  for (const name of reached.length > 0 ? reached : others) {
     const before = await deliveryFromEarlyReceipt(transaction, key, name)
     deliveries[name] = before
     if (before.state === 'held') markWithheldBy(transaction, conversation.key, name)

@@ -103,8 +103,8 @@ export function withholdMessage(
 }
 
 /**
- * Remembers the id of content that was deleted here, so that it is requested again if the user accepts its sender
- * later.
+ * Remembers the id of content that was deleted or hidden here, so that it is requested again if the user accepts its
+ * sender later, or the sender's suspension is lifted.
  */
 export function rememberForRequest(
   transaction: Transaction,
@@ -113,11 +113,8 @@ export function rememberForRequest(
   const key = resendRequestRowKey(target.conversation, target.sender)
   const before = transaction.find('owed', key)
   const about = before?.about ?? 'deleted'
-  transaction.put('owed', {
-    ...before,
-    ...receiptRowWithAddedId(before, target, { key, dueAtMs: 0 }),
-    about,
-  })
+  const row = receiptRowWithAddedId(before, target, { key, dueAtMs: 0 })
+  transaction.put('owed', { ...before, ...row, ids: row.ids.slice(-heldIdsMax), about })
 }
 
 /** Schedules a `refused` receipt for a message that this client cannot show. */

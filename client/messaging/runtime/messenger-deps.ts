@@ -1,5 +1,7 @@
 /** The dependencies that all modules of a messenger receive, and the small helpers that they share. */
+
 import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { suspendedRefusalCode } from '../../../proto/orders/refusal.js'
 import { backgroundDeadline, type Deadline } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { Opener } from '../../core/hpke.js'
@@ -109,11 +111,14 @@ export function isRetryable(error: unknown): boolean {
   if (!(error instanceof ClientError)) throw error
   switch (error.code) {
     case 'refused':
+      // No lookup has confirmed this suspension, so the node may not have heard of a lift yet.
+      if (error.details.refusal?.code === suspendedRefusalCode) return true
       return error.details.refusal?.retry ?? true
     case 'unknown-name':
     case 'no-mailbox':
     case 'no-device':
     case 'key-changed':
+    case 'suspended':
     case 'invalid-name':
     case 'invalid-input':
       return false

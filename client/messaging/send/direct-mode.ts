@@ -3,8 +3,10 @@
  * there without a node in between. Only the receipt confirms such a message, so the same envelope goes to the home node
  * if none arrives. The recipient recognizes the duplicate by its id.
  */
+
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
+import { suspensionOf } from '../contacts/suspended-names.js'
 import { activeGroupOf, memberDevicesOf } from '../groups/group-states.js'
 import {
   clampDueTime,
@@ -26,6 +28,7 @@ export function directAddressOf(deps: MessengerDeps, row: OutboxRow): string | u
   const { transactions, clock, isDirect } = deps
   const group = transactions.find('groups', row.group)
   if (!isDirect || group?.conversation !== directConversationKey(row.recipient)) return undefined
+  if (suspensionOf(deps, row.recipient) !== undefined) return undefined
   const [device, ...others] = memberDevicesOf(group, row.recipient)
   if (device === undefined || others.length > 0) return undefined
   const announced = transactions.find('contacts', row.recipient)?.addresses[bytesToHex(device)]

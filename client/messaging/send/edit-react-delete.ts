@@ -2,6 +2,7 @@
 
 import { ClientError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
+import { assertNotSuspended } from '../contacts/suspended-names.js'
 import { putChangedMessage } from '../conversations/history.js'
 import { eraseDeletedMessage } from '../conversations/message-removal.js'
 import { putMessageUpdate } from '../conversations/message-updates.js'
@@ -37,13 +38,14 @@ async function requireUpdatableMessage(transaction: Transaction, key: string): P
 
 /**
  * Returns the other members of a conversation, after checking that we may send to them.
- * @throws ClientError `key-changed`, `refused`
+ * @throws ClientError `key-changed`, `refused`, `suspended`
  */
 export function requireRecipients(
-  { name }: MessengerDeps,
+  deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
 ): readonly string[] {
+  const { name } = deps
   const isPair = conversation.startsWith('@')
   const group = activeGroupOf(transaction, transaction.find('conversations', conversation))
   const members =
@@ -51,6 +53,7 @@ export function requireRecipients(
   const names = isPair ? [conversation.slice(1)] : members
   assertKeysTrusted(transaction, names)
   if (isPair) assertNotBlocked(transaction, conversation.slice(1))
+  assertNotSuspended(deps, isPair ? names : [])
   return names
 }
 

@@ -4,9 +4,12 @@
  * the recipient's client sends a receipt, or a node reports that it expired unfetched. `resend.ts` handles the case in
  * which neither happens.
  */
+
 import { describeReason } from '../../../proto/reasons.js'
 import type { DeliveryState as MailState } from '../../../proto/requests/messages.js'
+import { ClientError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
+import { assertNotSuspended, suspensionOf } from '../contacts/suspended-names.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { startOwnExpiry } from '../conversations/message-expiry.js'
 import type { PostResult } from '../mail/mail.js'
@@ -49,6 +52,7 @@ import {
   revertToUnconfirmed,
   wasFetched,
 } from './resend.js'
+import { dropSuspendedRecipient } from './suspended-recipients.js'
 import {
   assertHasMailbox,
   hasOwnQueue,
@@ -166,6 +170,7 @@ async function recordDelivery(
 
 async function sendEnvelope(deps: MessengerDeps, row: OutboxRow): Promise<void> {
   const { mail, nameCache, clock, timings } = deps
+  if (row.text !== undefined) assertNotSuspended(deps)
   if (row.text !== undefined && row.stage === 'waiting') {
     const address = directAddressOf(deps, row)
     if (address !== undefined) {
@@ -383,7 +388,9 @@ async function handleFetched(
   // A name that is out of the group may never have joined it, and then has no keys for the message.
   const isOut = members !== undefined && !members.some(({ name }) => name === row.recipient)
   if (isOut && (await wasFetched(transaction, row))) return failAsUnreadable(transaction, row)
-  if (await isFetchedButUnreadable(deps, transaction, row))
+  // While our name is suspended, recipients fetch our messages only to hide them.
+  const isHidden = suspensionOf(deps, deps.name) !== undefined
+  if (isHidden || (await isFetchedButUnreadable(deps, transaction, row)))
     await revertToUnconfirmed(transaction, row)
   else if (!isOut) await recordDelivery(transaction, row, { state: 'delivered', reason })
   const { clock, timings } = deps
@@ -491,8 +498,11 @@ async function handleSendFailure(
       }
       transaction.put('outbox', { ...current, attempts, dueAtMs: checkAtMs(deps, attempts) })
     } else if (!shouldWait && !isRepeatable) {
-      await recordUndeliverable(deps, transaction, current, { state: 'failed', reason })
-      await giveUpEnvelope(deps, transaction, current, { isForGood: true })
+      const isSuspended = error instanceof ClientError && error.code === 'suspended'
+      if (!isSuspended || !(await dropSuspendedRecipient(deps, transaction, current)))
+        await recordUndeliverable(deps, transaction, current, { state: 'failed', reason })
+      // A suspension can be lifted, so an invitation is repeated later.
+      await giveUpEnvelope(deps, transaction, current, { isForGood: !isSuspended })
     } else if (hasOutboxExpired(deps, current.madeAtMs)) {
       await recordUndeliverable(deps, transaction, current, { state: 'expired', reason })
       await giveUpEnvelope(deps, transaction, current)

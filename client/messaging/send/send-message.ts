@@ -4,6 +4,7 @@ import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { queueProfileIfNeeded } from '../contacts/send-profile.js'
+import { assertNotSuspended } from '../contacts/suspended-names.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import {
   addMessageToHistory,
@@ -79,6 +80,7 @@ export function sendDirectMessage(
   return deps.transactions.step(async (transaction) => {
     assertKeysTrusted(transaction, [peer])
     assertNotBlocked(transaction, peer)
+    assertNotSuspended(deps, [peer])
     const key = directConversationKey(peer)
     const known = transaction.find('conversations', key)
     // Replying to a stranger accepts the message request, even one that the user has deleted.
@@ -117,6 +119,7 @@ export function sendGroupMessage(
     const group = requireWritableGroup(transaction, conversation)
     const names = readerNamesOf(transaction, group).filter((name) => name !== deps.name)
     assertKeysTrusted(transaction, names)
+    assertNotSuspended(deps)
     const row = await putOwnMessage(deps, transaction, key, names, input)
     if (mustQueueAsDraft(transaction, group)) queueForLaterEncryption(deps, transaction, row)
     else {
@@ -148,6 +151,7 @@ export async function retryFailedMessage(deps: MessengerDeps, key: string): Prom
     const conversation = transaction.find('conversations', row.conversation)
     if (conversation === undefined)
       throw new ClientError('refused', { code: 'conversation-deleted' })
+    assertNotSuspended(deps)
     for (const name of lost) {
       await recordDeliveryReport(transaction, row.key, name, { state: 'waiting' }, 'user')
     }

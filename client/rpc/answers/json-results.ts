@@ -2,6 +2,7 @@
  * Converts contacts, devices, home nodes and polls to JSON. The output of `--json` and the results of `rookery serve`
  * have the same fields.
  */
+
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { showTime } from '../../../proto/basics/show-time.js'
 import type {
@@ -14,6 +15,7 @@ import type {
   OwnBallot,
   Poll,
 } from '../../library/index.js'
+import { suspensionField } from './name-data.js'
 
 export function contactToJson(messenger: Pick<Messenger, 'conversation'>, contact: Contact) {
   const { name, state, trustedKey, ownerKey, firstSeenMs, isBlocked, keyChange } = contact
@@ -26,6 +28,7 @@ export function contactToJson(messenger: Pick<Messenger, 'conversation'>, contac
     ownerKey: bytesToHex(ownerKey),
     knownSince: showTime(firstSeenMs),
     keyChange,
+    ...suspensionField(contact.suspension),
   }
 }
 
@@ -48,8 +51,8 @@ export function homeNodeData({ node, ...answer }: HomeNode) {
   return { node: bytesToHex(node), ...answerFields, ...left }
 }
 
-export function homeStateData({ node, state, reason }: HomeState) {
-  return { node: bytesToHex(node), state, reason }
+export function homeStateData({ node, state, reason, suspension }: HomeState) {
+  return { node: bytesToHex(node), state, reason, ...suspensionField(suspension) }
 }
 
 /**

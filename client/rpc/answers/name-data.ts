@@ -2,7 +2,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { showTime } from '../../../proto/basics/show-time.js'
 import { fingerprintOf, type ManifestChain, type QuorumView } from '../../library/helpers.js'
-import type { Certificate, LookupResult, Verified } from '../../library/index.js'
+import type { Certificate, LookupResult, Suspension, Verified } from '../../library/index.js'
 
 export function quorumViewToJson({ epoch, needed, agreeing, members }: QuorumView) {
   return {
@@ -54,6 +54,14 @@ export function certificateToJson(certificate: Verified<Certificate>, chain: Man
   }
 }
 
+/** Returns the field `suspension` of a result. It is absent unless the name is suspended. */
+export function suspensionField(suspension: Suspension | undefined) {
+  const field: { suspension?: { reason: Suspension['reason']; since: string } } = {}
+  if (suspension)
+    field.suspension = { reason: suspension.reason, since: showTime(suspension.sinceMs) }
+  return field
+}
+
 /** Converts a lookup result of any status to JSON. */
 export function lookupResultToJson(found: LookupResult, chain: ManifestChain) {
   const { status, name, node, quorum } = found
@@ -73,6 +81,7 @@ export function lookupResultToJson(found: LookupResult, chain: ManifestChain) {
     status,
     ...certificateToJson(certificate, chain),
     settled,
+    ...suspensionField(found.suspension),
     keyChanged: formerHolder !== undefined,
     ...(formerHolder && { formerFingerprint: formerHolder.fingerprint }),
     ...asked,

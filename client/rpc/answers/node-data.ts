@@ -8,7 +8,7 @@ import {
   type Presence,
 } from '../../library/helpers.js'
 import type { ListedNode } from '../../library/home.js'
-import type { Verified } from '../../library/index.js'
+import type { MemberLabel, Verified } from '../../library/index.js'
 
 export function presenceToJson(presence: Verified<Presence>) {
   return {
@@ -18,7 +18,9 @@ export function presenceToJson(presence: Verified<Presence>) {
     state: presence.state,
     version: presence.version,
     epoch: presence.epoch,
+    // A presence counts certificates, and a name has one for each change. `names` is the released name of this field.
     names: presence.namesCount,
+    registrations: presence.namesCount,
     issuedAt: showTime(presence.issuedAtMs),
   }
 }
@@ -42,11 +44,28 @@ function newestEpochMembersOf(chain: ManifestChain): readonly Member[] {
   return newestManifestOf(chain).manifest.members
 }
 
-export function listedNodeToJson({ presence, member, answer }: ListedNode) {
-  const said: { answers?: boolean; ms?: number; reason?: string } = answer ?? {}
-  return { ...presenceToJson(presence), member, ...said }
+export function memberLabelToJson({ nodeKey, label, contact }: MemberLabel) {
+  return { nodeKey: bytesToHex(nodeKey), label, contact }
 }
 
-export function missingMemberData({ member, nodeKey }: MissingMember) {
-  return { member, nodeKey: bytesToHex(nodeKey) }
+/** Returns the fields `label` and `contact` of a member. They are absent if it has no label. */
+function labelFields(labels: readonly MemberLabel[], key: Uint8Array) {
+  const found = labels.find(({ nodeKey }) => equalBytes(nodeKey, key))
+  const fields: { label?: string; contact?: string } = found ? memberLabelToJson(found) : {}
+  return fields
+}
+
+export function listedNodeToJson(
+  { presence, member, answer }: ListedNode,
+  labels: readonly MemberLabel[] = [],
+) {
+  const said: { answers?: boolean; ms?: number; reason?: string } = answer ?? {}
+  return { ...presenceToJson(presence), member, ...labelFields(labels, presence.nodeKey), ...said }
+}
+
+export function missingMemberData(
+  { member, nodeKey }: MissingMember,
+  labels: readonly MemberLabel[] = [],
+) {
+  return { member, nodeKey: bytesToHex(nodeKey), ...labelFields(labels, nodeKey) }
 }

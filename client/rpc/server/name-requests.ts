@@ -7,12 +7,13 @@ import {
   newestManifestOf,
   normalizeName,
 } from '../../library/helpers.js'
-import { fetchFederationNodes } from '../../library/home.js'
+import { fetchFederationNodes, fetchLabelsIfPossible } from '../../library/home.js'
 import type { CallOptions, Rookery } from '../../library/index.js'
 import { settledHomeData } from '../answers/json-results.js'
 import { certificateToJson, lookupResultToJson } from '../answers/name-data.js'
 import {
   listedNodeToJson,
+  memberLabelToJson,
   membersWithoutPresence,
   missingMemberData,
 } from '../answers/node-data.js'
@@ -68,13 +69,20 @@ export const nameRequests = {
       const client = requireClient(rookery)
       rookery.traffic?.noteActivity()
       const nodes = await fetchFederationNodes(client, { ...options, ping: ask })
+      const labels = await fetchLabelsIfPossible(client, options)
       const found = nodes.map(({ presence }) => presence)
       return {
-        nodes: nodes.map(listedNodeToJson),
-        missing: membersWithoutPresence(found, client.manifests).map(missingMemberData),
+        nodes: nodes.map((node) => listedNodeToJson(node, labels)),
+        missing: membersWithoutPresence(found, client.manifests).map((one) =>
+          missingMemberData(one, labels),
+        ),
       }
     },
   ),
+  operators: defineMethod({ timeoutMs }, async (options, { rookery }) => {
+    const { members, reportsTo } = await rookery.operators(options)
+    return { members: members.map(memberLabelToJson), reportsTo }
+  }),
 }
 
 async function registerRotateOrRetireName(

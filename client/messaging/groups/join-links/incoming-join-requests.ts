@@ -9,6 +9,7 @@
 import { RefusedError } from '../../../../proto/errors.js'
 import { ClientError } from '../../../core/errors.js'
 import { assertKeysTrusted, hasKeyChanged } from '../../contacts/contacts.js'
+import { isSenderSuspended, suspensionOf } from '../../contacts/suspended-names.js'
 import { namesSupportingUpdates } from '../../contacts/update-support.js'
 import { formerNamesMax, type JoinRequestContent } from '../../content/group-link-content.js'
 import {
@@ -273,7 +274,7 @@ async function decideJoinRequest(
   const group = activeGroupOf(transaction, row)
   const isListedDevice = deps.nameCache.isDeviceListed(name, knock.deviceKey)
   const isPossible = row.standing === 'open' && group && !memberNamesOf(group).includes(name)
-  if (!isListedDevice || !isPossible)
+  if (!isListedDevice || !isPossible || isSenderSuspended(deps, name))
     return updateJoinRequest(deps, transaction, row, name, undefined)
   if (hasPermission(group, deps.name, 'invite') && isAutoApproved(transaction, row, knock)) {
     queueGroupChange(deps, transaction, group.key, { want: 'add', name })
@@ -323,7 +324,7 @@ export function handleForwardedJoinRequest(
 ): void {
   if (conversation.standing !== 'open' || !hasLinkState(conversation)) return
   const { name, request } = content
-  if (memberNamesOf(group).includes(name)) return
+  if (memberNamesOf(group).includes(name) || suspensionOf(deps, name) !== undefined) return
   if (request !== undefined && !isSignedBy(deps, conversation.door, content, request)) return
   // An unsigned request for the same name may have come first.
   const isWaiting = conversation.door.knocks.some(

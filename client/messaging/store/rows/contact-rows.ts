@@ -1,5 +1,7 @@
 /** The stored rows of contacts, their profiles and their contact tokens. Property names are part of the stored format. */
+
 import type { ContactToken } from '../../../../proto/requests/contact-tokens.js'
+import type { Suspension } from '../../../core/names/suspensions.js'
 import type { KeyChange } from './history-rows.js'
 import type { Row } from './row.js'
 
@@ -31,6 +33,10 @@ export interface ContactRow extends Row {
   readonly isBlocked?: boolean
   /** When the user last blocked or unblocked the contact, on any device, by the nodes' clocks. */
   readonly blockedAtMs?: number
+  /** The name's suspension, as last seen by this messenger (`../contacts/suspended-names.ts`). */
+  readonly suspension?: Suspension
+  /** The time of the order that has lifted the name's last suspension. */
+  readonly liftedAtMs?: number
   /** Why the owner key has changed, if it is not the pinned one. */
   readonly keyChange?: KeyChange | undefined
   /**

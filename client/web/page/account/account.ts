@@ -13,6 +13,7 @@ import {
   type PageMixnet,
   type Rookery,
   type RookeryEvent,
+  type Suspension,
   type TransportState,
   type Vault,
 } from '../../../library/browser.js'
@@ -59,6 +60,8 @@ export class Account {
   readonly isDeviceRemoved = signal(false)
   /** True if a home node has left the federation or the name has only one, and this browser could not change that. */
   readonly needsOtherHomeNodes = signal(false)
+  /** The suspension of the active name, if the operators have suspended it. */
+  readonly suspension: Signal<Suspension | undefined> = signal(undefined)
   /** The active name, if any. */
   readonly name: Signal<string | undefined> = signal(undefined)
   /** Incremented when an owner key replacement that began in an earlier visit has completed. */
@@ -130,6 +133,8 @@ export class Account {
       homeNodes = event.homes.map(({ node }) => node).join()
       if (homeNodes !== before) this.needsOtherHomeNodes.value = false
       this.#monitor.handleHomeStates(event.homes)
+      this.suspension.value = event.homes.find(({ suspension }) => suspension)?.suspension
+      if (this.suspension.value !== undefined) return
       // Home nodes accept logins only from devices that the name lists, so their state shows whether this one is
       // listed.
       const isLive = event.homes.some(({ state }) => state === 'live')

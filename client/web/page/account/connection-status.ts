@@ -5,7 +5,7 @@ import { pingEveryMs } from '../limits.js'
 
 export interface ConnectionStatus {
   /** While the state is `offline`, the account retries automatically. */
-  readonly state: 'connecting' | 'online' | 'offline'
+  readonly state: 'connecting' | 'online' | 'offline' | 'suspended'
   /** The reason why the nodes are unreachable. */
   readonly reason?: string | undefined
   /** True while the account waits before its next attempt. */
@@ -27,7 +27,7 @@ export interface ReachDeps {
   readonly ping: () => Promise<unknown>
 }
 
-type HomeNodeState = Pick<HomeState, 'state' | 'reason'>
+type HomeNodeState = Pick<HomeState, 'state' | 'reason' | 'suspension'>
 
 export class ConnectionMonitor {
   readonly reach: Signal<ConnectionStatus> = signal({ state: 'connecting' })
@@ -122,6 +122,7 @@ export class ConnectionMonitor {
     if (this.#isUnconfirmed) return { state: isDeviceOffline ? 'offline' : 'connecting' }
     const isAt = (wanted: HomeNodeState['state']) =>
       this.#homes.some(({ state }) => state === wanted)
+    if (this.#homes.some(({ suspension }) => suspension)) return { state: 'suspended' }
     if (this.#homes.length === 0 || isAt('live')) return { state: 'online' }
     if (isAt('connecting')) return { state: 'connecting' }
     return { state: 'offline', reason: this.#homes.find(({ reason }) => reason)?.reason }

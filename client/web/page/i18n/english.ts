@@ -129,6 +129,7 @@ export const english = {
   reach: {
     connecting: 'Connecting …',
     online: 'Online',
+    suspended: 'Suspended',
     offline: 'Offline. Your messages will be sent later.',
     /** Shown instead of `offline` before the user has a name. */
     offlineFirst: 'Offline. Check your connection.',
@@ -526,6 +527,8 @@ export const english = {
     'invitations-used-up': cannotInvite,
     'invitations-limited': cannotInvite,
     'name-not-registered': ({ name }) => `No one has the name ${name}.`,
+    'name-suspended': withoutQuotes,
+    'own-name-suspended': withoutQuotes,
     'recipient-away': withoutQuotes,
     'recipient-unconfirmed': withoutQuotes,
     'received-never-confirmed': withoutQuotes,

@@ -26,6 +26,12 @@ export const germanReasons: ReasonTranslations = {
 
   // Names and devices
   'name-not-registered': ({ name }) => `Niemand hat den Namen ${name}.`,
+  'name-suspended': ({ name }) =>
+    `Die Betreiber haben ${name} gesperrt. Dieser Name erhält keine Nachrichten.`,
+  'own-name-suspended': ({ name }) =>
+    `Die Betreiber haben deinen Namen ${name} gesperrt. Du kannst keine Nachrichten senden oder empfangen.`,
+  'suspension-claimed': () =>
+    'Ein Knoten lehnt das ab und gibt an, der Name sei gesperrt. Das ist nicht bestätigt.',
   'device-code-invalid': () =>
     'Dieser Gerätecode enthält einen Tippfehler oder gehört zu einer anderen Community.',
   'other-device-newer': () =>

@@ -123,6 +123,7 @@ export const german: Translations = {
   reach: {
     connecting: 'Verbindet …',
     online: 'Online',
+    suspended: 'Gesperrt',
     offline: 'Offline. Deine Nachrichten werden später gesendet.',
     offlineFirst: 'Offline. Prüfe deine Verbindung.',
     noWss:
@@ -485,6 +486,7 @@ export const german: Translations = {
     timeout: 'Das hat zu lange gedauert. Versuche es noch einmal.',
     unreachable: 'Das Mixnet ist nicht erreichbar. Prüfe deine Verbindung.',
     taken: 'Dieser Name ist vergeben.',
+    suspended: 'Die Betreiber haben diesen Namen gesperrt.',
     'not-invited':
       'Du brauchst hier eine gültige Einladung, um einen Namen zu registrieren. Öffne deinen Einladungslink, oder versuche es später noch einmal.',
     'lost-file':

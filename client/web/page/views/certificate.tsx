@@ -3,6 +3,7 @@ import type { FoundName, ManifestChain, Member } from '../../../library/browser.
 import { errorDisplayText, translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { formatLongDate } from './format-text.js'
+import { SuspensionParagraph } from './lazy-suspension-notices.js'
 
 interface CertifiedName {
   readonly found: FoundName
@@ -34,12 +35,13 @@ export function NameCertificateView({
   }, [session, name, start])
   if (problem !== undefined) return <p role="alert">{problem}</p>
   if (certified === undefined) return <p role="status">{person.asking}</p>
-  const { certificate } = certified.found
+  const { certificate, suspension } = certified.found
   const { epoch, precommits, registration } = certificate
   const members = certified.chain[epoch]?.manifest.members ?? []
   return (
     <section>
       <h3>{person.certificate}</h3>
+      {suspension && <SuspensionParagraph name={name} suspension={suspension} />}
       <p>{person.certified(precommits.length, members.length)}</p>
       <ul class="members">
         {precommits.map(({ member }) => (

@@ -29,6 +29,7 @@ import type { Dialog, SearchResultPosition } from './dialogs.js'
 import { shortTimeText, systemMessageText } from './format-text.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
+import { OwnSuspensionBanner } from './lazy-suspension-notices.js'
 import { messagePreviewText } from './message-summary.js'
 import { BackupOrDiskFullBanner } from './reminder-banner.js'
 import { useLongPress } from './use-long-press.js'
@@ -48,6 +49,7 @@ interface ChatListProps {
 export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) {
   const { chats: text, settings } = translations.value
   const { account, chats, transfers: oldMessages } = session
+  const suspension = account.suspension.value
   const query = useSignal('')
   const isRequest = ({ conversation }: ChatListEntry) => conversation.standing === 'request'
   const all = chats.ordered.value
@@ -98,6 +100,7 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
         </button>
       </header>
       <ConnectionStatusLine account={account} />
+      {suspension && <OwnSuspensionBanner account={account} suspension={suspension} />}
       {account.needsOtherHomeNodes.value && <p class="banner">{translations.value.homes.advice}</p>}
       {newVersion.value !== undefined && (
         <p class="banner">

@@ -1,4 +1,5 @@
 /** The open conversation: its header, its messages and the composer. */
+
 import { useEffect, useMemo } from 'preact/hooks'
 import { displayTitleOf, isAllowedTo } from '../../../library/browser.js'
 import { OpenChat } from '../account/open-chat.js'
@@ -14,10 +15,14 @@ import type { Dialog } from './dialogs.js'
 import { formatDuration } from './format-text.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
+import { ContactSuspensionNotice, OwnSuspensionNotice } from './lazy-suspension-notices.js'
 import { MessageLog } from './message-log.js'
 import { DiskFullBanner } from './reminder-banner.js'
 
 const JoinRequests = lazyComponent(async () => (await import('./join-requests.js')).JoinRequests)
+
+/** More notices would leave no room for the messages on a phone. */
+const suspensionNoticesMax = 2
 
 interface ConversationProps {
   readonly session: AccountSession
@@ -42,8 +47,16 @@ export function ConversationView({ session, conversation, at, onDialog }: Conver
     : { kind: 'person', name: conversation.slice(1) }
   const displayName = isGroup ? undefined : profiles.byName.value.get(title)?.displayName
   const isBlocked = !isGroup && chats.contacts.value.get(conversation.slice(1))?.isBlocked
+  const ownSuspension = account.suspension.value
+  const suspended = (isGroup ? (info?.members ?? []) : [conversation.slice(1)]).flatMap((name) => {
+    const suspension = chats.contacts.value.get(name)?.suspension
+    return suspension === undefined ? [] : { name, suspension }
+  })
+  const isSuspended = ownSuspension !== undefined || (!isGroup && suspended.length > 0)
   const isWritable =
-    !isBlocked && (info === undefined || ['open', 'request'].includes(info.standing))
+    !isBlocked &&
+    !isSuspended &&
+    (info === undefined || ['open', 'request'].includes(info.standing))
   const isAccepted = isWritable && info?.standing !== 'request'
   return (
     <main class="conversation">
@@ -104,6 +117,10 @@ export function ConversationView({ session, conversation, at, onDialog }: Conver
       {info?.knocks !== undefined && isAllowedTo(info, account.name.value ?? '', 'invite') && (
         <JoinRequests session={session} group={info} />
       )}
+      {ownSuspension && <OwnSuspensionNotice suspension={ownSuspension} />}
+      {suspended.slice(0, suspensionNoticesMax).map(({ name, suspension }) => (
+        <ContactSuspensionNotice key={name} account={account} name={name} suspension={suspension} />
+      ))}
       <ConversationNotice
         session={session}
         conversation={conversation}

@@ -47,8 +47,13 @@ export function StartChatDialog({ session, onClose, onOpen, onGroup, onJoin }: S
     // The name cannot be looked up while offline. A message to it then waits, and its state later shows whether the
     // name exists.
     if (!chats.byKey.value.has(key) && account.reach.value.state === 'online') {
-      const { status } = await (await account.waitForOnlineRookery()).lookup(name)
-      if (status === 'absent' || status === 'retired') throw new Error(start.nobody(name))
+      const found = await (await account.waitForOnlineRookery()).lookup(name)
+      if (found.status === 'absent' || found.status === 'retired')
+        throw new Error(start.nobody(name))
+      if (found.status === 'held' && found.suspension !== undefined) {
+        const { suspensionText } = await import('./suspension-notices.js')
+        throw new Error(suspensionText(name, found.suspension))
+      }
     }
     onOpen(key)
   }

@@ -1,0 +1,53 @@
+/** Verifies and remembers the orders that nodes return with a lookup. */
+import { RefusedError } from '../../../proto/errors.js'
+import { openNameOrder } from '../../../proto/orders/proof.js'
+import type { Context } from '../context.js'
+import type { Deadline } from '../deadlines.js'
+import { ClientError, misbehaviour } from '../errors.js'
+import { fetchVerifiedLookup } from './lookup.js'
+import type { NameOrder } from './suspensions.js'
+
+/**
+ * Verifies the proof that a node has returned about a name. The manifests up to the node's epoch must be known.
+ * @throws ClientError `misbehaviour` (order)
+ */
+export function verifyNameOrder(
+  { federation }: Context,
+  name: string,
+  proof: Uint8Array,
+  node: string,
+): NameOrder {
+  try {
+    return openNameOrder(proof, name, federation.chain, federation.signatures)
+  } catch (error) {
+    if (!(error instanceof RefusedError)) throw error
+    throw misbehaviour(node, 'order', error.message, error)
+  }
+}
+
+/**
+ * Remembers the order from a single node. A new suspension is first checked at a second node, because the first one may
+ * be replaying an order that was lifted before this client ever heard of it.
+ */
+export async function rememberOrderFromNode(
+  context: Context,
+  order: NameOrder | undefined,
+  node: string,
+  deadline: Deadline,
+): Promise<void> {
+  const { suspensions, federation } = context
+  if (order === undefined || !suspensions.isNew(order)) return
+  if (order.kind === 'lift') return suspensions.remember([order])
+  const second = await federation
+    .inRandomOrder()
+    .withNodeFailover(
+      deadline,
+      (other, share) => fetchVerifiedLookup(context, other, order.name, share),
+      [node],
+    )
+    .catch((error: unknown) => {
+      // The first proof is valid all the same, and later lookups ask other members.
+      if (!(error instanceof ClientError)) throw error
+    })
+  await suspensions.remember([order, second?.kind === 'certificate' ? second.order : undefined])
+}

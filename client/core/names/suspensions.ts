@@ -1,0 +1,89 @@
+/**
+ * Remembers the newest verified order about each name. A node can withhold an order or send an older one, so only a
+ * newer order changes what this client believes. See docs/protocol/orders.md, "Proofs".
+ */
+import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
+import type { NameEntry, SuspensionReason } from '../../../proto/orders/entry.js'
+import { supersedes } from '../../../proto/orders/header.js'
+import type { OrderedEntry } from '../../../proto/orders/proof.js'
+import type { Verified } from '../../../proto/signatures/signatures.js'
+import { ClientError } from '../errors.js'
+import type { Memory, StoredNameOrder } from '../ports.js'
+
+export type { SuspensionReason }
+
+/** The suspension of a name, which a quorum of the federation's operators has signed. It changes no key. */
+export interface Suspension {
+  readonly reason: SuspensionReason
+  /** The time of the operators' order, in milliseconds since 1970. */
+  readonly sinceMs: number
+}
+
+export type NameOrder = Verified<OrderedEntry<NameEntry>>
+
+export class KnownSuspensions {
+  readonly #memory: Memory
+  readonly #orders: Map<string, StoredNameOrder>
+  readonly #listeners = new Set<(name: string) => void>()
+
+  static async load(memory: Memory): Promise<KnownSuspensions> {
+    return new KnownSuspensions(memory, (await memory.loadNameOrders?.()) ?? [])
+  }
+
+  private constructor(memory: Memory, orders: readonly StoredNameOrder[]) {
+    this.#memory = memory
+    this.#orders = new Map(orders.map((order) => [order.name, order]))
+  }
+
+  /** Returns the name's suspension, if the newest known order suspends it. */
+  of(name: string): Suspension | undefined {
+    const order = this.#orders.get(name)
+    return order?.reason && { reason: order.reason, sinceMs: order.issuedAtMs }
+  }
+
+  /** Returns the time of the newest known order about the name, if that order lifts a suspension. */
+  liftedAtMs(name: string): number | undefined {
+    const order = this.#orders.get(name)
+    return order?.reason ? undefined : order?.issuedAtMs
+  }
+
+  /** @throws ClientError `suspended` */
+  assertNone(name: string): void {
+    const suspension = this.of(name)
+    if (suspension !== undefined) throw suspendedError(name, suspension)
+  }
+
+  /** Whether the order replaces the one that is known about its name. */
+  isNew(order: NameOrder): boolean {
+    const known = this.#orders.get(order.name)
+    return supersedes(order, known && { issuedAtMs: known.issuedAtMs, id: hexToBytes(known.id) })
+  }
+
+  /** Stores the newest of several orders about one name, unless a newer one is known. */
+  async remember(orders: readonly (NameOrder | undefined)[]): Promise<void> {
+    let newest: NameOrder | undefined
+    for (const order of orders) if (order && supersedes(order, newest)) newest = order
+    if (newest === undefined || !this.isNew(newest)) return
+    const { name, epoch, issuedAtMs } = newest
+    const reason = newest.kind === 'suspend' && { reason: newest.reason }
+    this.#orders.set(name, { name, epoch, issuedAtMs, id: bytesToHex(newest.id), ...reason })
+    for (const listener of this.#listeners) listener(name)
+    await this.#memory.saveNameOrders?.([...this.#orders.values()])
+  }
+
+  /** Subscribes to new orders, and returns a function that unsubscribes. */
+  onChange(listener: (name: string) => void): () => void {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
+  }
+}
+
+/** Creates the error for something that a suspension prevents. */
+export function suspendedError(
+  name: string,
+  suspension: Suspension,
+  { isOwn = false } = {},
+): ClientError {
+  const code = isOwn ? 'own-name-suspended' : 'name-suspended'
+  return new ClientError('suspended', { code, name }, { suspension })
+}
