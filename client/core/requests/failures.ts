@@ -59,8 +59,9 @@ function canOtherNodeHelp({ code, details, cause }: ClientError): boolean {
   return ['timeout', 'pending', 'misbehaviour', 'outdated', 'unsettled', 'clock'].includes(code)
 }
 
-/** The kinds of failure, most informative first: misbehaviour, then lagging, then refusals, then no response. */
+/** The kinds of failure, most informative first: a verified suspension, misbehaviour, then lagging, then refusals, then no response. */
 const failuresByPriority: readonly ((error: ClientError) => boolean)[] = [
+  ({ code }) => code === 'suspended',
   ({ code }) => code === 'misbehaviour',
   ({ code }) => code === 'outdated',
   ({ code }) => code === 'pending',

@@ -2,11 +2,18 @@
  * Follows the suspensions that lookups have verified. The messenger makes no lookups of its own for this: it learns of a
  * suspension from the lookups that precede a receipt or a message, and from the periodic checks of contacts.
  */
+
 import { type Suspension, suspendedError } from '../../core/names/suspensions.js'
 import { joinedUnreplacedGroups, syncGroupsWithRegistration } from '../groups/pending-changes.js'
 import { startResync } from '../groups/resync/stale-groups.js'
 import { requestResendOfWithheld } from '../receive/receipts.js'
-import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
+import {
+  directConversationKey,
+  isRetryable,
+  type MessengerDeps,
+  newRequestDeadline,
+} from '../runtime/messenger-deps.js'
+import { lookUpIfRegistered } from '../runtime/step-with-lookups.js'
 import { revertToUnconfirmed } from '../send/resend.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -28,6 +35,15 @@ export function assertNotSuspended(deps: MessengerDeps, recipients: readonly str
     if (suspension !== undefined)
       throw suspendedError(name, suspension, { isOwn: name === deps.name })
   }
+}
+
+/** Looks up those of the names that are suspended, because the user wants to write and a lift may have happened since. */
+export async function checkForLifts(deps: MessengerDeps, names: readonly string[]): Promise<void> {
+  const checks = names
+    .filter((name) => suspensionOf(deps, name) !== undefined)
+    .map((name) => lookUpIfRegistered(deps, name, newRequestDeadline(deps), { isFresh: true }))
+  // If a lookup fails, the known suspension stands. `isRetryable` rethrows bugs and store failures.
+  await Promise.all(checks).catch(isRetryable)
 }
 
 /**

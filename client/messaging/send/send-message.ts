@@ -4,7 +4,7 @@ import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { queueProfileIfNeeded } from '../contacts/send-profile.js'
-import { assertNotSuspended } from '../contacts/suspended-names.js'
+import { assertNotSuspended, checkForLifts } from '../contacts/suspended-names.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import {
   addMessageToHistory,
@@ -137,6 +137,8 @@ export function sendGroupMessage(
  *   retried
  */
 export async function retryFailedMessage(deps: MessengerDeps, key: string): Promise<void> {
+  const stored = await deps.transactions.step((transaction) => transaction.get('history', key))
+  await checkForLifts(deps, [deps.name, ...failedRecipientsOf(stored)])
   await deps.transactions.step(async (transaction) => {
     const text = await transaction.get('history', key)
     if (text?.deliveries === undefined) {
