@@ -24,12 +24,14 @@ import { encodeSnapshotWithHash } from './names/snapshot.js'
 import { openNymApi } from './nym-api/open-nym-api.js'
 import { lockDirectoryAndOpenStores, type NodeStores } from './open-stores.js'
 import { listenOnOperatorSocket } from './operator/server.js'
+import { OrderCommands } from './orders/order-commands.js'
 import { type PresenceHeartbeat, startHeartbeat } from './peers/heartbeat.js'
 import { needsOverlay, type OverlayConfig, openOverlayWithHandlers } from './peers/peering.js'
+import { RecoveryWatch } from './recovery/recovery-watch.js'
 import { createRateLimitReport } from './requests/rate-limit-report.js'
 import { finalRepliesTimeoutMs } from './settings.js'
 import { ShutdownSequence, settlesWithin } from './shutdown.js'
-import { createOperatorHandlers } from './status/operator-handlers.js'
+import { createOperatorHandlers, listAllProposals } from './status/operator-handlers.js'
 import {
   checkNodeHealth,
   collectNodeStatus,
@@ -112,9 +114,20 @@ async function buildAndStartServices(
     }),
   )
 
+  const recovery = new RecoveryWatch({
+    ...parts,
+    paths,
+    nodeKey: data.federation.nodeKey.publicKey,
+    votingKeys: data.votingKeys,
+    log: loggers.node,
+    onFault: stopNodeOnFault,
+  })
+  shutdown.add(() => recovery.stop())
+
   const looked = {
     ...data,
     ...parts,
+    recovery,
     life: lifecycle,
     clock,
     faultInjection: steppedClock !== undefined,
@@ -130,7 +143,7 @@ async function buildAndStartServices(
   // inspected.
   shutdown.add(await listenOnOperatorSocket(operator))
   const http = await startHttpServerIfConfigured(options, parts, {
-    proposals: () => createMembership(parts).listProposals(),
+    proposals: () => listAllProposals(createMembership(parts), createOrderCommands(parts, data)),
     looked,
     status: () => runOrStopNodeOnFault(status),
   })
@@ -144,7 +157,7 @@ async function buildAndStartServices(
   const report = () => ownStatusReport(looked)
   const heartbeat = startHeartbeat({ presence, report, overlay, onFault: stopNodeOnFault })
   shutdown.add(heartbeat.stop)
-  await connectToPeers(options, data, parts, heartbeat)
+  await connectToPeers(options, data, parts, heartbeat, recovery)
 
   shutdown.add(() => addresses.close())
   shutdown.add(startMaintenance(options, data, parts, stopNodeOnFault))
@@ -209,6 +222,7 @@ function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void
   shutdown.add(() => ownMixnet.stop())
   shutdown.add(() => quality.stop())
   shutdown.add(() => deps.proposals.stop())
+  shutdown.add(() => deps.orders.stop())
   shutdown.add(() => epochReport.stop())
   shutdown.add(() => messages.close())
   shutdown.add(() => shelf.close())
@@ -326,8 +340,17 @@ function buildOperatorHandlers(
     },
     snapshot: () => streamSnapshot(paths),
     membership: createMembership(deps),
+    orders: createOrderCommands(deps, { store: names }),
     faults: steppedClock && { ...deps, clock, overlay: late, steppedClock },
   })
+}
+
+function createOrderCommands(
+  { orders, federation }: NodeDeps,
+  { store }: Pick<NodeStores, 'store'>,
+): OrderCommands {
+  const isRegistered = (name: string) => store.newest(name) !== undefined
+  return new OrderCommands({ orders, federation, isRegistered })
 }
 
 function createMembership(deps: NodeDeps): MembershipChangeService {
@@ -338,6 +361,7 @@ function createMembership(deps: NodeDeps): MembershipChangeService {
     timers,
     presence,
     proposals: deps.proposals,
+    labelOf: (nodeKey) => deps.orders.book.labelOf(nodeKey)?.label,
     signatures: nodeSignatures,
     presenceOf: (nodeKey) => presences.of(nodeKey)?.presence,
     nodeKeys: () => federation.current.members.map((member) => member.nodeKey),
@@ -359,6 +383,7 @@ async function connectToPeers(
     quality,
     ownMixnet,
     proposals,
+    orders,
   }: Pick<
     NodeDeps,
     | 'driver'
@@ -370,8 +395,10 @@ async function connectToPeers(
     | 'quality'
     | 'ownMixnet'
     | 'proposals'
+    | 'orders'
   >,
   heartbeat: PresenceHeartbeat,
+  recovery: RecoveryWatch,
 ): Promise<void> {
   const { publicKey: nodeKey } = federation.nodeKey
   if (choice === undefined || !needsOverlay(choice, federation.current, nodeKey)) return
@@ -384,11 +411,13 @@ async function connectToPeers(
     presences,
     reports,
     heartbeat,
+    recovery,
     relay: messages.relay,
     rings,
     quality: quality.table,
     ownMixnet,
     proposals,
+    orders,
     federationId: federation.id,
     log: loggers.peers,
   })

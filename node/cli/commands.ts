@@ -20,9 +20,18 @@ const initOptions = [
   'member',
   'mirror',
   'genesis',
+  'recovery',
   'announce',
 ] as const
-const proposeOptions = ['out', 'names', 'admission-bits', 'quarantine-days'] as const
+const proposeOptions = [
+  'out',
+  'names',
+  'admission-bits',
+  'quarantine-days',
+  'reason',
+  'contact',
+] as const
+const recoverOptions = ['out', 'recovery', 'members', 'announce', 'passphrase-file'] as const
 const startOptions = [
   'mixnet',
   'mixnet-api',
@@ -89,6 +98,7 @@ const membership = () => import('./membership.js')
 const move = () => import('./move.js')
 const names = () => import('./names.js')
 const ownMixnet = () => import('./own-mixnet.js')
+const recover = () => import('./recover.js')
 const start = () => import('./start.js')
 const status = () => import('./status.js')
 
@@ -114,6 +124,7 @@ export function addCommands(
     addNameCommands,
     addBackupCommands,
     addMembershipCommands,
+    addRecoveryCommands,
     addMixnetCommands,
   ]
   return groups.reduce((all, addGroup) => addGroup(all, parts), parser)
@@ -291,8 +302,9 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
     )
     .command(
       'propose <change> [what..]',
-      'Propose a change to the members: add CARD…, remove NODEKEY…, replace NODEKEY CARD, ' +
-        'renew, or policy --admission-bits N, --names invited',
+      'Propose a change: add CARD…, remove NODEKEY…, replace NODEKEY CARD, ' +
+        'renew, policy --admission-bits N, --names invited, suspend NAME… --reason REASON, lift NAME…, or ' +
+        'label NODEKEY LABEL --contact TEXT',
       (command: Argv) =>
         commandBuilderWithOptions(proposeOptions)(command)
           .positional('change', { type: 'string', demandOption: true })
@@ -300,7 +312,7 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
       (flags: Flags) => {
         const what = Array.isArray(flags.what) ? flags.what.map(String) : []
         choose(async (cliOptions, json) =>
-          (await membership()).proposeNextManifest(
+          (await membership()).proposeChange(
             cliOptions,
             String(flags.change),
             what,
@@ -312,10 +324,18 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
     )
     .command(
       'proposals',
-      'Show the proposed changes to the members, and who has approved them',
+      'Show the proposed changes, and who has approved them',
       commandBuilderWithOptions([]),
       choose(async (cliOptions, json) =>
         (await membership()).printOpenProposals(cliOptions, json, terminal),
+      ),
+    )
+    .command(
+      'suspensions',
+      'Show the suspended names',
+      commandBuilderWithOptions([]),
+      choose(async (cliOptions, json) =>
+        (await import('./orders.js')).printSuspensions(cliOptions, json, terminal),
       ),
     )
     .command(
@@ -344,6 +364,26 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
         (await membership()).exportManifestChain(cliOptions, json, terminal),
       ),
     )
+}
+
+/** Adds the command that recovers a federation. */
+function addRecoveryCommands(parser: Argv, { terminal, choose }: CommandDeps): Argv {
+  return parser.command(
+    'recover [step..]',
+    'Recover a federation that has lost its quorum, in five steps: export, prepare EXPORT…, approve PLAN, ' +
+      'combine PLAN APPROVAL…, install RECOVERY',
+    (command: Argv) =>
+      commandBuilderWithOptions(recoverOptions)(command).positional('step', {
+        type: 'string',
+        array: true,
+      }),
+    (flags: Flags) => {
+      const step = Array.isArray(flags.step) ? flags.step.map(String) : []
+      choose(async (cliOptions, json) =>
+        (await recover()).runRecoverCommand(cliOptions, step, json, terminal),
+      )(flags)
+    },
+  )
 }
 
 /** Adds the command that manages the federation's own mixnet. */

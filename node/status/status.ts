@@ -4,6 +4,7 @@ import type { Driver, VotingKeys } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { gatewayPartOf } from '../../proto/invites/mixnet-address.js'
 import type { NodeState } from '../../proto/members/presence.js'
+import { newestRecoveryOf, recoveryFingerprintOf } from '../../proto/members/recovery.js'
 import {
   type FormerAddressStatus,
   formerAddressStatuses,
@@ -17,11 +18,19 @@ import { type Federation, ownMemberEntry, votingKeyFault } from '../membership/f
 import type { MessageCounts, MessageService } from '../messages/message-service.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
 import type { MixnetService, MixnetSummary } from '../nym-api/mixnet-service.js'
+import {
+  collectOrderStatus,
+  type OrderStatus,
+  type OrderStatusDeps,
+  orderWarnings,
+} from '../orders/order-status.js'
 import type { PeerReports, StatusReport } from '../peers/peer-reports.js'
 import type { DeferredOverlay } from '../peers/peering.js'
 import type { PresenceTable } from '../peers/presences.js'
 import type { PollCounts, PollService } from '../polls/polls.js'
 import type { PushNotificationService, RingCounts } from '../push/push-notification-service.js'
+import type { PendingRecovery } from '../recovery/recovery-directory.js'
+import { describePendingRecovery, type RecoveryWatch } from '../recovery/recovery-watch.js'
 import type { FrameCounts, FrameHandler } from '../requests/handle-frame.js'
 import { mixnetOutageGraceMs } from '../settings.js'
 import type { NameStore } from '../store/store.js'
@@ -71,6 +80,10 @@ export interface NodeStatus {
   readonly quorumReason: string | undefined
   /** The number of members, including this one, that are known to be able to vote. */
   readonly membersVoting: number
+  /** The fingerprint of the newest recovery that this node has installed, if any. */
+  readonly recovery?: string
+  /** A recovery for which this node has stopped voting, and which its operator has yet to install. */
+  readonly pendingRecovery?: PendingRecovery
   readonly settled: boolean
   /** `true` if this node can vote now, and otherwise the reason why it cannot. */
   readonly voting: true | string
@@ -132,6 +145,8 @@ export interface NodeStatus {
   }
   /** The counts of polls, present once this node has had one. They do not reveal who has voted. */
   readonly polls?: PollCounts
+  /** The counts of orders and suspended names, and the labels of members. Present once this node has an order. */
+  readonly orders?: OrderStatus
   readonly names: number
   readonly certificates: number
   /** The most recently computed hash of all names. Undefined until the first one is complete. */
@@ -168,8 +183,7 @@ export function reportedNodeState({ state }: NodeLifecycle, driver: Driver): Nod
   return settled && (synced || lag === 0) ? 'serving' : 'synchronising'
 }
 
-export interface StatusDeps {
-  readonly federation: Federation
+export interface StatusDeps extends OrderStatusDeps {
   readonly store: NameStore
   readonly routes: ReplyRoutes
   readonly driver: Driver
@@ -186,6 +200,7 @@ export interface StatusDeps {
   readonly presences: PresenceTable
   readonly reports: Pick<PeerReports, 'of'>
   readonly votingKeys: VotingKeys
+  readonly recovery: Pick<RecoveryWatch, 'pending'>
   readonly faultInjection: boolean
   readonly life: NodeLifecycle
   readonly clock: () => number
@@ -206,8 +221,12 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
   const role = ownRoleInFederation(federation)
   const ownMixnet = deps.ownMixnet.summary
   const polls = deps.polls.counts(deps.clock())
+  const orders = collectOrderStatus(deps)
+  const { pending: pendingRecovery } = deps.recovery
+  const installed = newestRecoveryOf(federation.chain)?.recovery
   return {
     summary: summariseStatus({
+      pendingRecovery: pendingRecovery?.cause,
       state,
       health,
       peers,
@@ -226,6 +245,8 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     quorumCanVote: assessment.canVote,
     quorumReason: assessment.reason,
     membersVoting: assessment.voters,
+    ...(installed && { recovery: recoveryFingerprintOf(installed.id) }),
+    ...(pendingRecovery && { pendingRecovery }),
     settled,
     voting: driverStatus.voting === true ? true : driverStatus.voting.reason,
     votingState: role === 'mirror' ? null : ownVotingState(driverStatus),
@@ -238,7 +259,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     evidence: store.evidence().length,
     multiaddrs: late.opened?.multiaddrs ?? [],
     peers,
-    warnings: collectWarnings(deps, peers, assessment, ownMixnet),
+    warnings: [...collectWarnings(deps, peers, assessment, ownMixnet), ...orderWarnings(deps)],
     mixnetAddress: lifecycle.mixnetAddress,
     mixnet: reachability.state,
     mixnetReason: reachability.reason,
@@ -249,6 +270,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
       invitations: invitationAndVoucherCounts(deps),
     }),
     ...(polls && { polls }),
+    ...(orders && { orders }),
     ...store.counts(),
     namesRoot: namesRoot && bytesToHex(namesRoot),
     sessions: deps.routes.size,
@@ -336,7 +358,9 @@ function collectWarnings(
 ): string[] {
   const { federation, driver, votingKeys, late, faultInjection, messages } = deps
   const { percentFull, outbox } = messages.counts()
+  const { pending } = deps.recovery
   return buildWarnings({
+    pendingRecovery: pending && describePendingRecovery(pending),
     manifest: federation.current,
     driver: driver.status,
     role: ownMemberEntry(federation) === undefined ? 'mirror' : 'member',
