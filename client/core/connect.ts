@@ -194,7 +194,7 @@ export async function connect(options: ConnectOptions): Promise<Client> {
       onLeft: (node, deadline) => followMovedNode(federation, node, deadline),
     })
     const discovery = createMemberDiscovery(federation, () => backgroundDeadline(clock, timeoutMs))
-    const suspensions = await KnownSuspensions.load(memory)
+    const suspensions = await KnownSuspensions.load(memory, federation)
     suspensions.onChange((name) =>
       tell({ kind: 'suspension-changed', name, suspension: suspensions.of(name) }),
     )

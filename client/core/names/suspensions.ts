@@ -2,7 +2,9 @@
  * Remembers the newest verified order about each name. A node can withhold an order or send an older one, so only a
  * newer order changes what this client believes. See docs/protocol/orders.md, "Proofs".
  */
+
 import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
+import { firstValidEpochOf, type ManifestChain } from '../../../proto/members/manifest.js'
 import type { NameEntry, SuspensionReason } from '../../../proto/orders/entry.js'
 import { supersedes } from '../../../proto/orders/header.js'
 import type { OrderedEntry } from '../../../proto/orders/proof.js'
@@ -21,29 +23,41 @@ export interface Suspension {
 
 export type NameOrder = Verified<OrderedEntry<NameEntry>>
 
+interface ChainSource {
+  readonly chain: ManifestChain
+}
+
 export class KnownSuspensions {
   readonly #memory: Memory
+  readonly #federation: ChainSource
   readonly #orders: Map<string, StoredNameOrder>
   readonly #listeners = new Set<(name: string) => void>()
 
-  static async load(memory: Memory): Promise<KnownSuspensions> {
-    return new KnownSuspensions(memory, (await memory.loadNameOrders?.()) ?? [])
+  static async load(memory: Memory, federation: ChainSource): Promise<KnownSuspensions> {
+    return new KnownSuspensions(memory, federation, (await memory.loadNameOrders?.()) ?? [])
   }
 
-  private constructor(memory: Memory, orders: readonly StoredNameOrder[]) {
+  private constructor(memory: Memory, federation: ChainSource, orders: readonly StoredNameOrder[]) {
     this.#memory = memory
+    this.#federation = federation
     this.#orders = new Map(orders.map((order) => [order.name, order]))
+  }
+
+  /** Returns the stored order about a name, unless a recovery of the federation has invalidated it. */
+  #validOrder(name: string): StoredNameOrder | undefined {
+    const order = this.#orders.get(name)
+    return order && order.epoch >= firstValidEpochOf(this.#federation.chain) ? order : undefined
   }
 
   /** Returns the name's suspension, if the newest known order suspends it. */
   of(name: string): Suspension | undefined {
-    const order = this.#orders.get(name)
+    const order = this.#validOrder(name)
     return order?.reason && { reason: order.reason, sinceMs: order.issuedAtMs }
   }
 
   /** Returns the time of the newest known order about the name, if that order lifts a suspension. */
   liftedAtMs(name: string): number | undefined {
-    const order = this.#orders.get(name)
+    const order = this.#validOrder(name)
     return order?.reason ? undefined : order?.issuedAtMs
   }
 
@@ -55,7 +69,7 @@ export class KnownSuspensions {
 
   /** Whether the order replaces the one that is known about its name. */
   isNew(order: NameOrder): boolean {
-    const known = this.#orders.get(order.name)
+    const known = this.#validOrder(order.name)
     return supersedes(order, known && { issuedAtMs: known.issuedAtMs, id: hexToBytes(known.id) })
   }
 

@@ -7,8 +7,10 @@
  * member repeats them (`missed-leaf-updates.ts`) or adds this device again. Failing that, a direct conversation is
  * recreated.
  */
+
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../../proto/limits.js'
+import { suspensionOf } from '../../contacts/suspended-names.js'
 import type { Content } from '../../content/content.js'
 import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-request.js'
 import { addSystemMessage } from '../../conversations/history.js'
@@ -368,7 +370,9 @@ async function sendRejoinRequests(
     sentAtMs: timeMs(),
   }
   const devices = deviceKeysByName(able)
-  const names = namesToAsk([...devices.keys()], resync.attempts)
+  // A suspended member cannot answer, and the others would wait for its turn.
+  const reachable = [...devices.keys()].filter((one) => suspensionOf(deps, one) === undefined)
+  const names = namesToAsk(reachable.length > 0 ? reachable : [...devices.keys()], resync.attempts)
   for (const [turn, recipient] of names.entries()) {
     await sealAndQueueEnvelopes(deps, transaction, {
       conversation: row.conversation,
