@@ -2,6 +2,7 @@
  * The commands for names and the federation: `init`, `register`, `rotate`, `retire`, `lookup`, `nodes` and `whoami`.
  * Each returns its exit code and throws on failure.
  */
+
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { ClientError, formatInvite, newestManifestOf, normalizeName } from '../library/helpers.js'
@@ -12,6 +13,7 @@ import { exclusiveAccessError, runLocallyOrRemotely } from '../rpc/connection/lo
 import type { HomeCalls } from '../rpc/home-calls.js'
 import type { ResultOf } from '../rpc/server/methods.js'
 import { formatRecoveryStatus } from '../tui/text/federation-recovery.js'
+import { formatSuspension } from '../tui/text/suspension-lines.js'
 import { formatLabelValueTable } from '../tui/text/table.js'
 import type { CommandContext } from './command-context.js'
 import { confirmRetirement } from './confirm-retirement.js'
@@ -243,6 +245,9 @@ function printLookupResult(
     return exitCodes.notFound
   }
   const lines = formatCertificateTable(found, quorum)
+  if (found.suspension) {
+    lines.push(`'${name}' is suspended by the operators ${formatSuspension(found.suspension)}.`)
+  }
   const isUndecided = found.pinned === 'conflict' || found.pinned === 'recovery-pending'
   if (isUndecided) {
     const warning = `Warning: this is the registration that this device knew before the federation's recovery. Review it: rookery federation show ${name}`

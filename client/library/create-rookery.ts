@@ -4,6 +4,7 @@
  */
 
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import { contextOf } from '../core/client-context.js'
 import type { CallOptions } from '../core/connect.js'
 import { ClientError } from '../core/errors.js'
 import { fingerprintOf } from '../core/fingerprint.js'
@@ -18,10 +19,8 @@ import { createGroupsApi } from './chats/groups.js'
 import { MessageSender } from './chats/message-sender.js'
 import { createProfilesApi } from './chats/profiles.js'
 import { createDevicesApi } from './devices/devices.js'
-import { nameOfKey, recoverNameAndRotateKey, recoveryPhraseOf } from './devices/recovery.js'
-import { replaceBackedUpDevices } from './devices/replace-devices.js'
 import { createHomeNodeMaintenance } from './home-nodes/home-node-maintenance.js'
-import { createHomeNodesApi } from './home-nodes/home-nodes.js'
+import { createLazyHomeNodesApi } from './home-nodes/lazy-home-nodes.js'
 import { isTemporaryError, waitForHomeNodes } from './home-nodes/wait-for-home-nodes.js'
 import type { IncomingMessage } from './interface/messages.js'
 import { ActiveName, type ActiveNameDeps } from './messenger/active-name.js'
@@ -95,6 +94,12 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     get homes() {
       return activeName.openMessenger?.homes ?? []
     },
+    get suspension() {
+      return client && contextOf(client).suspensions.of(activeName.name ?? '')
+    },
+    async operators(call = {}) {
+      return (await import('./home-nodes/operators.js')).findOperators(activeName, call)
+    },
     login: (call) =>
       withMessengerWithin(messenger, { signal: call?.signal }, (opened) =>
         waitForHomeNodes(opened, activeName.waitLimitsFor(call)),
@@ -158,7 +163,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     contacts: createContactsApi(messenger, readOnlyMessenger, { activeName, sender }),
     profiles: createProfilesApi(messenger, readOnlyMessenger),
     devices: createDevicesApi({ activeName, place: storage, federationId, tell: listeners.tell }),
-    homeNodes: createHomeNodesApi(activeName, storage.keys),
+    homeNodes: createLazyHomeNodesApi(activeName, storage.keys),
     federationRecovery: {
       status: async () => (await recoveries()).status(),
       check: async (call) => (await recoveries()).check(call),
@@ -220,11 +225,13 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     },
     async words() {
       activeName.assertOpen()
+      const { recoveryPhraseOf } = await import('./devices/recovery.js')
       return recoveryPhraseOf(storage, activeName.requireName())
     },
     async recover(words, { name: input, ...call } = {}) {
       const onlineClient = activeName.requireClient()
       const { parseRecoveryPhrase } = await import('./devices/recovery-phrase.js')
+      const { nameOfKey, recoverNameAndRotateKey } = await import('./devices/recovery.js')
       const privateKey = parseRecoveryPhrase(words)
       const name = input === undefined ? await nameOfKey(storage, privateKey) : normalizeName(input)
       if (name === undefined)
@@ -240,6 +247,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     async replaceDevices(call) {
       const onlineClient = activeName.requireClient()
       const name = activeName.requireName()
+      const { replaceBackedUpDevices } = await import('./devices/replace-devices.js')
       await replaceBackedUpDevices(storage, onlineClient, name, { timeoutMs, ...call })
       activeName.activateIfNoneActive(name)
     },

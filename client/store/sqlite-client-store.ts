@@ -21,6 +21,7 @@ interface Row {
 }
 
 const silencesKey = 'silences'
+const nameOrdersKey = 'name orders'
 const invitationKey = 'invitation'
 
 export function createSqliteClientStore(database: HomeDatabase): Memory {
@@ -102,6 +103,10 @@ export function createSqliteClientStore(database: HomeDatabase): Memory {
           .prepare('INSERT INTO certificates VALUES (?, ?, ?)')
           .run(name, next.registration.sequence, encodeCertificate(next))
       })()
+    },
+    loadNameOrders: async () => JSON.parse(setting(nameOrdersKey) ?? '[]'),
+    async saveNameOrders(orders) {
+      saveSetting(nameOrdersKey, JSON.stringify(orders))
     },
     async loadDraft(name) {
       const [bytes] = contents('SELECT content FROM drafts WHERE name = ?', name)

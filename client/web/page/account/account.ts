@@ -13,6 +13,7 @@ import {
   type PageMixnet,
   type Rookery,
   type RookeryEvent,
+  type Suspension,
   type TransportState,
   type Vault,
 } from '../../../library/browser.js'
@@ -61,6 +62,8 @@ export class Account {
   readonly needsOtherHomeNodes = signal(false)
   /** Counts the events about a recovery of the federation. */
   readonly recoveryEvents = signal(0)
+  /** The suspension of the active name, if the operators have suspended it. */
+  readonly suspension: Signal<Suspension | undefined> = signal(undefined)
   /** The active name, if any. */
   readonly name: Signal<string | undefined> = signal(undefined)
   /** Incremented when an owner key replacement that began in an earlier visit has completed. */
@@ -134,6 +137,8 @@ export class Account {
       homeNodes = event.homes.map(({ node }) => node).join()
       if (homeNodes !== before) this.needsOtherHomeNodes.value = false
       this.#monitor.handleHomeStates(event.homes)
+      this.suspension.value = event.homes.find(({ suspension }) => suspension)?.suspension
+      if (this.suspension.value !== undefined) return
       // Home nodes accept logins only from devices that the name lists, so their state shows whether this one is
       // listed.
       const isLive = event.homes.some(({ state }) => state === 'live')
