@@ -215,7 +215,6 @@ export async function connect(options: ConnectOptions): Promise<Client> {
     if (invite.code !== undefined) {
       const { storeInvitation } = await import('./names/invitation.js')
       // A failure to save the code, as on a full disk, must not prevent the connection.
-      const { storeInvitation } = await import('./names/invitation.js')
       await storeInvitation(memory, invite.code).catch(() => {})
     }
     discovery.start()

@@ -175,7 +175,7 @@ async function acceptRecovery(story: Story, { fingerprint }: Recovery): Promise<
   for (const name of users.names) {
     const { federationRecovery } = users.of(name)
     const { pending } = await federationRecovery.check()
-    if (pending?.fingerprint !== fingerprint) throw new Error(`${name} is not asked to confirm.`)
+    if (pending[0]?.fingerprint !== fingerprint) throw new Error(`${name} is not asked to confirm.`)
     const { conflicts } = await federationRecovery.accept(fingerprint)
     if (conflicts.length > 0) throw new Error(`${name} finds that registrations were lost.`)
     narrator.tell(name, 'compares the fingerprint, and accepts the recovery')
