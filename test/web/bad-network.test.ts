@@ -8,6 +8,7 @@ import {
 } from '../../client/web/page/account/connection-status.js'
 import { fetchOrCached, fetchWithTimeout } from '../../client/web/page/fetch-with-timeout.js'
 import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 
 /** Starts a server that leaves all requests open until the test answers them. */
 async function silentServer(t: Test) {
@@ -43,6 +44,15 @@ t.test('a cached page opens without its server', async (t) => {
   t.equal(await kept.text(), 'new', 'for the next visit')
   kept = undefined
   await t.rejects(fetchOrCached(new Request(url), cache, 20), { name: 'TimeoutError' })
+})
+
+t.test('a cached page opens while a proxy answers for its stopped server', async (t) => {
+  const { url, waiting } = await silentServer(t)
+  const cache = { match: async () => new Response('kept'), put: async () => {} }
+  const answer = fetchOrCached(new Request(url), cache, 3_600_000)
+  await until(() => waiting.length > 0)
+  waiting[0]?.writeHead(503).end('not ready')
+  t.equal(await (await answer).text(), 'kept')
 })
 
 t.test('only the start of a response has a timeout', async (t) => {

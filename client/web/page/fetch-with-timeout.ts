@@ -45,5 +45,7 @@ export async function fetchOrCached(
   const fallback = new Promise<Response>((resolve) =>
     setTimeout(() => resolve(cached), freshResponseWaitMs),
   )
-  return Promise.race([fetching.catch(() => cached), fallback])
+  // A reverse proxy answers with a server error while the server behind it restarts.
+  const answered = fetching.then((response) => (response.status >= 500 ? cached : response))
+  return Promise.race([answered.catch(() => cached), fallback])
 }
