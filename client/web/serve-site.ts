@@ -1,7 +1,7 @@
 /** Serves the chat page to browsers on this machine. */
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import {
@@ -37,6 +37,11 @@ export class PortError extends Error {
   }
 }
 
+/** Creates an HTTP server for the site's files, which does not listen yet. It looks up `files` for every request. */
+export function createSiteServer(files: SiteFiles): Server {
+  return createServer((request, response) => handleRequest(files, request, response))
+}
+
 /**
  * Starts an HTTP server for the site's files.
  * @throws PortError if it cannot listen.
@@ -45,7 +50,7 @@ export async function serveSite(
   files: SiteFiles,
   { port, host = '127.0.0.1' }: ServingOptions,
 ): Promise<SiteServer> {
-  const server = createServer((request, response) => handleRequest(files, request, response))
+  const server = createSiteServer(files)
   try {
     server.listen(port, host)
     await once(server, 'listening')

@@ -89,7 +89,11 @@ function readyReportOf(node: RunningNode) {
   }
 }
 
-function nodeSettingsFromOptions(cliOptions: CliOptions): NodeSettings {
+/**
+ * Returns the settings that the options describe.
+ * @throws UsageError
+ */
+export function nodeSettingsFromOptions(cliOptions: CliOptions): NodeSettings {
   const requestsPerMinute = cliOptions.get('requests-per-minute')
   const nodeRequestsPerSecond = cliOptions.get('node-requests-per-second')
   const { requestBurst, nodeRequestBurst } = defaultSettings
