@@ -22,6 +22,7 @@ services:
       ROOKERY_NODE_PASSPHRASE_FILE: /run/secrets/passphrase
       # Where the other nodes of a federation reach this one: /dns4/node.example.org/tcp/7470. Empty: it is alone.
       ROOKERY_NODE_ANNOUNCE: ${ROOKERY_NODE_ANNOUNCE:-}
+      ROOKERY_NODE_LISTEN: ${ROOKERY_NODE_ANNOUNCE:+/ip4/0.0.0.0/tcp/7470}
       # The dashboard, at http://127.0.0.1:7481/ of this machine. Its password is the first line of the token file.
       ROOKERY_NODE_HTTP: 0.0.0.0:7481
       ROOKERY_NODE_HTTP_TOKEN_FILE: /run/secrets/dashboard-token
