@@ -1,4 +1,5 @@
-# The three programs of Rookery in one image: rookery, rookery-node, rookery-cluster. How to use it: docs/public-network.md, "Run it in a container"
+# The programs of Rookery in one image: rookery, rookery-node, rookery-cluster, and rookery-server for tools/docker/server.
+# How to use it: docs/public-network.md, "From an empty server to a chat page"
 #
 #   docker build -t rookery .
 #   docker build -t rookery --build-arg NODE_IMAGE=node:26-bookworm-slim .
@@ -40,11 +41,12 @@ RUN --mount=type=cache,target=/root/.npm --mount=type=secret,id=npmrc,target=/ro
 RUN mkdir -p /made/var/lib /made/home /made/usr/local/bin \
   && install -d -o node -g node -m 755 /made/home/node \
   && install -d -o node -g node -m 700 /made/var/lib/rookery /made/home/node/.rookery \
+    /made/var/lib/rookery-secrets /made/var/lib/rookery-web \
   && install -d -o node -g node -m 755 /made/cluster /made/invites \
   && for number in 1 2 3 4 5 6 7; do \
     install -d -o node -g node -m 700 "/made/cluster/node-$number"; \
   done \
-  && for program in rookery rookery-node rookery-cluster; do \
+  && for program in rookery rookery-node rookery-cluster rookery-server; do \
     ln -s "/opt/rookery/tools/bin/$program.mjs" "/made/usr/local/bin/$program"; \
   done
 
@@ -59,6 +61,7 @@ COPY --from=production /opt/rookery/node_modules /opt/rookery/node_modules
 COPY --from=build /opt/rookery/dist /opt/rookery/dist
 COPY tools/current-node.mjs tools/start-program.mjs tools/with-parent.mjs /opt/rookery/tools/
 COPY tools/bin /opt/rookery/tools/bin
+COPY --chmod=755 tools/docker/rookery-server.mjs /opt/rookery/tools/bin/
 COPY --chmod=755 tools/docker/register-and-look-up.sh /usr/local/bin/register-and-look-up
 USER node
 WORKDIR /var/lib/rookery
