@@ -218,7 +218,7 @@ async function checkSecondUp(t: Test, server: Server): Promise<void> {
   t.strictSame(await snapshot(), before, 'a second `up` changes nothing')
 }
 
-/** Makes Caddy log a failed request, and looks for visitors' addresses and secrets in all logs. */
+/** Lets a request fail, and looks for visitors' addresses and secrets in all logs. */
 async function checkLogs(t: Test, server: Server): Promise<void> {
   const token = await server.exec('node', 'cat', '/var/lib/rookery-secrets/dashboard-token')
   await server.compose('stop', 'web')

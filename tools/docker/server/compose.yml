@@ -67,8 +67,9 @@ services:
     working_dir: /
     cap_add: [CHOWN]
     network_mode: none
-    command: [find, /backups, /certificates, -maxdepth, "0", -user, root, -empty,
-      -exec, chmod, "700", "{}", ";", -exec, chown, "1000:1000", "{}", ";"]
+    command: >-
+      find /backups /certificates -maxdepth 0 -user root -empty
+      -exec chmod 700 {} ";" -exec chown 1000:1000 {} ";"
     volumes: [*backup-folder, "certificates:/certificates"]
 
   # Checks the settings, and creates the node on the first start. No other service has the passphrase in its environment.
