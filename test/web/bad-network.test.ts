@@ -56,13 +56,17 @@ t.test('a cached page opens while a proxy answers for its stopped server', async
 })
 
 t.test('only the start of a response has a timeout', async (t) => {
+  const { url: silent } = await silentServer(t)
+  await t.rejects(fetchWithTimeout(silent, 20), {
+    name: 'TimeoutError',
+    message: /does not answer/,
+  })
   const { url, waiting } = await silentServer(t)
-  await t.rejects(fetchWithTimeout(url, 20), { name: 'TimeoutError', message: /does not answer/ })
   const coming = fetchWithTimeout(url, 3_600_000)
-  while (waiting.length < 2) await new Promise((resolve) => setTimeout(resolve, 5))
-  waiting[1]?.write('a long ')
+  await until(() => waiting.length > 0)
+  waiting[0]?.write('a long ')
   const response = await coming
-  waiting[1]?.end('file')
+  waiting[0]?.end('file')
   t.equal(await response.text(), 'a long file')
 })
 
