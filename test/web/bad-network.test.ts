@@ -8,6 +8,7 @@ import {
 } from '../../client/web/page/account/connection-status.js'
 import { fetchOrCached, fetchWithTimeout } from '../../client/web/page/fetch-with-timeout.js'
 import { matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 
 /** Starts a server that leaves all requests open until the test answers them. */
 async function silentServer(t: Test) {
@@ -45,14 +46,27 @@ t.test('a cached page opens without its server', async (t) => {
   await t.rejects(fetchOrCached(new Request(url), cache, 20), { name: 'TimeoutError' })
 })
 
-t.test('only the start of a response has a timeout', async (t) => {
+t.test('a cached page opens while a proxy answers for its stopped server', async (t) => {
   const { url, waiting } = await silentServer(t)
-  await t.rejects(fetchWithTimeout(url, 20), { name: 'TimeoutError', message: /does not answer/ })
+  const cache = { match: async () => new Response('kept'), put: async () => {} }
+  const answer = fetchOrCached(new Request(url), cache, 3_600_000)
+  await until(() => waiting.length > 0)
+  waiting[0]?.writeHead(503).end('not ready')
+  t.equal(await (await answer).text(), 'kept')
+})
+
+t.test('only the start of a response has a timeout', async (t) => {
+  const { url: silent } = await silentServer(t)
+  await t.rejects(fetchWithTimeout(silent, 20), {
+    name: 'TimeoutError',
+    message: /does not answer/,
+  })
+  const { url, waiting } = await silentServer(t)
   const coming = fetchWithTimeout(url, 3_600_000)
-  while (waiting.length < 2) await new Promise((resolve) => setTimeout(resolve, 5))
-  waiting[1]?.write('a long ')
+  await until(() => waiting.length > 0)
+  waiting[0]?.write('a long ')
   const response = await coming
-  waiting[1]?.end('file')
+  waiting[0]?.end('file')
   t.equal(await response.text(), 'a long file')
 })
 
