@@ -1,6 +1,6 @@
 /**
  * Tests docker-compose.cluster.yml on a real container engine, as users run it: built, partitioned, killed and taken
- * down.
+ * down. The same image then runs as a server behind Caddy.
  */
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -13,6 +13,7 @@ import { repositoryFile } from '../support/vectors.js'
 import { clusterOf } from './cluster.js'
 import { runOrThrow, until } from './commands.js'
 import { findEngine, nodeImage } from './engine.js'
+import { checkServer } from './server.js'
 
 const nodes = ['node-1', 'node-2', 'node-3', 'node-4'] as const
 const quorum = 3
@@ -187,6 +188,10 @@ t.test('the cluster runs in containers', { skip }, async (t) => {
     t.comment(logs.said.replaceAll('\u001b[2K', ''))
     throw error
   }
+
+  await t.test('one settings file runs a server with https and backups', (t) =>
+    checkServer(t, image),
+  )
 
   async function checkConfinement() {
     const sh = (script: string) => cluster.compose(['exec', '-T', 'node-1', 'sh', '-c', script])
