@@ -1,13 +1,19 @@
 /** Suspends and reinstates a name in a federation in which one member, and the clients, run an older version. */
+import { join } from 'node:path'
 import type { Test } from 'tap'
 import type { OrderAnswer } from '../../node/orders/order-commands.js'
+import type { NodeStatus } from '../../node/status/status.js'
 import { fetchNodeStatus } from '../../tools/cluster/node-status.js'
 import { runInProcess } from '../node/support/program.js'
+import { scryptCost } from '../support/cheap-home.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import type { Version } from './earlier-version.js'
 import type { FederationNode, MixedFederation } from './mixed-federation.js'
 import { untilReceived } from './texts.js'
+
+const statusOf = async ({ directory }: FederationNode): Promise<Partial<NodeStatus>> =>
+  (await fetchNodeStatus(directory)) ?? {}
 
 /** @param federation A federation whose first node runs `earlier`, and whose other nodes run the current version. */
 export async function suspendAcrossVersions(
@@ -25,25 +31,34 @@ export async function suspendAcrossVersions(
       const args = id === undefined ? ['propose', ...change] : ['approve', id]
       id = (JSON.parse(await run(node, ...args)) as OrderAnswer).id
     }
-    for (const { directory } of upgraded)
-      await until(async () => (await fetchNodeStatus(directory))?.orders?.suspended === suspended)
+    for (const node of upgraded)
+      await until(async () => (await statusOf(node)).orders?.suspended === suspended)
   }
-  const [mallory, olive] = await Promise.all([federation.open(earlier), federation.open(earlier)])
+  // Mallory's client starts again after each order. A running one notices a change only at its next ping.
+  const home = {
+    home: join(t.testdir(), 'home'),
+    name: 'mallory',
+    passphrase: 'correct horse',
+    scryptCost,
+  }
+  let mallory = await federation.open(earlier, home)
   await mallory.register('mallory')
+  await mallory.close()
 
   await issueOrder(1, 'suspend', 'mallory', '--reason', 'spam')
+  const olive = await federation.open(earlier)
   await olive.register('olive')
   matches(t, await olive.lookup('mallory'), { status: 'held' }, 'the older client finds the name')
-  await until(async () => {
-    const homes = await mallory.login()
-    return homes.some(({ reason }) => reason?.includes("have suspended 'mallory' (reason: spam)"))
-  }, 'the older client shows why an upgraded home node refuses it')
+  mallory = await federation.open(earlier, home)
+  const refused = (await mallory.login()).find(({ state }) => state === 'refused')
+  matches(t, refused, { reason: /have suspended 'mallory' \(reason: spam\)/ }, 'it shows why')
+  await mallory.close()
 
   await issueOrder(0, 'lift', 'mallory')
-  await olive.login()
+  mallory = await federation.open(earlier, home)
   await mallory.send('olive', 'I am back')
   await untilReceived(olive, '@mallory', 'I am back')
-  const { peers } = (await fetchNodeStatus(old.directory)) ?? {}
+  const { peers } = await statusOf(old)
   const connected = peers?.map((peer) => peer.connected)
   t.strictSame(connected, [true, true, true], 'the older member has cut off no peer')
 }
