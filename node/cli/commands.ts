@@ -302,9 +302,9 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
     )
     .command(
       'propose <change> [what..]',
-      'Propose a change: add CARD…, remove NODEKEY…, replace NODEKEY CARD, ' +
-        'renew, policy --admission-bits N, --names invited, suspend NAME… --reason REASON, lift NAME…, or ' +
-        'label NODEKEY LABEL --contact TEXT',
+      'Propose a change to the members: add CARD…, remove NODEKEY…, replace NODEKEY CARD, ' +
+        'renew, or policy --admission-bits N, --names invited; or to suspend NAME… --reason REASON, ' +
+        'lift NAME…, or label NODEKEY LABEL --contact TEXT',
       (command: Argv) =>
         commandBuilderWithOptions(proposeOptions)(command)
           .positional('change', { type: 'string', demandOption: true })
