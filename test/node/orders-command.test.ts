@@ -25,6 +25,7 @@ const warningsOf = (node: RunningNode) =>
 t.test('operators of four members suspend a name and label a member', async (t) => {
   const { cluster, a, b, c, d } = await startFourMembers(t)
   await register(a, 'mallory')
+  await until(() => [a, b, c, d].every((node) => node.status().names === 1))
   const fromDashboard = async (path: string) => (await fetch(new URL(`api/${path}`, a.http))).json()
 
   await t.test('mistakes are refused', async (t) => {
