@@ -8,6 +8,7 @@ import {
   type ManifestChain,
   newestManifestOf,
 } from '../../proto/members/manifest.js'
+import { policyToWire } from '../../proto/members/policy.js'
 import { type RecoveredManifest, signRecoveryApproval } from '../../proto/members/recovery.js'
 import type { RecoveryApproval } from '../../proto/members/recovery-record.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
@@ -82,6 +83,11 @@ export function approveRecovery(plan: RecoveryPlan, node: ApprovingNode): NodeAp
     throw new RecoveryError(
       `The plan does not continue this node's history, which is in epoch ${node.chain.length - 1}. If this node has ` +
         'missed a recovery, install that one first. Then run rookery-node recover export, and ask for a new plan.',
+    )
+  }
+  if (JSON.stringify(policyToWire(manifest.policy)) !== JSON.stringify(policyToWire(last.policy))) {
+    throw new RecoveryError(
+      'The plan changes the policy of the federation, which a recovery must not do.',
     )
   }
   const oldMember = memberIndexOf(last, keys.nodeKey.publicKey)

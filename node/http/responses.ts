@@ -56,6 +56,7 @@ export function statusResponse({
     quorum,
     quorumCanVote,
     quorumReason,
+    pendingRecovery: status.pendingRecovery?.fingerprint,
     membersVoting,
     warnings,
   }

@@ -66,6 +66,9 @@ export const Status = registerNamedObjectSchema('Status', 'Status of the node', 
     description: 'Whether a quorum of the members that this node reaches can vote',
   }),
   quorumReason: Type.Optional(text('Why quorumCanVote is not yes, and what to do')),
+  pendingRecovery: Type.Optional(
+    text('Fingerprint of a recovery that this node has yet to install'),
+  ),
   membersVoting: count('Number of members that are known to be able to vote'),
   warnings: Type.Array(Type.String(), { description: 'Problems that the operator should fix' }),
 })

@@ -45,6 +45,19 @@ export function openPlan(path: string, federationId: Uint8Array, report: OnProgr
   const [genesis, ...later] = file.chain(federationId)
   const entry = later.pop()
   if (entry === undefined || !isRecoveredManifest(entry)) throw file.invalid('It has no record.')
+  // Otherwise the coordinator could list voting keys of its own under the node keys of others.
+  const cards = file.cards(entry.manifest.members.length)
+  for (const [i, { nodeKey, votingKey = new Uint8Array() }] of entry.manifest.members.entries()) {
+    const offered = cards[i]?.nextVotingKey
+    if (
+      cards[i] &&
+      equalBytes(cards[i].nodeKey, nodeKey) &&
+      offered &&
+      equalBytes(offered, votingKey)
+    )
+      continue
+    throw file.invalid('It lists a voting key that the member has not offered.')
+  }
   const base = { label: path, entries: withProgress(file.entries(), report) }
   return { chain: [genesis, ...later], entry, base }
 }

@@ -29,6 +29,12 @@ import {
   encodeCertifiedManifest,
   type ManifestChain,
 } from '../../proto/members/manifest.js'
+import {
+  decodePresence,
+  encodePresence,
+  type Presence,
+  verifyPresenceSignature,
+} from '../../proto/members/presence.js'
 import { decodeCertificate, encodeCertificate } from '../../proto/names/certificate.js'
 import { fsyncDirectory } from '../keys/durable-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
@@ -49,7 +55,7 @@ export const recordKinds = {
   manifest: 1,
   certificate: 2,
   lock: 3,
-  /** The node's card, with the voting key that it offers for the new epoch. */
+  /** A node's card, with the voting key that it offers for the new epoch. */
   card: 4,
   /** The node key of an approval. */
   signer: 5,
@@ -69,6 +75,10 @@ const endRecordBytes = recordHeaderBytes + hashBytes
 
 export function manifestRecord(one: CertifiedManifest): FileRecord {
   return { kind: recordKinds.manifest, bytes: encodeCertifiedManifest(one) }
+}
+
+export function cardRecord(card: Presence): FileRecord {
+  return { kind: recordKinds.card, bytes: encodePresence(card) }
 }
 
 export function entryRecord(entry: BaseEntry): FileRecord {
@@ -194,6 +204,13 @@ export class RecordFile {
     )
     if (equalBytes(chain[0].manifest.federationId, federationId)) return chain
     throw new RecoveryError(`${this.path} is from another federation.`)
+  }
+
+  /** Returns the file's cards, with verified signatures. */
+  cards(countMax: number): Presence[] {
+    return this.headRecords(recordKinds.card, countMax).map((bytes) =>
+      this.check(() => verifyPresenceSignature(decodePresence(bytes), nodeSignatures)),
+    )
   }
 
   /** Yields the file's certificates and locks, without verifying them. */

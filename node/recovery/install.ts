@@ -69,6 +69,7 @@ export function installRecovery(options: InstallOptions): InstalledRecovery {
       if (known && equalBytes(known.id, entry.recovery.id)) return { entry, before: node.chain }
       options.confirm(chain, entry, node)
       const discarded = buildNewStore(node, { file, chain, entry }, options)
+      onStage?.('built')
       return { entry, discarded, before: node.chain }
     })
     const replaced = discarded && { discarded, oldStore: replaceStore(before, entry, options) }
@@ -116,6 +117,8 @@ const noWrites: TurnWrites = {
   manifests: [],
   closings: [],
   evidence: [],
+  // Closing the new store syncs it. An explicit sync could start a thread that keeps the log open beyond that.
+  mayBeLost: true,
 }
 
 interface RecoveryFile {
@@ -147,7 +150,6 @@ function buildNewStore(node: StoppedNode, given: RecoveryFile, options: InstallO
     const list = join(paths.directory, `discarded-${shortIdOf(entry)}.txt`)
     const discarded = writeDiscardedList(list, node.store, store)
     store.close()
-    options.onStage?.('built')
     return discarded
   } catch (error) {
     store.close()
@@ -169,7 +171,7 @@ function storeBase(
   const signatures = withSignatureCache(nodeSignatures)
   let batch: TurnWrites['certificates'][number][] = []
   const flush = () => {
-    store.commit({ ...noWrites, certificates: batch, mayBeLost: true }, () => undefined)
+    store.commit({ ...noWrites, certificates: batch }, () => undefined)
     batch = []
   }
   for (const certificate of verifyReissuedBase(source, chain, entry, signatures)) {

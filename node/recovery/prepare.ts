@@ -6,22 +6,17 @@ import { createUnsignedRecovery } from '../../cluster/recovery/record.js'
 import { withSignatureCache } from '../../cluster/signature-cache.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { type ManifestChain, type Member, newestManifestOf } from '../../proto/members/manifest.js'
-import {
-  decodePresence,
-  encodePresence,
-  type Presence,
-  verifyPresenceSignature,
-} from '../../proto/members/presence.js'
+import type { Presence } from '../../proto/members/presence.js'
 import { type RecoveredManifest, verifyRecovery } from '../../proto/members/recovery.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { signMemberCard } from '../membership/card.js'
 import {
+  cardRecord,
   entryRecord,
   type FileRecord,
   manifestRecord,
   RecordFile,
-  recordKinds,
   writeRecordFile,
 } from './files.js'
 import { type OnProgress, ownEntriesOf, type StoppedNode, withProgress } from './stopped-node.js'
@@ -58,7 +53,7 @@ export function exportForRecovery(node: StoppedNode, options: ExportOptions): En
       const listed = members.find((one) => equalBytes(one.nodeKey, nodeKey.publicKey))
       const multiaddrs = offer.multiaddrs ?? listed?.multiaddrs ?? []
       const content = { federationId, epoch, votingKey, multiaddrs, issuedAtMs }
-      yield { kind: recordKinds.card, bytes: encodePresence(signMemberCard(content, nodeKey)) }
+      yield cardRecord(signMemberCard(content, nodeKey))
     }
     for (const entry of withProgress(ownEntriesOf(node).entries, options.onProgress)) {
       counts[isLock(entry) ? 'locks' : 'certificates'] += 1
@@ -117,6 +112,7 @@ export function preparePlan(options: PrepareOptions): PreparedPlan {
     verifyRecovery(chain, entry, nodeSignatures)
     function* planRecords(): Generator<FileRecord> {
       yield* [...chain, entry].map(manifestRecord)
+      yield* members.map(({ card }) => cardRecord(card))
       yield* new RecordFile(basePath, ['export']).records()
     }
     writeRecordFile(out, 'plan', planRecords())
@@ -137,28 +133,26 @@ function longerChainOf(known: ManifestChain, file: RecordFile): ManifestChain {
   )
 }
 
+interface Offer extends Member {
+  readonly card: Presence
+}
+
 /** Returns the newest offer of each node. A node has several if its backup was restored more than once. */
-function readOffers(files: readonly RecordFile[]): Member[] {
-  const cards = files.flatMap((file): Presence[] =>
-    file
-      .headRecords(recordKinds.card, 1)
-      .map((bytes) =>
-        file.check(() => verifyPresenceSignature(decodePresence(bytes), nodeSignatures)),
-      ),
-  )
-  const offers = new Map<string, Member>()
-  for (const card of cards.toSorted((a, b) => a.issuedAtMs - b.issuedAtMs)) {
+function readOffers(files: readonly RecordFile[]): Offer[] {
+  const cards = files.flatMap((file) => file.cards(1)).sort((a, b) => a.issuedAtMs - b.issuedAtMs)
+  const offers = new Map<string, Offer>()
+  for (const card of cards) {
     const { nodeKey, nextVotingKey: votingKey, multiaddrs } = card
-    offers.set(bytesToHex(nodeKey), { nodeKey, votingKey, multiaddrs })
+    offers.set(bytesToHex(nodeKey), { nodeKey, votingKey, multiaddrs, card })
   }
   return [...offers.values()]
 }
 
 function chooseMembers(
-  offers: readonly Member[],
+  offers: readonly Offer[],
   chain: ManifestChain,
   prefixes: readonly string[] | undefined,
-): Member[] {
+): Offer[] {
   const { manifest: last } = newestManifestOf(chain)
   const rankOf = ({ nodeKey }: Member) => memberIndexOf(last, nodeKey) ?? last.members.length
   const chosen =
@@ -170,7 +164,7 @@ function chooseMembers(
   )
 }
 
-function findOffer(offers: readonly Member[], prefix: string): Member {
+function findOffer(offers: readonly Offer[], prefix: string): Offer {
   const [found, ...others] = offers.filter(({ nodeKey }) =>
     bytesToHex(nodeKey).startsWith(prefix.toLowerCase()),
   )

@@ -1,4 +1,5 @@
 /** Follows "The quorum is lost" in docs/when-things-go-wrong.md, with nodes that run in this process. */
+import { randomBytes } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
@@ -7,7 +8,7 @@ import { parseInvite } from '../../proto/invites/invite.js'
 import { recoveryFingerprintOf } from '../../proto/members/recovery.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
-import { Caller } from './support/node.js'
+import { Caller, expectKind, newOwner } from './support/node.js'
 import type { TestNodeCluster } from './support/nodes-in-process.js'
 import {
   changeMembers,
@@ -36,9 +37,21 @@ async function registerEverywhere(nodes: readonly RunningNode[], name: string): 
   await until(() => nodes.every((node) => node.status().names === names))
 }
 
+/** Sends a message through a node, and returns its id. */
+async function sendToAda(node: RunningNode): Promise<Uint8Array> {
+  const random = (length: number) => new Uint8Array(randomBytes(length))
+  const message = { messageId: random(16), envelope: random(1_400), receiptHash: random(32) }
+  const caller = new Caller(node, Date.now)
+  expectKind(await caller.ask({ kind: 'send', recipient: 'ada', ...message }), 'send')
+  return message.messageId
+}
+
 t.test('two of four members lose their disks, and the federation goes on', async (t) => {
   const { cluster, a, b, c, d } = await startFourMembers(t)
-  await registerEverywhere([a, b, c, d], 'ada')
+  const owner = newOwner()
+  await new Caller(a, Date.now).claim('ada', owner, { homeNodes: [a.nodeKey] })
+  await until(() => [a, b, c, d].every((node) => node.status().names === 1))
+  const before = await sendToAda(a)
   const restored = [await restoreElsewhere(c), await restoreElsewhere(d)] as const
   await registerEverywhere([a, b, c, d], 'bob')
   const { namesRoot } = a.status()
@@ -73,6 +86,15 @@ t.test('two of four members lose their disks, and the federation goes on', async
   await registerEverywhere(nodes, 'cyd')
 
   const caller = new Caller(nodes[0], Date.now)
+  const after = await sendToAda(nodes[1])
+  await until(() => nodes[1].status().messages.outbox.queued === 0)
+  expectKind(await caller.session('login', 'ada', owner), 'login')
+  const fetched = await caller.ask({ kind: 'fetch', after: 0, bytesMax: 100_000 })
+  t.strictSame(
+    expectKind(fetched, 'fetch').messages.map(({ messageId }) => messageId),
+    [before, after],
+    'the mailbox has kept its message, and gets relayed ones',
+  )
   matches(t, await caller.ask({ kind: 'hello', versions: [1, 8] }), {
     code: 'unsupported-version',
     sentence: /was recovered .* Update Rookery/,

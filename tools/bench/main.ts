@@ -29,6 +29,7 @@ import { benchNymchat } from './nymchat.js'
 import { benchOrbitDb } from './orbitdb.js'
 import { benchOutage } from './outage.js'
 import { benchOnPublicLikeMixnet, publicParts } from './public/index.js'
+import { benchRecovery } from './recovery.js'
 import { benchConsensusRules } from './rules.js'
 import { benchNameServiceOverMixnet } from './service.js'
 import { benchSphinx } from './sphinx.js'
@@ -53,6 +54,7 @@ const sections = {
   dashboard: benchDashboard,
   cluster: benchCluster,
   'catch-up': benchCatchUp,
+  recovery: benchRecovery,
   orbitdb: benchOrbitDb,
   growth: benchGrowth,
 } as const
@@ -72,6 +74,11 @@ const options = await yargs(hideBin(process.argv))
     type: 'boolean',
     default: false,
     describe: 'In growth, also store five million names: 15 minutes more, and 8 GB of disk',
+  })
+  .option('names', {
+    type: 'number',
+    default: 10_000,
+    describe: 'In recovery, the number of names; a million need 11 GB of disk',
   })
   .option('part', {
     type: 'string',

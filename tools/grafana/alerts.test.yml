@@ -17,7 +17,16 @@ tests:
       - { series: 'rookery_quorum_can_vote{instance="unknown"}', values: "0 stale" }
       - { series: 'rookery_member_can_vote{instance="a", member="a"}', values: "1x40" }
       - { series: 'rookery_member_can_vote{instance="a", member="c"}', values: "0x40" }
+      - { series: 'rookery_recovery_pending{instance="a"}', values: "0x4 1x30" }
     alert_rule_test:
+      - { eval_time: 3m, alertname: RookeryRecoveryPending }
+      - eval_time: 6m
+        alertname: RookeryRecoveryPending
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: a }
+            exp_annotations:
+              summary: a has stopped voting for a recovery
+              description: The recovery is not installed on this node. `rookery-node status` says what to do.
       - { eval_time: 7m, alertname: RookeryNoQuorum }
       - eval_time: 15m
         alertname: RookeryNoQuorum

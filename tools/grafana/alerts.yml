@@ -23,6 +23,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} reaches no quorum that can vote"
           description: Names and members cannot change. `rookery-node status` says which members cannot vote, and what to do.
+      - alert: RookeryRecoveryPending
+        expr: rookery_recovery_pending == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} has stopped voting for a recovery"
+          description: The recovery is not installed on this node. `rookery-node status` says what to do.
       - alert: RookeryMemberCannotVote
         expr: rookery_member_can_vote == 0
         for: 30m

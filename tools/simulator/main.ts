@@ -4,6 +4,7 @@
  */
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
+import { isRecoveryFault, recoveryFaults } from '../../cluster/recovery/planted-faults.js'
 import { plantedFaults } from '../../cluster/rules/planted-faults.js'
 import { families, makeScenario, type ScenarioOptions } from './make-scenario.js'
 import { runPollScenario } from './polls/play-poll.js'
@@ -29,10 +30,10 @@ const options = await yargs(hideBin(process.argv))
   .option('members', { type: 'number', describe: 'Number of founding members (default: varies)' })
   .option('family', {
     choices: [...families, 'names', 'polls'] as const,
-    describe: 'Kind of worlds; "names" is every kind but polls (default: varies)',
+    describe: 'Kind of worlds; "names" is the usual mix without polls (default: varies)',
   })
   .option('plant', {
-    choices: [...plantedFaults, ...pollFaults],
+    choices: [...plantedFaults, ...recoveryFaults, ...pollFaults],
     describe: 'Break a rule, to see whether the simulator finds it',
   })
   .option('trace', {
@@ -59,7 +60,8 @@ const options = await yargs(hideBin(process.argv))
   .strict()
   .parse()
 
-const { seeds, from, members, family, plant, trace } = options
+const { seeds, from, members, plant, trace } = options
+const family = options.family ?? (isRecoveryFault(plant) ? 'recovery' : undefined)
 const startedAt = performance.now()
 let progressPrintedAt = startedAt
 /** Whether only polls are simulated. They have their own worlds and rules. */

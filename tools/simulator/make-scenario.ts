@@ -2,6 +2,7 @@
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import { type BlindSpot, makeBlindSpot } from './make-blind-spot.js'
 import { planMembershipChanges } from './make-changes.js'
+import { planDisaster } from './make-disaster.js'
 import type { LinkQuality } from './network.js'
 import { createRandomStream, type RandomStream } from './random-streams.js'
 import {
@@ -27,6 +28,7 @@ export const families = [
   'restore',
   'outside',
   'gathering',
+  'recovery',
 ] as const
 
 export type Family = (typeof families)[number]
@@ -43,6 +45,12 @@ const largeSizes = [5, 6, 7, 8, 10, 13]
 const names = ['ann', 'bert', 'carla'] as const
 
 export function makeScenario(seed: number, options: ScenarioOptions = {}): Scenario {
+  if (options.family === 'recovery') {
+    const chance = createRandomStream(seed, 'disaster')
+    const family = chance.pick(['contest', 'contest', 'life', 'change'] as const)
+    const scenario = makeScenario(seed, { members: options.members, family })
+    return { ...scenario, family: 'recovery', disaster: planDisaster(scenario, chance) }
+  }
   const chance = createRandomStream(seed, 'scenario')
   const family = options.family ?? pickScenarioFamily(chance)
   const plan = planMembershipChanges(chance, family === 'change', options.members)

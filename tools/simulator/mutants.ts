@@ -1,7 +1,8 @@
 /** `npm run simulate:mutants`: plants each fault in the rules, and searches for a world that detects it. */
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
-import { type PlantedFault, plantedFaults } from '../../cluster/rules/planted-faults.js'
+import { isRecoveryFault, recoveryFaults } from '../../cluster/recovery/planted-faults.js'
+import { plantedFaults } from '../../cluster/rules/planted-faults.js'
 import { pollFaults } from './polls/poll-faults.js'
 import { findPollFault } from './polls/run-polls.js'
 import { runSeeds } from './run-seeds.js'
@@ -11,6 +12,7 @@ import {
   simulateSeed,
   type WorldVerdict,
 } from './verdict.js'
+import type { WorldFault } from './world.js'
 
 const { from, seeds, threads } = await yargs(hideBin(process.argv))
   .scriptName('simulate:mutants')
@@ -23,7 +25,7 @@ const { from, seeds, threads } = await yargs(hideBin(process.argv))
 
 console.log(`${'fault'.padEnd(30)} seed   tried  promise         what was seen`)
 let missed = 0
-for (const planted of plantedFaults) {
+for (const planted of [...plantedFaults, ...recoveryFaults]) {
   printResult(planted, await findDetectingWorld(planted))
 }
 for (const planted of pollFaults) {
@@ -33,19 +35,20 @@ for (const planted of pollFaults) {
 process.exitCode = missed > 0 ? 1 : 0
 
 /** Returns the failure with the lowest seed. The search is not guided: it uses the same worlds as a normal run. */
-async function findDetectingWorld(planted: PlantedFault): Promise<WorldVerdict | undefined> {
+async function findDetectingWorld(planted: WorldFault): Promise<WorldVerdict | undefined> {
+  const wish = isRecoveryFault(planted) ? ({ family: 'recovery' } as const) : {}
   let lowest: WorldVerdict | undefined
   await runSeeds({
     from,
     seeds,
     threads,
     planted,
-    wish: {},
+    wish,
     onVerdicts(verdicts) {
       for (const one of verdicts.filter(breaksProtocolPromise)) {
         if (lowest !== undefined && one.seed > lowest.seed) continue
         // A world that also fails without the planted fault has not detected it.
-        if (!failsWithinFaultAssumption(simulateSeed(one.seed, {}))) lowest = one
+        if (!failsWithinFaultAssumption(simulateSeed(one.seed, wish))) lowest = one
       }
       return lowest === undefined
     },

@@ -29,6 +29,7 @@ export type PromiseName =
   | 'accountability'
   | 'lookup'
   | 'membership'
+  | 'recovery'
   /** The driver threw an error or gave up. That breaks no promise of the protocol, but is still a failure. */
   | 'no fault'
 

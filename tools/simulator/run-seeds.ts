@@ -1,8 +1,8 @@
 /** Plays many seeds on worker threads. The results do not depend on the number of threads. */
 import { Worker } from 'node:worker_threads'
-import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import type { ScenarioOptions } from './make-scenario.js'
 import type { SeedRangeTask, WorldVerdict } from './verdict.js'
+import type { WorldFault } from './world.js'
 
 /** The number of seeds in one task for a worker, which is a few hundred milliseconds of work. */
 const taskSeeds = 20
@@ -18,7 +18,7 @@ export interface RunOptions {
   readonly seeds: number
   readonly wish: ScenarioOptions
   readonly threads: number
-  readonly planted?: PlantedFault | undefined
+  readonly planted?: WorldFault | undefined
   /**
    * Receives the verdicts of each task, in no particular order.
    * @returns whether to continue

@@ -137,6 +137,18 @@ export interface ApprovalPlan {
   readonly stalledChanges: number
 }
 
+/** The loss of disks in a world, after which the operators try to recover it. */
+export interface DisasterPlan {
+  readonly backupsAtMs: number
+  /** The disaster comes `delayMs` after this many slots have been decided. */
+  readonly atDecision: number
+  readonly delayMs: number
+  /** The nodes whose disks take no part in the recovery. */
+  readonly lost: readonly number[]
+  /** Those of them whose backups take part. */
+  readonly restored: readonly number[]
+}
+
 export interface Scenario {
   readonly seed: number
   readonly family: string
@@ -151,6 +163,7 @@ export interface Scenario {
   readonly invitations: InvitationPlan | undefined
   /** Undefined if all operators approve every change, and no backup is stolen. */
   readonly approvals: ApprovalPlan | undefined
+  readonly disaster?: DisasterPlan
   readonly owners: readonly OwnerPlan[]
   readonly changes: readonly ChangePlan[]
   readonly acts: readonly ScenarioEvent[]

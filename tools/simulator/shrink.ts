@@ -1,8 +1,7 @@
 /** Shrinks a failing scenario by removing everything that the failure does not depend on. */
-import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import type { PromiseName } from './promise-checker.js'
 import type { Scenario } from './scenario.js'
-import { playScenario } from './world.js'
+import { playScenario, type WorldFault } from './world.js'
 
 /** The most candidates to try. Each plays one world, which takes tens of milliseconds. */
 const attemptsMax = 250
@@ -10,7 +9,7 @@ const attemptsMax = 250
 export function shrinkFailingScenario(
   scenario: Scenario,
   promise: PromiseName,
-  planted: PlantedFault | undefined,
+  planted: WorldFault | undefined,
 ): Scenario {
   let smallest = scenario
   let attempts = 0

@@ -1,14 +1,13 @@
 /** The outcome of one seed's world, as plain data that a worker thread can send. */
-import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { makeScenario, type ScenarioOptions } from './make-scenario.js'
 import type { BrokenPromise } from './promise-checker.js'
-import { playScenario } from './world.js'
+import { playScenario, type WorldFault } from './world.js'
 
 export interface SeedRangeTask {
   readonly from: number
   readonly count: number
   readonly wish: ScenarioOptions
-  readonly planted: PlantedFault | undefined
+  readonly planted: WorldFault | undefined
 }
 
 export interface WorldVerdict {
@@ -32,7 +31,7 @@ export interface WorldVerdict {
 export function simulateSeed(
   seed: number,
   wish: ScenarioOptions,
-  planted?: PlantedFault,
+  planted?: WorldFault,
 ): WorldVerdict {
   const { scenario, broken, outside, tally, contested, roundsAfterHealing, events } = playScenario(
     makeScenario(seed, wish),

@@ -1,9 +1,11 @@
 /** Plays one scenario with the production rules and driver, and reports the outcome. */
+import { isRecoveryFault, type RecoveryFault } from '../../cluster/recovery/planted-faults.js'
 import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { manifestSlotId } from '../../proto/members/manifest.js'
 import { checkManifestApproval, scheduleBackupThefts } from './backup-thief.js'
 import { createNodes } from './create-nodes.js'
+import { playDisaster } from './disaster.js'
 import { createDoubleVoteChecker } from './double-vote-checker.js'
 import { findUnfinishedWork } from './final-state.js'
 import { genesisOf } from './genesis.js'
@@ -37,8 +39,11 @@ export interface WorldResult {
   readonly events: number
 }
 
+/** A fault that can be planted in a world of names. */
+export type WorldFault = PlantedFault | RecoveryFault
+
 export interface PlayOptions {
-  readonly planted?: PlantedFault | undefined
+  readonly planted?: WorldFault | undefined
   /** Receives a line for everything that happens, in order. */
   readonly trace?: ((line: string) => void) | undefined
 }
@@ -103,12 +108,17 @@ export function playScenario(
 
   function startNodesAndRunWorld(world: WorldContext, nodes: MemberNode[]): void {
     const witness = createDoubleVoteChecker(world)
-    const population = createNodes({ stage: world, nodes, genesis, witness, planted })
+    const inRules = isRecoveryFault(planted) ? undefined : planted
+    const population = createNodes({ stage: world, nodes, genesis, witness, planted: inRules })
     for (const node of nodes) time.after(node.index, () => population.start(node))
     scheduleEvents({ stage: world, ...population, onHealed: () => rounds.healed(nodes) })
     scheduleBackupThefts(world)
     const owners = scenario.owners.map((plan) => startOwner(world, plan))
     const actors = [...owners, startOperators(world)]
+    if (scenario.disaster !== undefined) {
+      playDisaster(world, scenario.disaster, isRecoveryFault(planted) ? planted : undefined)
+      return
+    }
     time.runUntil(scenario.healedAtMs + watchMs)
     runUntilFinished(world, actors, () => broken !== undefined)
     const unexposed = witness.unexposed()

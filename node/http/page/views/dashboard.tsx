@@ -60,7 +60,8 @@ export function Dashboard() {
 
 /** Shows the node's condition. It is green only if the node is healthy and a quorum is known to be able to vote. */
 function Summary({ now }: { readonly now: Status }) {
-  const { mark, style } = summaryStyles[now.healthy ? now.quorumCanVote : 'no']
+  const isFit = now.healthy && now.pendingRecovery === undefined
+  const { mark, style } = summaryStyles[isFit ? now.quorumCanVote : 'no']
   const { quorumReason, warnings } = now
   return (
     <>
