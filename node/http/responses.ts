@@ -58,6 +58,7 @@ export function statusResponse({
     quorum,
     quorumCanVote,
     quorumReason,
+    pendingRecovery: status.pendingRecovery?.fingerprint,
     membersVoting,
     warnings,
   }
