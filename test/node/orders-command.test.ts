@@ -74,6 +74,7 @@ t.test('operators of four members suspend a name and label a member', async (t) 
       matches(t, await runAt(b, 'suspensions'), { stdout: '', stderr: 'No name is suspended.\n' })
       await until(async () => (await runAt(c, 'proposals')).stdout.includes('2 of 3'))
       matches(t, await runAt(c, 'approve', id), { stdout: 'A quorum has approved the change.\n' })
+      await until(() => [a, b].every((node) => node.status().orders?.suspended === 1))
       await until(() =>
         warningsOf(a)
           .join()
