@@ -25,6 +25,7 @@ const warningsOf = (node: RunningNode) =>
 t.test('operators of four members suspend a name and label a member', async (t) => {
   const { cluster, a, b, c, d } = await startFourMembers(t)
   await register(a, 'mallory')
+  await until(() => [a, b, c, d].every((node) => node.status().names === 1))
   const fromDashboard = async (path: string) => (await fetch(new URL(`api/${path}`, a.http))).json()
 
   await t.test('mistakes are refused', async (t) => {
@@ -48,8 +49,8 @@ t.test('operators of four members suspend a name and label a member', async (t) 
     await issueOrder([a, b, c, d], ['label', prefixOf(a), prefixOf(b), '--contact', 'a@x.org'])
     await issueOrder([a, b, c, d], ['label', prefixOf(b), 'Town "Library"'])
     const { stdout } = await runAt(c, 'status')
-    t.match(stdout, `member ${prefixOf(a)} "${prefixOf(b)}", contact: a@x.org\n`)
-    t.match(stdout, `\n${prefixOf(b)} "Town \\"Library\\""  member 1`)
+    t.ok(stdout.includes(`member ${prefixOf(a)} "${prefixOf(b)}", contact: a@x.org\n`), stdout)
+    t.ok(stdout.includes(`\n${prefixOf(b)} "Town \\"Library\\""  member 1`), stdout)
     const { nodes } = await fromDashboard('presence')
     matches(t, nodes[0], { label: prefixOf(b), contact: 'a@x.org' })
   })
@@ -73,6 +74,7 @@ t.test('operators of four members suspend a name and label a member', async (t) 
       matches(t, await runAt(b, 'suspensions'), { stdout: '', stderr: 'No name is suspended.\n' })
       await until(async () => (await runAt(c, 'proposals')).stdout.includes('2 of 3'))
       matches(t, await runAt(c, 'approve', id), { stdout: 'A quorum has approved the change.\n' })
+      await until(() => [a, b].every((node) => node.status().orders?.suspended === 1))
       await until(() =>
         warningsOf(a)
           .join()
