@@ -4,12 +4,7 @@ import type { SenderTag } from '../client/mixnet/transport.js'
 import type { ListenAddress } from '../client/platform/files/listen-address.js'
 import { bytesToHex } from '../proto/basics/bytes.js'
 import type { MixnetAddresses } from './addresses/mixnet-addresses.js'
-import {
-  buildServices,
-  type NodeDeps,
-  runReportingFault,
-  type ServiceOptions,
-} from './build-services.js'
+import { buildServices, type NodeDeps } from './build-services.js'
 import { createFaultSignal } from './fault-signal.js'
 import { createSteppedClock, type SteppedClock } from './faults/stepped-clock.js'
 import type { HttpConfig } from './http/config.js'
@@ -29,6 +24,7 @@ import { type PresenceHeartbeat, startHeartbeat } from './peers/heartbeat.js'
 import { needsOverlay, type OverlayConfig, openOverlayWithHandlers } from './peers/peering.js'
 import { RecoveryWatch } from './recovery/recovery-watch.js'
 import { createRateLimitReport } from './requests/rate-limit-report.js'
+import { runReportingFault, type ServiceOptions } from './services/context.js'
 import { finalRepliesTimeoutMs } from './settings.js'
 import { ShutdownSequence, settlesWithin } from './shutdown.js'
 import { createOperatorHandlers, listAllProposals } from './status/operator-handlers.js'

@@ -1,7 +1,8 @@
 /** Connects a running node to its HTTP server, if the operator has enabled one. */
 
-import type { NodeDeps, ServiceOptions } from '../build-services.js'
+import type { NodeDeps } from '../build-services.js'
 import { buildMixnetListAnswer } from '../nym-api/mixnet-command.js'
+import type { ServiceOptions } from '../services/context.js'
 import { checkNodeHealth, type NodeStatus, type StatusDeps } from '../status/status.js'
 import type { HttpConfig } from './config.js'
 import type { HttpDataSource } from './responses.js'
