@@ -19,7 +19,6 @@ import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js
 import type { ProposalExchange } from '../membership/proposal-exchange.js'
 import type { MixnetService } from '../nym-api/mixnet-service.js'
 import type { QualityTable, Verdict } from '../quality/quality-table.js'
-import type { RecoveryWatch } from '../recovery/recovery-watch.js'
 import type { Relay } from '../relay/relay.js'
 import { defaultListen } from '../settings.js'
 import type { PresenceHeartbeat } from './heartbeat.js'
@@ -129,7 +128,7 @@ export interface PeeringDeps {
   readonly quality: Pick<QualityTable, 'take'>
   readonly ownMixnet: Pick<MixnetService, 'take' | 'connected'>
   readonly proposals: Pick<ProposalExchange, 'receive' | 'connected'>
-  readonly recovery: Pick<RecoveryWatch, 'receiveNotice'>
+  readonly recovery: { readonly receiveNotice: NonNullable<OverlayOptions['onRecoveryNotice']> }
   readonly heartbeat: Pick<PresenceHeartbeat, 'greet'>
   readonly relay: Pick<Relay, 'takeFromNode' | 'connected'>
   /** Handles other nodes' requests to send a push notification for a push token. */

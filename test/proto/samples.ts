@@ -93,6 +93,7 @@ import {
   testTimeMs,
 } from '../support/federation.js'
 import { testBallot, testPoll } from '../support/polls.js'
+import { recoverFederation } from '../support/recovered-federation.js'
 
 const four = testFederation(4, undefined, 'four')
 const { federationId, members } = four
@@ -575,6 +576,7 @@ export const codecs: Record<string, Codec> = {
   certifiedManifest: codec(decodeCertifiedManifest, encodeCertifiedManifest, {
     genesis: four.chain[0],
     next: nextManifest,
+    recovery: recoverFederation(four, { nodeKeys: [0, 1, 2], votingKeys: [0, 1] }).entry,
   }),
   voucher: codec(decodeVoucher, encodeVoucher, { voucher }),
   closing: codec(decodeEpochClose, encodeEpochClose, { closing, empty: emptyClosing }),

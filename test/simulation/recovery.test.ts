@@ -2,6 +2,7 @@
 import t from 'tap'
 import { type RecoveryFault, recoveryFaults } from '../../cluster/recovery/planted-faults.js'
 import { failsWithinFaultAssumption, simulateSeed } from '../../tools/simulator/verdict.js'
+import { matches } from '../support/matches.js'
 
 const family = { family: 'recovery' } as const
 
@@ -28,7 +29,7 @@ for (const planted of recoveryFaults) {
   t.test(planted, async (t) => {
     const [seed, sentence] = caughtBy[planted]
     const caught = simulateSeed(seed, family, planted)
-    t.match(caught.broken?.sentence ?? '', sentence)
+    matches(t, caught.broken, { sentence })
     t.equal(caught.outside, undefined)
     t.equal(simulateSeed(seed, family).broken, undefined, `seed ${seed} passes without it`)
   })
