@@ -95,6 +95,7 @@ import {
 } from '../support/federation.js'
 import { testOrder } from '../support/orders.js'
 import { testBallot, testPoll } from '../support/polls.js'
+import { recoverFederation } from '../support/recovered-federation.js'
 
 const four = testFederation(4, undefined, 'four')
 const { federationId, members } = four
@@ -594,6 +595,7 @@ export const codecs: Record<string, Codec> = {
   certifiedManifest: codec(decodeCertifiedManifest, encodeCertifiedManifest, {
     genesis: four.chain[0],
     next: nextManifest,
+    recovery: recoverFederation(four, { nodeKeys: [0, 1, 2], votingKeys: [0, 1] }).entry,
   }),
   order: codec(decodeOrder, encodeOrder, { order }),
   voucher: codec(decodeVoucher, encodeVoucher, { voucher }),
