@@ -437,6 +437,9 @@ function watchHomeNodes(
   const countLive = () => mailbox.homes.filter(({ state }) => state === 'live').length
   let live = countLive()
   let isRetrying = false
+  // A mailbox whose name is suspended has that state from its start, so no change would report it.
+  if (mailbox.homes.some(({ suspension }) => suspension))
+    emit({ kind: 'home-state', homes: mailbox.homes })
   const close = mailbox.onChange(() => {
     emit({ kind: 'home-state', homes: mailbox.homes })
     const before = live

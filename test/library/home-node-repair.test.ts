@@ -9,7 +9,7 @@ import type { Rookery } from '../../client/library/rookery.js'
 import type { RunningNode } from '../../node/start-node.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
-import { keyOf } from '../node/support/operators.js'
+import { issueOrder, keyOf } from '../node/support/operators.js'
 import { until } from '../support/until.js'
 import { changingFederation, untilAcquainted } from './changing-federation.js'
 
@@ -141,4 +141,22 @@ t.test('a registration that missed a member is completed, with growing pauses', 
   t.strictSame(await stateOf(rookery), { sequence: 3, homeNodes, mode: 'manual' })
   await rookery.homeNodes.add()
   t.equal((await stateOf(rookery)).mode, 'automatic')
+})
+
+t.test('the home nodes of a suspended name stay as they are until the lift', async (t) => {
+  const federation = changingFederation(t, 1)
+  const founder = await federation.startFounder(0)
+  const first = await federation.open(founder.invite)
+  await first.rookery.register('eve')
+  await first.rookery.close()
+  const second = await federation.startFollower(founder)
+  await federation.change([founder], [second])
+  await issueOrder([founder, second], ['suspend', 'eve', '--reason', 'spam'])
+  const { rookery, warnings } = await federation.open(founder.invite, first.place)
+  await t.rejects(rookery.fetch(), { code: 'suspended' })
+  t.strictSame([(await stateOf(rookery)).homeNodes, warnings], [keysOf(founder), []])
+  await issueOrder([founder, second], ['lift', 'eve'])
+  await rookery.lookup('eve')
+  await rookery.fetch()
+  t.strictSame((await stateOf(rookery)).homeNodes, keysOf(founder, second))
 })

@@ -267,7 +267,15 @@ t.test(
     await startChat(ann, eve)
 
     await suspend('eve')
-    await eve.client?.retire('eve')
+    await eve.close()
+    const reopened = await open(place)
+    const states: unknown[] = []
+    reopened.onEvent(
+      (event) => event.kind === 'home-state' && states.push(event.homes[0]?.suspension?.reason),
+    )
+    await reopened.start()
+    t.strictSame(states, ['spam'], 'a device that starts while suspended reports it')
+    await reopened.client?.retire('eve')
     matches(t, await ann.lookup('eve'), { status: 'retired', suspension: { reason: 'spam' } })
   },
 )

@@ -31,7 +31,7 @@ import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
 import { OwnSuspensionBanner } from './lazy-suspension-notices.js'
 import { messagePreviewText } from './message-summary.js'
-import { BackupOrDiskFullBanner } from './reminder-banner.js'
+import { BackupOrDiskFullBanner, DiskFullBanner } from './reminder-banner.js'
 import { useLongPress } from './use-long-press.js'
 
 const HistoryTransferBanner = lazyComponent(
@@ -112,6 +112,9 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
       )}
       {account.isDeviceRemoved.value ? (
         <DeviceRemovedBanner account={account} />
+      ) : suspension ? (
+        // Together with a reminder, the suspension's banner would leave no room for the chats.
+        <DiskFullBanner onDialog={onDialog} />
       ) : (
         <BackupOrDiskFullBanner session={session} onDialog={onDialog} />
       )}
