@@ -1,8 +1,8 @@
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { Deadline } from './deadlines.js'
 import type { Tell } from './events.js'
+import type { KnownSuspensions } from './names/known-suspensions.js'
 import type { RecentClaims } from './names/recent-claims.js'
-import type { KnownSuspensions } from './names/suspensions.js'
 import type { Federation } from './nodes/federation.js'
 import type { Clock, Keys, Memory, RandomBytes } from './ports.js'
 

@@ -4,7 +4,7 @@ import { truncateErrorMessage } from '../../proto/basics/truncate.js'
 import { describeReason, type Reason, reasonFromEnglishText } from '../../proto/reasons.js'
 import type { Refusal } from '../../proto/requests/requests.js'
 import type { Holder, QuorumView } from './names/quorum-view.js'
-import type { Suspension } from './names/suspensions.js'
+import type { Suspension } from './names/suspension.js'
 
 export type { Holder }
 

@@ -4,7 +4,7 @@ import type { Certificate } from '../../proto/names/certificate.js'
 import type { Verified } from '../../proto/signatures/signatures.js'
 import type { ClientError } from './errors.js'
 import type { Holder } from './names/quorum-view.js'
-import type { Suspension } from './names/suspensions.js'
+import type { Suspension } from './names/suspension.js'
 
 /** An event that a client emits while it talks to nodes. `kind` identifies the event. */
 export type ClientEvent =

@@ -28,7 +28,7 @@ export type {
   LookupResult,
   PendingName,
 } from '../core/names/lookup.js'
-export type { Suspension, SuspensionReason } from '../core/names/suspensions.js'
+export type { Suspension, SuspensionReason } from '../core/names/suspension.js'
 export type { MemberLabel } from '../core/nodes/member-labels.js'
 export type { ProfileChange } from '../messaging/contacts/own-profile.js'
 export type { AttachedFile } from '../messaging/content/attached-file.js'

@@ -8,7 +8,7 @@ import type { CallOptions, Client, LookupOptions } from '../core/connect.js'
 import type { ClientEvent } from '../core/events.js'
 import type { ClaimWishes } from '../core/names/change-name.js'
 import type { Assurance, LookupResult } from '../core/names/lookup.js'
-import type { Suspension } from '../core/names/suspensions.js'
+import type { Suspension } from '../core/names/suspension.js'
 import type {
   Conversation,
   ConversationMarks,

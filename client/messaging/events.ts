@@ -1,5 +1,5 @@
 /** The types that a messenger exposes to its user: conversations, messages, contacts, and the events about them. */
-import type { Suspension } from '../core/names/suspensions.js'
+import type { Suspension } from '../core/names/suspension.js'
 import type { AttachedFile } from './content/attached-file.js'
 import type { GroupEntry } from './content/group-link-content.js'
 import type { HomeState } from './mail/mail.js'

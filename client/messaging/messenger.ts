@@ -19,7 +19,7 @@ import {
 } from './calls.js'
 import { createOwnTokenStore } from './contacts/contact-tokens.js'
 import type { ProfileChange } from './contacts/own-profile.js'
-import { syncSuspensions } from './contacts/suspended-names.js'
+import { syncSuspensions } from './contacts/sync-suspensions.js'
 import { createHistoryTransferState, type HasTransfers } from './conversations/history-transfers.js'
 import { makeAllExpiryChecksDue } from './conversations/message-expiry.js'
 import type {

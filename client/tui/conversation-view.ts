@@ -73,11 +73,6 @@ export async function openConversationView(
   // Failures are ignored, because both requests are only early attempts at work that also happens later.
   calls.ask('checkDeliveries', { conversation }).catch(() => {})
   calls.ask('attend', {}).catch(() => {})
-  // A suspension that was known before the chat opened causes no event.
-  calls.ask('login', {}).then(
-    ({ homes }) => homes.some(({ suspension }) => suspension) && view.showHomeStates(homes),
-    () => {},
-  )
   return view
 }
 
@@ -190,7 +185,7 @@ class ConversationViewModel implements ConversationView {
   }
 
   /** Shows the state of the home nodes, and explains a suspension of the user's name. */
-  showHomeStates(
+  #showHomeStates(
     homes: readonly { readonly state: string; readonly suspension?: SuspensionData }[],
   ): void {
     this.#homes = homes
@@ -292,7 +287,7 @@ class ConversationViewModel implements ConversationView {
   }
 
   handleHomeEvent({ kind, data }: HomeEvent): void {
-    if (kind === 'home-state') this.showHomeStates(data.homes)
+    if (kind === 'home-state') this.#showHomeStates(data.homes)
     if (kind === 'contact-changed') this.#announcePeerSuspension(data)
     if (kind === 'group-changed') {
       this.#conversations.set(data.key, data)

@@ -163,6 +163,8 @@ t.test('stored client data is loaded as it was saved', async (t) => {
   await first.memory.saveNodes(nodes)
   t.strictSame(await first.memory.loadSilences?.(), {})
   await first.memory.saveSilences?.({ d: 5 })
+  const orders = [{ name: 'eve', epoch: 0, issuedAtMs: 5, id: 'ab', reason: 'spam' }] as const
+  await first.memory.saveNameOrders?.(orders)
   const update = { sequence: 1, previous: registration.id, action: 'update' } as const
   const newer = federation.certify(claim(federation, 'alice', update))
   await first.memory.saveCertificate(certificate)
@@ -176,6 +178,7 @@ t.test('stored client data is loaded as it was saved', async (t) => {
   const again = homeOf(folder)
   const { memory } = again
   t.strictSame(await memory.loadSilences?.(), { d: 5 })
+  t.strictSame(await memory.loadNameOrders?.(), orders)
   for (const damaged of ['{', '5', '{"d":"5"}']) {
     again.saveSettings({ silences: damaged })
     t.strictSame(await memory.loadSilences?.(), {}, damaged)

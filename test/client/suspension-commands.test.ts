@@ -1,9 +1,13 @@
 /** What the commands print about suspended names and about the labels of members. */
+
 import t from 'tap'
+import { openConversationView } from '../../client/tui/conversation-view.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { issueOrder } from '../node/support/operators.js'
 import { matches } from '../support/matches.js'
+import { startMemoryFederation } from '../support/memory-federation.js'
 import { until } from '../support/until.js'
+import { callsOf } from './calls-of.js'
 import { commandsOf } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
 
@@ -48,4 +52,28 @@ t.test('commands explain a suspension, and work again after a lift', async (t) =
   await issueOrder(nodes, ['lift', 'eve'])
   matches(t, await ann.run('send', 'eve', 'hello'), { exitCode: 0 })
   matches(t, await eve.run('inbox'), { exitCode: 0, stdout: /hello/ })
+})
+
+t.test('the terminal chat explains a suspension to both sides, and its end', async (t) => {
+  const { node, register } = await startMemoryFederation(t)
+  const [ann, eve] = [await register('ann'), await register('eve')]
+  await ann.send('eve', 'hello')
+  await issueOrder([node], ['suspend', 'eve', '--reason', 'spam'])
+  await Promise.all([ann.lookup('eve'), eve.lookup('eve')])
+  const [anns, eves] = [
+    await openConversationView(callsOf(ann), '@eve'),
+    await openConversationView(callsOf(eve), '@ann'),
+  ]
+  t.teardown(() => Promise.all([anns.close(), eves.close()]))
+  const untilShown = ({ port }: typeof anns, pattern: RegExp) =>
+    until(() => port.view().items.some(({ text }) => pattern.test(text)), String(pattern))
+  await untilShown(anns, /^eve is suspended by the operators since .* \(reason: spam\)/)
+  await untilShown(eves, /^Your name 'eve' is suspended .*\n.*\nTo ask about it/)
+  t.equal(eves.port.view().status, 'your name is suspended')
+
+  await issueOrder([node], ['lift', 'eve'])
+  await Promise.all([ann.lookup('eve'), eve.fetch()])
+  await untilShown(anns, /^The suspension of eve was lifted/)
+  await untilShown(eves, /^The suspension of your name was lifted/)
+  t.equal(eves.port.view().status, 'online')
 })

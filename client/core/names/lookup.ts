@@ -12,10 +12,11 @@ import { ClientError, shortAddress } from '../errors.js'
 import { fingerprintOf } from '../fingerprint.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from '../requests/failures.js'
+import type { NameOrder } from './known-suspensions.js'
 import { rememberOrderFromNode, verifyNameOrder } from './name-orders.js'
 import { hasPrivateKey } from './own-keys.js'
 import type { Holder, QuorumView } from './quorum-view.js'
-import type { NameOrder, Suspension } from './suspensions.js'
+import type { Suspension } from './suspension.js'
 import { assertNotOlder } from './verify-responses.js'
 
 /**
@@ -205,7 +206,16 @@ export async function lookupAtNodeRejectingStale(
   }
   const { certificate, settled } = statement
   const formerHolder = await storeNewestCertificate(context, certificate, answered.node)
-  await rememberOrderFromNode(context, statement.order, answered.node, deadline)
+  await rememberOrderFromNode(
+    context,
+    statement.order,
+    answered.node,
+    deadline,
+    async (other, share) => {
+      const second = await fetchVerifiedLookup(context, other, name, share)
+      return second.kind === 'certificate' ? second.order : undefined
+    },
+  )
   const suspension = context.suspensions.of(name)
   const suspended = suspension && { suspension }
   return { ...answered, ...lookupFieldsOf(certificate), formerHolder, settled, ...suspended }

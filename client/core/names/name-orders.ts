@@ -4,8 +4,8 @@ import { openNameOrder } from '../../../proto/orders/proof.js'
 import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
-import { fetchVerifiedLookup } from './lookup.js'
-import type { NameOrder } from './suspensions.js'
+import type { IntroducedNode } from '../nodes/verified-answers.js'
+import type { NameOrder } from './known-suspensions.js'
 
 /**
  * Verifies the proof that a node has returned about a name. The manifests up to the node's epoch must be known.
@@ -28,26 +28,25 @@ export function verifyNameOrder(
 /**
  * Remembers the order from a single node. A new suspension is first checked at a second node, because the first one may
  * be replaying an order that was lifted before this client ever heard of it.
+ * @param fetchOrder Returns another node's verified order about the same name.
  */
 export async function rememberOrderFromNode(
   context: Context,
   order: NameOrder | undefined,
   node: string,
   deadline: Deadline,
+  fetchOrder: (other: IntroducedNode, share: Deadline) => Promise<NameOrder | undefined>,
 ): Promise<void> {
   const { suspensions, federation } = context
   if (order === undefined || !suspensions.isNew(order)) return
   if (order.kind === 'lift') return suspensions.remember([order])
   const second = await federation
     .inRandomOrder()
-    .withNodeFailover(
-      deadline,
-      (other, share) => fetchVerifiedLookup(context, other, order.name, share),
-      [node],
-    )
+    .withNodeFailover(deadline, fetchOrder, [node])
     .catch((error: unknown) => {
       // The first proof is valid all the same, and later lookups ask other members.
       if (!(error instanceof ClientError)) throw error
+      return undefined
     })
-  await suspensions.remember([order, second?.kind === 'certificate' ? second.order : undefined])
+  await suspensions.remember([order, second])
 }

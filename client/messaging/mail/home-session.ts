@@ -12,7 +12,8 @@ import {
   sleep,
 } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
-import { type Suspension, suspendedError } from '../../core/names/suspensions.js'
+import { suspendedError } from '../../core/names/known-suspensions.js'
+import type { Suspension } from '../../core/names/suspension.js'
 import { findNewAddress } from '../../core/nodes/discover-members.js'
 import { isNodeUnresponsive, isRefusedFor } from '../../core/requests/failures.js'
 import { loginAtNode } from '../../core/requests/sessions.js'

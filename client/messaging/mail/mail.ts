@@ -14,7 +14,8 @@ import type {
 import type { RingPlace } from '../../../proto/requests/push.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Deadline } from '../../core/deadlines.js'
-import type { KnownSuspensions, Suspension } from '../../core/names/suspensions.js'
+import type { KnownSuspensions } from '../../core/names/known-suspensions.js'
+import type { Suspension } from '../../core/names/suspension.js'
 
 /**
  * The data that sending needs from the newest certified registration of a name. This client has verified the

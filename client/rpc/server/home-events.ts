@@ -74,7 +74,8 @@ export function toHomeNotification(
 }
 
 /**
- * Subscribes to all further events of the home, without marking messages as read.
+ * Subscribes to all further events of the home, without marking messages as read. If the name is suspended, the
+ * listener first gets the current `home-state`, which would otherwise not change until a lift.
  * @returns A function that unsubscribes.
  */
 export async function subscribeToHome(
@@ -82,6 +83,9 @@ export async function subscribeToHome(
   listener: (event: HomeEvent) => void,
 ): Promise<() => void> {
   const messenger = await rookery.messenger()
+  const { homes } = messenger
+  if (homes.some(({ suspension }) => suspension))
+    listener({ kind: 'home-state', data: { homes: homes.map(homeStateData) } })
   return rookery.onEvent((event) => {
     const homeEvent = toHomeNotification(event, messenger)
     if (homeEvent !== undefined) listener(homeEvent)

@@ -1,7 +1,7 @@
 /** The stored rows of contacts, their profiles and their contact tokens. Property names are part of the stored format. */
 
 import type { ContactToken } from '../../../../proto/requests/contact-tokens.js'
-import type { Suspension } from '../../../core/names/suspensions.js'
+import type { Suspension } from '../../../core/names/suspension.js'
 import type { KeyChange } from './history-rows.js'
 import type { Row } from './row.js'
 
@@ -33,7 +33,7 @@ export interface ContactRow extends Row {
   readonly isBlocked?: boolean
   /** When the user last blocked or unblocked the contact, on any device, by the nodes' clocks. */
   readonly blockedAtMs?: number
-  /** The name's suspension, as last seen by this messenger (`../contacts/suspended-names.ts`). */
+  /** The name's suspension, as last seen by this messenger (`../contacts/sync-suspensions.ts`). */
   readonly suspension?: Suspension
   /** The time of the order that has lifted the name's last suspension. */
   readonly liftedAtMs?: number

@@ -5,21 +5,13 @@
 
 import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
 import { firstValidEpochOf, type ManifestChain } from '../../../proto/members/manifest.js'
-import type { NameEntry, SuspensionReason } from '../../../proto/orders/entry.js'
+import type { NameEntry } from '../../../proto/orders/entry.js'
 import { supersedes } from '../../../proto/orders/header.js'
 import type { OrderedEntry } from '../../../proto/orders/proof.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
 import { ClientError } from '../errors.js'
 import type { Memory, StoredNameOrder } from '../ports.js'
-
-export type { SuspensionReason }
-
-/** The suspension of a name, which a quorum of the federation's operators has signed. It changes no key. */
-export interface Suspension {
-  readonly reason: SuspensionReason
-  /** The time of the operators' order, in milliseconds since 1970. */
-  readonly sinceMs: number
-}
+import type { Suspension } from './suspension.js'
 
 export type NameOrder = Verified<OrderedEntry<NameEntry>>
 
