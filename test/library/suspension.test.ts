@@ -82,7 +82,8 @@ t.test('a contact hides what a suspended name sends, and gets it after a lift', 
   t.strictSame(await ann.contacts.list(), [{ ...trusted, suspension }], 'the key stays pinned')
 
   const events: RookeryEvent['kind'][] = []
-  ann.onEvent(({ kind }) => kind !== 'home-state' && events.push(kind))
+  const aboutNodes = ['home-state', 'repeat', 'next-node']
+  ann.onEvent(({ kind }) => !aboutNodes.includes(kind) && events.push(kind))
   const insult = await eve.send('ann', 'an insult')
   await eve.edit(hello.key, 'edited')
   await eve.react(hello.key, '👎')
@@ -145,16 +146,21 @@ t.test('the lookup before a receipt finds a suspension', async (t) => {
 
 t.test('direct mode does not bypass a suspension', async (t) => {
   const { register, suspend } = await startCommunity(t, { isDirect: true })
-  const place = createInMemoryStorage()
-  const [ann, eve] = [await register('ann', place), await register('eve')]
+  const registerWithStore = async (name: string) => {
+    const place = createInMemoryStorage()
+    const rookery = await register(name, place)
+    const device = (await rookery.devices.list())[0]?.key ?? new Uint8Array()
+    return [rookery, await place.messages(name, device)] as const
+  }
+  const [ann, store] = await registerWithStore('ann')
+  const [eve, evesStore] = await registerWithStore('eve')
   await startChat(eve, ann)
-  await Promise.all([ann, eve].map(untilSent))
-  await eve.fetch()
+  await until(async () =>
+    (await evesStore.all('contacts')).some(({ addresses }) => Object.keys(addresses).length > 0),
+  )
   ignoreSuspensions(eve)
   await suspend('eve')
   await ann.lookup('eve')
-  const device = (await ann.devices.list())[0]?.key ?? new Uint8Array()
-  const store = await place.messages('ann', device)
   const { key } = await eve.send('ann', 'an insult', { wait: 'written' })
   await until(async () => (await store.all('owed')).some(({ about }) => about === 'deleted'))
   t.strictSame(await textsIn(ann, '@eve'), ['hello', 'hi'])
@@ -221,6 +227,8 @@ t.test('a group carries on without suspended members, who catch up later', async
   t.equal(await membersAt(dan), 'ann,bob,eve', 'nodes have refused the commits for dan')
 
   await lift('dan')
+  // A device that has not even noticed its suspension finds the lift in the regular lookup of its name.
+  await (await dan.messenger()).syncHomes()
   await dan.fetch()
   await until(async () => (await membersAt(dan)) === 'ann,cleo,eve', 'dan has caught up')
   await dan.groups.send(key, 'back again')
