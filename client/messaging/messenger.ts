@@ -19,7 +19,7 @@ import {
 } from './calls.js'
 import { createOwnTokenStore } from './contacts/contact-tokens.js'
 import type { ProfileChange } from './contacts/own-profile.js'
-import { syncSuspensions } from './contacts/suspended-names.js'
+import { syncSuspensions } from './contacts/sync-suspensions.js'
 import { createHistoryTransferState, type HasTransfers } from './conversations/history-transfers.js'
 import { makeAllExpiryChecksDue } from './conversations/message-expiry.js'
 import type {
@@ -437,6 +437,9 @@ function watchHomeNodes(
   const countLive = () => mailbox.homes.filter(({ state }) => state === 'live').length
   let live = countLive()
   let isRetrying = false
+  // A mailbox whose name is suspended has that state from its start, so no change would report it.
+  if (mailbox.homes.some(({ suspension }) => suspension))
+    emit({ kind: 'home-state', homes: mailbox.homes })
   const close = mailbox.onChange(() => {
     emit({ kind: 'home-state', homes: mailbox.homes })
     const before = live
