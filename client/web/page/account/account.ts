@@ -31,6 +31,8 @@ export interface AccountOptions {
 }
 
 const reconnectDelays = { firstMs: 1_000, longestMs: 60_000 }
+/** How long a connection whose messenger cannot start stays open for the user's decision, before the next attempt. */
+const decisionWaitMs = 10 * 60_000
 
 /** A promise of a Rookery instance that is not available yet, together with the function that resolves it. */
 interface DeferredRookery {
@@ -59,8 +61,10 @@ export class Account {
   readonly isDeviceRemoved = signal(false)
   /** True if a home node has left the federation or the name has only one, and this browser could not change that. */
   readonly needsOtherHomeNodes = signal(false)
-  /** Counts the events about a recovery of the federation. */
+  /** Counts the events and decisions about a recovery of the federation. */
   readonly recoveryEvents = signal(0)
+  /** The Rookery that connected last. Unlike `waitForOnlineRookery`, it is set even if its messenger cannot start. */
+  readonly connected: Signal<Rookery | undefined> = signal(undefined)
   /** The active name, if any. */
   readonly name: Signal<string | undefined> = signal(undefined)
   /** Incremented when an owner key replacement that began in an earlier visit has completed. */
@@ -276,7 +280,14 @@ export class Account {
       trafficControl: this.#options.traffic.control,
       onState,
     })
-    const isListed = await this.#replaceRookeryInstance(online)
+    this.connected.value = online
+    const isListed = await this.#replaceRookeryInstance(online).catch(async (error: unknown) => {
+      // The messenger needs a decision about a federation recovery, and the decision needs this connection.
+      const isUndecided = error instanceof ClientError && error.details.recovery
+      if (isUndecided && !this.#closing.signal.aborted) await this.#waitBeforeRetry(decisionWaitMs)
+      await online.close()
+      throw error
+    })
     onOnline()
     this.isDeviceRemoved.value = !isListed
     this.#monitor.recordConnectionOpened()
@@ -297,7 +308,8 @@ export class Account {
    * @param next The connected instance, or undefined to continue offline.
    * @returns False if the name does not list this browser. It can then still query nodes, and change the registration
    *   if it has the owner key.
-   * @throws ClientError if the new messenger cannot start for another reason. The account then continues offline.
+   * @throws ClientError if the new messenger cannot start for another reason. The account then continues offline, and
+   *   the caller must close `next`.
    */
   async #replaceRookeryInstance(next: Rookery | undefined): Promise<boolean> {
     const former = this.#current
@@ -309,7 +321,6 @@ export class Account {
         return { rookery: next }
       } catch (error) {
         if (isNotOwner(error)) return { rookery: next, isListed: false }
-        await next.close()
         return { rookery: await this.#openRookery(undefined), error }
       }
     })()

@@ -667,7 +667,7 @@ export const english = {
     pending: 'This is taking longer than usual. Try again in a moment.',
     'no-quorum': 'Too few nodes answered. Try again later.',
     'federation-recovery':
-      'The servers were restored. Review the notice above your chats, or open a new invite link from your community.',
+      'The nodes were restored. Review the notice above your chats, or open a new invite link from your community.',
     clock: 'Check the date and time of this device. They may be wrong.',
   } as Readonly<Record<string, string>>,
   /** For a reason that neither `problems` nor `reasons` has. */

@@ -5,9 +5,9 @@ import { language } from './translations.js'
 const english = {
   banner: {
     continuation:
-      'Your community’s servers were restored after a failure. Until you accept that, you can only write to people you already know.',
+      'Your community’s nodes were restored after a failure. Until you accept that, you can only write to people you already know.',
     successor: 'Your invite is for a successor of this community.',
-    conflict: (names: string) => `The restored servers have different details for ${names}.`,
+    conflict: (names: string) => `The restored nodes have different details for ${names}.`,
   },
   review: 'Review',
   title: { continuation: 'Accept the restored community?', successor: 'Trust this successor?' },
@@ -28,24 +28,27 @@ const english = {
   working: 'Asking the nodes …',
   conflictsTitle: 'Changes were lost',
   conflictKind: {
-    missing: 'The restored servers do not have this name.',
-    'other-owner': 'The restored servers list another key for this name.',
-    older: 'The restored servers have an older state of this name.',
-    different: 'The restored servers have a different state of this name.',
+    missing: 'The restored nodes do not have this name.',
+    'other-owner': 'The restored nodes list another key for this name.',
+    older: 'The restored nodes have an older version of this name.',
+    different: 'The restored nodes have a different version of this name.',
   },
   extraDevices: 'They list these devices, which may have been removed on purpose:',
   keeps: 'This browser keeps using what it knew.',
   ownerCan: 'This notice ends when the owner repeats the change.',
   repeat: 'Repeat my changes',
-  acceptName: 'Use the servers’ state',
+  acceptName: 'Use the nodes’ version',
+  acceptNameQuestion:
+    'This browser then forgets what it knew about the name. You cannot undo that.',
+  acceptNameAnyway: 'Use it anyway',
 }
 
 const german: typeof english = {
   banner: {
     continuation:
-      'Die Server deiner Community wurden nach einem Ausfall wiederhergestellt. Bis du das annimmst, kannst du nur Leuten schreiben, die du schon kennst.',
+      'Die Knoten deiner Community wurden nach einem Ausfall wiederhergestellt. Bis du das annimmst, kannst du nur Leuten schreiben, die du schon kennst.',
     successor: 'Deine Einladung gilt für einen Nachfolger dieser Community.',
-    conflict: (names) => `Die wiederhergestellten Server haben andere Angaben zu ${names}.`,
+    conflict: (names) => `Die wiederhergestellten Knoten haben andere Angaben zu ${names}.`,
   },
   review: 'Prüfen',
   title: {
@@ -74,17 +77,20 @@ const german: typeof english = {
   working: 'Die Knoten werden gefragt …',
   conflictsTitle: 'Änderungen gingen verloren',
   conflictKind: {
-    missing: 'Die wiederhergestellten Server kennen diesen Namen nicht.',
+    missing: 'Die wiederhergestellten Knoten kennen diesen Namen nicht.',
     'other-owner':
-      'Die wiederhergestellten Server nennen einen anderen Schlüssel für diesen Namen.',
-    older: 'Die wiederhergestellten Server haben einen älteren Stand dieses Namens.',
-    different: 'Die wiederhergestellten Server haben einen anderen Stand dieses Namens.',
+      'Die wiederhergestellten Knoten nennen einen anderen Schlüssel für diesen Namen.',
+    older: 'Die wiederhergestellten Knoten haben einen älteren Stand dieses Namens.',
+    different: 'Die wiederhergestellten Knoten haben einen anderen Stand dieses Namens.',
   },
   extraDevices: 'Sie nennen diese Geräte, die vielleicht mit Absicht entfernt wurden:',
   keeps: 'Dieser Browser benutzt weiter, was er kannte.',
   ownerCan: 'Der Hinweis endet, wenn die Person ihre Änderung wiederholt.',
   repeat: 'Meine Änderungen wiederholen',
-  acceptName: 'Stand der Server übernehmen',
+  acceptName: 'Stand der Knoten übernehmen',
+  acceptNameQuestion:
+    'Dieser Browser vergisst dann, was er über den Namen wusste. Das lässt sich nicht rückgängig machen.',
+  acceptNameAnyway: 'Trotzdem übernehmen',
 }
 
 export const federationRecoveryTranslations: ReadonlySignal<typeof english> = computed(() =>

@@ -663,7 +663,7 @@ export const german: Translations = {
     pending: 'Das dauert länger als sonst. Versuche es gleich noch einmal.',
     'no-quorum': 'Zu wenige Knoten haben geantwortet. Versuche es später noch einmal.',
     'federation-recovery':
-      'Die Server wurden wiederhergestellt. Prüfe den Hinweis über deinen Chats, oder öffne einen neuen Einladungslink deiner Community.',
+      'Die Knoten wurden wiederhergestellt. Prüfe den Hinweis über deinen Chats, oder öffne einen neuen Einladungslink deiner Community.',
     clock: 'Prüfe Datum und Uhrzeit dieses Geräts. Vielleicht sind sie falsch.',
     misbehaviour: 'Ein Knoten hat eine ungültige Antwort gegeben. Versuche es noch einmal.',
     outdated: 'Ein Knoten hat eine veraltete Antwort gegeben. Versuche es noch einmal.',

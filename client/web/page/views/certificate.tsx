@@ -26,12 +26,16 @@ export function NameCertificateView({
       const rookery = await session.account.waitForOnlineRookery()
       const found = await rookery.lookup(name)
       const { client } = rookery
-      if (found.status === 'held' && client !== undefined) {
+      // The nodes no longer vouch for a registration that is pinned from before a federation recovery.
+      if (found.status === 'held' && found.pinned) {
+        setProblem(translations.value.problems['federation-recovery'])
+      } else if (found.status === 'held' && client !== undefined) {
         setCertified({ found, chain: client.manifests })
+        setProblem(undefined)
       } else setProblem(start.nobody(name))
     }
     lookUp().catch((error: unknown) => setProblem(errorDisplayText(error)))
-  }, [session, name, start])
+  }, [session, name, start, session.account.recoveryEvents.value])
   if (problem !== undefined) return <p role="alert">{problem}</p>
   if (certified === undefined) return <p role="status">{person.asking}</p>
   const { certificate } = certified.found

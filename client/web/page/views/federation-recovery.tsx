@@ -8,6 +8,7 @@ import type {
 } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
 import { federationRecoveryTranslations } from '../i18n/federation-recovery-translations.js'
+import { ConfirmButton } from './confirm-button.js'
 import { Modal } from './modal.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -30,32 +31,39 @@ export function FederationRecoveryBanner({ account, link }: BannerProps) {
   const [status, setStatus] = useState<FederationRecoveryStatus | undefined>(undefined)
   const [isOpen, setOpen] = useState(false)
   const { run, isRunning, problem } = useAsyncTaskState()
-  const apply = async (decision: Decision): Promise<void> =>
-    setStatus(await decision((await account.waitForOnlineRookery()).federationRecovery))
-  // If these fail, the connection is lost, and the next one runs them again.
+  const recoveries = account.connected.value?.federationRecovery
+  // These fail only if the connection is lost, and the next connection runs them again.
   useEffect(() => {
-    apply((recoveries) => recoveries.status()).catch(() => {})
-  }, [account, account.recoveryEvents.value, account.turn.value])
+    recoveries?.status().then(setStatus, () => {})
+  }, [recoveries, account.recoveryEvents.value, account.turn.value])
   useEffect(() => {
-    if (link) apply((recoveries) => recoveries.check({ invite: link })).catch(() => {})
-  }, [account, link, account.turn.value])
+    if (link) recoveries?.check({ invite: link }).then(setStatus, () => {})
+  }, [recoveries, link])
   const { pending = [], conflicts = [] } = status ?? {}
   const [first] = pending
   const isDue = first !== undefined || conflicts.length > 0
   useEffect(() => {
     if (!isDue) setOpen(false)
   }, [isDue])
-  if (!isDue) return null
-  const onDecide = (decision: Decision) => void run(() => apply(decision))
+  if (!isDue || recoveries === undefined) return null
+  const onDecide = (decision: Decision) =>
+    void run(async () => {
+      setStatus(await decision(recoveries))
+      account.recoveryEvents.value += 1
+      // The messenger may have been waiting for this decision.
+      account.hurry()
+    })
   const names = conflicts.map(({ name }) => name).join(', ')
   return (
-    <aside class="banner">
-      <p role="status">{first ? labels.banner[first.kind] : labels.banner.conflict(names)}</p>
-      <p class="buttons">
-        <button type="button" class="link" onClick={() => setOpen(true)}>
-          {labels.review}
-        </button>
-      </p>
+    <>
+      <aside class="banner">
+        <p role="status">{first ? labels.banner[first.kind] : labels.banner.conflict(names)}</p>
+        <p class="buttons">
+          <button type="button" class="link" onClick={() => setOpen(true)}>
+            {labels.review}
+          </button>
+        </p>
+      </aside>
       {isOpen && (
         <Modal
           title={first ? labels.title[first.kind] : labels.conflictsTitle}
@@ -82,7 +90,7 @@ export function FederationRecoveryBanner({ account, link }: BannerProps) {
           <ErrorAlert text={problem} />
         </Modal>
       )}
-    </aside>
+    </>
   )
 }
 
@@ -124,7 +132,9 @@ function RecoveryDetails({
           ))}
         </ul>
       </section>
-      <p class="notice">{labels.loss}</p>
+      <p>
+        <strong>{labels.loss}</strong>
+      </p>
       <p class="buttons">
         <button type="button" onClick={onLater}>
           {labels.later}
@@ -164,7 +174,7 @@ function ConflictDetails({
       <p>
         {labels.keeps} {!canRepeat && labels.ownerCan}
       </p>
-      <p class="buttons">
+      <div class="buttons">
         {canRepeat && (
           <button
             type="button"
@@ -175,14 +185,15 @@ function ConflictDetails({
             {labels.repeat}
           </button>
         )}
-        <button
-          type="button"
-          disabled={isRunning}
-          onClick={() => onDecide((recoveries) => recoveries.acceptName(name))}
+        <ConfirmButton
+          question={labels.acceptNameQuestion}
+          action={labels.acceptNameAnyway}
+          isDisabled={isRunning}
+          onConfirm={() => onDecide((recoveries) => recoveries.acceptName(name))}
         >
           {labels.acceptName}
-        </button>
-      </p>
+        </ConfirmButton>
+      </div>
     </section>
   )
 }

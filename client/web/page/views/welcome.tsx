@@ -1,7 +1,11 @@
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
-import { NameCertificateView } from './certificate.js'
+import { lazyComponent } from './lazy-component.js'
 import { OwnChatLinkSection } from './own-link.js'
+
+const NameCertificateView = lazyComponent(
+  async () => (await import('./certificate.js')).NameCertificateView,
+)
 
 /**
  * The welcome panel for a new name. It shows the link by which others can reach the user, and the name's certificate.
