@@ -282,10 +282,7 @@ export class Account {
     })
     this.connected.value = online
     const isListed = await this.#replaceRookeryInstance(online).catch(async (error: unknown) => {
-      // The messenger needs a decision about a federation recovery, and the decision needs this connection.
-      const isUndecided = error instanceof ClientError && error.details.recovery
-      if (isUndecided && !this.#closing.signal.aborted) await this.#waitBeforeRetry(decisionWaitMs)
-      await online.close()
+      await this.#waitForRecoveryDecision(online, error).finally(() => online.close())
       throw error
     })
     onOnline()
@@ -300,6 +297,15 @@ export class Account {
     if (this.#closing.signal.aborted) return
     await this.#replaceRookeryInstance(undefined)
     throw new ClientError('unreachable', reason ?? 'The connection has ended.')
+  }
+
+  /** Keeps a connection open if its messenger needs a decision about a federation recovery, which needs the connection. */
+  async #waitForRecoveryDecision(online: Rookery, error: unknown): Promise<void> {
+    if (!(error instanceof ClientError && error.details.recovery)) return
+    // The user may have decided while the messenger was still trying to start.
+    const { pending, conflicts, nodesNeedingInvite } = await online.federationRecovery.status()
+    const isDue = pending.length + conflicts.length + nodesNeedingInvite > 0
+    if (isDue && !this.#closing.signal.aborted) await this.#waitBeforeRetry(decisionWaitMs)
   }
 
   /**

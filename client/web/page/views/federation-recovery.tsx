@@ -48,10 +48,12 @@ export function FederationRecoveryBanner({ account, link }: BannerProps) {
   if (!isDue || recoveries === undefined) return null
   const onDecide = (decision: Decision) =>
     void run(async () => {
-      setStatus(await decision(recoveries))
+      const next = await decision(recoveries)
+      setStatus(next)
       account.recoveryEvents.value += 1
-      // The messenger may have been waiting for this decision.
-      account.hurry()
+      // A messenger that has waited for the decisions starts on a new connection, so none of them may be due any more.
+      const isOwnNameDue = next.conflicts.some(({ name }) => name === account.name.value)
+      if (next.pending.length === 0 && !isOwnNameDue) account.hurry()
     })
   const names = conflicts.map(({ name }) => name).join(', ')
   return (
