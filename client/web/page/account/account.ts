@@ -32,6 +32,8 @@ export interface AccountOptions {
 }
 
 const reconnectDelays = { firstMs: 1_000, longestMs: 60_000 }
+/** How long a connection whose messenger cannot start stays open for the user's decision, before the next attempt. */
+const decisionWaitMs = 10 * 60_000
 
 /** A promise of a Rookery instance that is not available yet, together with the function that resolves it. */
 interface DeferredRookery {
@@ -60,10 +62,12 @@ export class Account {
   readonly isDeviceRemoved = signal(false)
   /** True if a home node has left the federation or the name has only one, and this browser could not change that. */
   readonly needsOtherHomeNodes = signal(false)
-  /** Counts the events about a recovery of the federation. */
+  /** Counts the events and decisions about a recovery of the federation. */
   readonly recoveryEvents = signal(0)
   /** The suspension of the active name, if the operators have suspended it. */
   readonly suspension: Signal<Suspension | undefined> = signal(undefined)
+  /** The Rookery that connected last. Unlike `waitForOnlineRookery`, it is set even if its messenger cannot start. */
+  readonly connected: Signal<Rookery | undefined> = signal(undefined)
   /** The active name, if any. */
   readonly name: Signal<string | undefined> = signal(undefined)
   /** Incremented when an owner key replacement that began in an earlier visit has completed. */
@@ -281,7 +285,11 @@ export class Account {
       trafficControl: this.#options.traffic.control,
       onState,
     })
-    const isListed = await this.#replaceRookeryInstance(online)
+    this.connected.value = online
+    const isListed = await this.#replaceRookeryInstance(online).catch(async (error: unknown) => {
+      await this.#waitForRecoveryDecision(online, error).finally(() => online.close())
+      throw error
+    })
     onOnline()
     this.isDeviceRemoved.value = !isListed
     this.#monitor.recordConnectionOpened()
@@ -296,13 +304,23 @@ export class Account {
     throw new ClientError('unreachable', reason ?? 'The connection has ended.')
   }
 
+  /** Keeps a connection open if its messenger needs a decision about a federation recovery, which needs the connection. */
+  async #waitForRecoveryDecision(online: Rookery, error: unknown): Promise<void> {
+    if (!(error instanceof ClientError && error.details.recovery)) return
+    // The user may have decided while the messenger was still trying to start.
+    const { pending, conflicts, nodesNeedingInvite } = await online.federationRecovery.status()
+    const isDue = pending.length + conflicts.length + nodesNeedingInvite > 0
+    if (isDue && !this.#closing.signal.aborted) await this.#waitBeforeRetry(decisionWaitMs)
+  }
+
   /**
    * Replaces the current Rookery instance. Only one messenger at a time may use the home database, so the old instance
    * is closed before the new one's messenger starts.
    * @param next The connected instance, or undefined to continue offline.
    * @returns False if the name does not list this browser. It can then still query nodes, and change the registration
    *   if it has the owner key.
-   * @throws ClientError if the new messenger cannot start for another reason. The account then continues offline.
+   * @throws ClientError if the new messenger cannot start for another reason. The account then continues offline, and
+   *   the caller must close `next`.
    */
   async #replaceRookeryInstance(next: Rookery | undefined): Promise<boolean> {
     const former = this.#current
@@ -314,7 +332,6 @@ export class Account {
         return { rookery: next }
       } catch (error) {
         if (isNotOwner(error)) return { rookery: next, isListed: false }
-        await next.close()
         return { rookery: await this.#openRookery(undefined), error }
       }
     })()
