@@ -1,6 +1,8 @@
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { Deadline } from './deadlines.js'
+import type { ClientError } from './errors.js'
 import type { Tell } from './events.js'
+import type { PinReason } from './federation-recovery/types.js'
 import type { RecentClaims } from './names/recent-claims.js'
 import type { Federation } from './nodes/federation.js'
 import type { Clock, Keys, Memory, RandomBytes } from './ports.js'
@@ -71,8 +73,28 @@ export interface Context {
    * @throws ClientError `unreachable`, `closed`
    */
   readonly sendForeign: (address: string, bytes: Uint8Array) => Promise<void>
+  /**
+   * Decides whether a lookup that has met a federation recovery may return the name's stored certificate. It is part of
+   * the context because it may make a lookup itself.
+   * @returns Undefined if a quorum has refuted the node's answer, and the stored certificate is up to date again.
+   * @throws ClientError `federation-recovery`, and the errors of node requests
+   */
+  readonly pinReason: (
+    context: Context,
+    lookup: InterruptedLookup,
+    deadline: Deadline,
+  ) => Promise<PinReason | undefined>
   /** Fires when the client is closed, so that tasks which only wait for a timer can stop. */
   readonly closed: AbortSignal
+}
+
+export interface InterruptedLookup {
+  readonly name: string
+  readonly node: string
+  /** The error `federation-recovery` with which the lookup at that node has ended. */
+  readonly error: ClientError
+  /** False if the caller is about to change the name, and so needs the directory's own registration. */
+  readonly allowsPin: boolean
 }
 
 export interface DedicatedLane {

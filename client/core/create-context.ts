@@ -87,6 +87,8 @@ export function createContext(deps: ContextDeps): OpenContext {
         work(contextForName(name, context, client.federation)),
       )
     },
+    pinReason: async (...given) =>
+      (await import('./federation-recovery/pins.js')).pinReasonOf(...given),
     canBeApart: openAnother !== undefined,
     async openFresh(deadline) {
       if (openAnother === undefined) return { federation, close: async () => {} }

@@ -162,7 +162,7 @@ t.test('a successor has lost a revocation, which its owner repeats', async (t) =
 
   const needsInvite = await ann.run('lookup', 'cyd')
   matches(t, needsInvite, { exitCode: 8, stderr: /rookery federation show --invite INVITE/ })
-  matches(t, await json('federation'), { exitCode: 0, pending: [], nodesNeedingInvite: 4 })
+  matches(t, await json('federation'), { exitCode: 0, pending: [] })
   const { exitCode, stdout } = await ann.run('federation', 'show', '--invite', newInvite)
   t.equal(exitCode, 8)
   for (const part of [

@@ -5,15 +5,16 @@ import { newestRecoveryOf } from '../../../proto/members/recovery.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import type { Registration } from '../../../proto/names/registration.js'
 import type { Context } from '../context.js'
-import { type Deadline, narrowDeadline } from '../deadlines.js'
+import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { signAndSubmitRegistration, submitDraftResigningIfOld } from '../names/change-name.js'
 import { homeNodeModeOf } from '../names/home-node-mode.js'
 import { type RegistrationIntent, requireSigner } from '../names/sign-registration.js'
 import { discoverMemberAddresses } from '../nodes/discover-members.js'
 import { rethrowUnlessNextNodeHelps } from '../requests/failures.js'
+import { predatesRecovery } from './earlier-pins.js'
 import { describeRecovery, standingOffers } from './offers.js'
-import { lookupWithQuorumKeepingPins, predatesRecovery, withScratchPin } from './pins.js'
+import { lookupWithQuorumKeepingPins, withScratchPin } from './pins.js'
 import type { ConfirmedConflict } from './state.js'
 import type { FederationRecoveryStatus } from './types.js'
 
@@ -48,7 +49,7 @@ export async function askNodesForRecoveries(
   const members = newest.members.flatMap(({ nodeKey }) => federation.addressOf(nodeKey) ?? [])
   const invited = invite?.addresses ?? federation.knownNodes.invited
   const addresses = new Set([...members, ...invited, ...state.divergent.keys()])
-  const helloDeadline = narrowDeadline(deadline, federation.silenceMs)
+  const helloDeadline = federation.quickRequestDeadline(deadline)
   await Promise.all(
     [...addresses].map((address) =>
       federation.answers.hello(address, helloDeadline).catch(rethrowUnlessNextNodeHelps),

@@ -6,17 +6,21 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { type ManifestChain, newestManifestOf } from '../../../proto/members/manifest.js'
 import type { Presence } from '../../../proto/members/presence.js'
 import { extendChainTrustingRecovery, newestRecoveryOf } from '../../../proto/members/recovery.js'
-import { helloVersions, type ResponseBody } from '../../../proto/requests/requests.js'
-import type { Verified } from '../../../proto/signatures/signatures.js'
+import {
+  helloVersions,
+  type RequestBody,
+  type ResponseBody,
+} from '../../../proto/requests/requests.js'
+import type { SignatureVerifier, Verified } from '../../../proto/signatures/signatures.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour, shortAddress } from '../errors.js'
+import type { Tell } from '../events.js'
 import { manifestPagesMax } from '../limits.js'
 import {
   isMemberInEpoch,
   verifyAndExtendChain,
   verifyPresenceAt,
 } from '../names/verify-responses.js'
-import type { NodeKnowledge, VerifiedAnswersDeps } from '../nodes/verified-answers.js'
 import {
   divergenceError,
   emitRecoveryEvent,
@@ -32,6 +36,17 @@ import type { RecoveryState } from './state.js'
 export { divergenceError, extendChainTrustingRecovery }
 
 type HelloAnswer = Extract<ResponseBody, { kind: 'hello' }>
+
+interface HelloDeps {
+  readonly federationId: Uint8Array
+  readonly signatures: SignatureVerifier
+  readonly tell: Tell
+  readonly ask: (
+    address: string,
+    request: Extract<RequestBody, { kind: 'hello' }>,
+    deadline: Deadline,
+  ) => Promise<{ readonly body: HelloAnswer }>
+}
 
 export interface DivergentHello {
   readonly address: string
@@ -54,8 +69,8 @@ export interface ExaminedHello {
  * @throws ClientError `outdated`, `misbehaviour`, and the errors of node requests
  */
 export async function examineDivergentHello(
-  deps: VerifiedAnswersDeps,
-  knowledge: NodeKnowledge,
+  deps: HelloDeps,
+  knowledge: { readonly chain: ManifestChain | undefined; readonly recovery: RecoveryState },
   hello: DivergentHello,
 ): Promise<ExaminedHello> {
   const { address, body, known } = hello
@@ -107,7 +122,7 @@ function introduceNodeBehind(
 
 /** Returns the node's whole chain. Every signature in it is verified, but its recoveries are not trusted yet. */
 async function fetchChainOfNode(
-  { ask, federationId, signatures }: VerifiedAnswersDeps,
+  { ask, federationId, signatures }: HelloDeps,
   { address, body: first, known, deadline }: DivergentHello,
 ): Promise<ManifestChain> {
   const previous = first.manifests[0]?.manifest.previous
@@ -153,11 +168,7 @@ function firstChainOfNewcomer(
   return untilNextRecovery(theirs, invited?.manifest.epoch ?? 0)
 }
 
-function recordOffer(
-  { tell }: VerifiedAnswersDeps,
-  state: RecoveryState,
-  { chain, recovery }: Offer,
-): void {
+function recordOffer({ tell }: HelloDeps, state: RecoveryState, { chain, recovery }: Offer): void {
   const signatureCountOf = (one: ManifestChain): number =>
     one
       .flatMap((entry) => entry.recovery?.approvals ?? [])

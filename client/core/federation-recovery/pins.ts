@@ -4,76 +4,23 @@
  * recovered directory contradicts it.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { RefusedError } from '../../../proto/errors.js'
-import { firstValidEpochOf } from '../../../proto/members/manifest.js'
-import { type Certificate, expectValidPrecommitQuorum } from '../../../proto/names/certificate.js'
+import type { Certificate } from '../../../proto/names/certificate.js'
 import type { Registration } from '../../../proto/names/registration.js'
-import { markAsVerified, type Verified } from '../../../proto/signatures/signatures.js'
-import type { Context } from '../context.js'
+import type { Verified } from '../../../proto/signatures/signatures.js'
+import type { Context, InterruptedLookup } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
-import {
-  type FoundName,
-  type LookupResult,
-  lookupFieldsOf,
-  storeNewestCertificate,
-} from '../names/lookup.js'
+import { type LookupResult, pinnedResult, storeNewestCertificate } from '../names/lookup.js'
 import { hasPrivateKey } from '../names/own-keys.js'
 import { lookupWithQuorum } from '../names/quorum.js'
-import { conflictEventOf, continuesPin, describeConflict, extraDevicesOf } from './conflicts.js'
+import { conflictEventOf, describeConflict, extraDevicesOf } from './conflicts.js'
+import { isContinuedBy, predatesRecovery } from './earlier-pins.js'
 import { emitRecoveryEvent } from './offers.js'
 import type { ConfirmedConflict } from './state.js'
+import type { PinReason } from './types.js'
 
 /** How long a confirmed conflict spares further quorum lookups. A node that agrees with the pin ends it at once. */
 const conflictConfirmedMs = 10 * 60_000
-
-/** Whether a stored certificate is from before the newest accepted recovery, so that nodes no longer serve it. */
-export function predatesRecovery({ federation }: Context, pinned: Certificate): boolean {
-  if (firstValidEpochOf(federation.chain) === 0) return false
-  try {
-    // The epoch alone does not tell, because a discarded epoch has the same number as the recovered one.
-    expectValidPrecommitQuorum(pinned, federation.chain, federation.recovery.signatures)
-    return false
-  } catch (error) {
-    if (error instanceof RefusedError) return true
-    throw error
-  }
-}
-
-function isContinuedBy(
-  { federation }: Context,
-  pinned: Certificate,
-  current: Certificate,
-): boolean {
-  const recoveryEpoch = firstValidEpochOf(federation.chain)
-  return continuesPin(pinned.registration, current.registration, {
-    recoveryEpoch,
-    isPinFromFork: pinned.epoch >= recoveryEpoch,
-    signatures: federation.recovery.signatures,
-  })
-}
-
-/**
- * Compares a node's verified answer with a pin from before the recovery.
- * @param current Undefined if the node says that the name is free.
- * @returns False if the pin is from after the recovery, so that the usual rules apply. True if the answer may replace it.
- * @throws ClientError `federation-recovery` if the answer contradicts the pin
- */
-export function mayReplaceEarlierPin(
-  context: Context,
-  pinned: Certificate,
-  current: Verified<Certificate> | undefined,
-  node: string,
-): boolean {
-  if (!predatesRecovery(context, pinned)) return false
-  const { name } = pinned.registration
-  if (current === undefined || !isContinuedBy(context, pinned, current)) {
-    const message = `A node contradicts the registration of '${name}' from before the federation's recovery. Try again later.`
-    throw new ClientError('federation-recovery', message, { recovery: 'conflict', node })
-  }
-  context.federation.recovery.conflicts.delete(name)
-  return true
-}
 
 /** Returns a context in which one name's pin is replaced by `start`, and changes to it are not stored. */
 export function withScratchPin(
@@ -97,18 +44,6 @@ export function withScratchPin(
     get: (store, key) => Reflect.get(overrides, key) ?? Reflect.get(store, key)?.bind(store),
   })
   return { ...context, memory: scratchMemory }
-}
-
-function pinnedResult(
-  pinned: Certificate,
-  node: string,
-  reason: NonNullable<FoundName['pinned']>,
-): FoundName {
-  // A certificate is stored only after it was verified.
-  const fields = lookupFieldsOf(markAsVerified(pinned))
-  const { name } = pinned.registration
-  const unconfirmed = { quorum: undefined, formerHolder: undefined, settled: false }
-  return { name, node, ...fields, ...unconfirmed, pinned: reason }
 }
 
 /**
@@ -155,33 +90,21 @@ async function recordConflict(
   if (isNew) emitRecoveryEvent(federation.recovery, tell, conflictEventOf(summary))
 }
 
-export interface InterruptedLookup {
-  readonly name: string
-  readonly node: string
-  /** The error `federation-recovery` with which the lookup at that node has ended. */
-  readonly error: ClientError
-  /** False if the caller is about to change the name, and so needs the directory's own registration. */
-  readonly allowsPin: boolean
-}
-
-/**
- * Continues a lookup at one node that has met a recovery, with the pin if that is safe.
- * @throws ClientError `federation-recovery`, and the errors of node requests
- */
-export async function continueLookup(
+/** Implements `Context.pinReason`. */
+export async function pinReasonOf(
   context: Context,
   lookup: InterruptedLookup,
   deadline: Deadline,
-): Promise<LookupResult> {
-  const { name, node, error, allowsPin } = lookup
+): Promise<PinReason | undefined> {
+  const { name, error, allowsPin } = lookup
   const pinned = await context.memory.loadCertificate(name)
   if (pinned === undefined) throw error
   if (error.details.recovery !== 'conflict') {
     if (!allowsPin) throw error
-    return lookUpWhileUndecided(context, pinned, lookup, deadline)
+    return pinReasonWhileUndecided(context, pinned, lookup, deadline)
   }
-  const found = await confirmConflict(context, pinned, node, deadline)
-  if (allowsPin || !('pinned' in found)) return found
+  const reason = await confirmConflict(context, name, deadline)
+  if (allowsPin || reason === undefined) return reason
   const conflict = context.federation.recovery.conflicts.get(name)
   throw conflict ? conflictError(conflict) : error
 }
@@ -198,35 +121,32 @@ function conflictError({ summary }: ConfirmedConflict): ClientError {
  */
 async function confirmConflict(
   context: Context,
-  pinned: Certificate,
-  node: string,
+  name: string,
   deadline: Deadline,
-): Promise<LookupResult> {
-  const { name } = pinned.registration
+): Promise<PinReason | undefined> {
   const known = context.federation.recovery.conflicts.get(name)
-  if (known && context.clock.elapsedMs() - known.atMs < conflictConfirmedMs) {
-    return pinnedResult(pinned, node, 'conflict')
-  }
+  if (known && context.clock.elapsedMs() - known.atMs < conflictConfirmedMs) return 'conflict'
   try {
-    return await lookupWithQuorumKeepingPins(context, name, deadline)
+    const found = await lookupWithQuorumKeepingPins(context, name, deadline)
+    if ('certificate' in found) return found.pinned
   } catch (error) {
     const isUnanswered =
       error instanceof ClientError && ['no-quorum', 'timeout'].includes(error.code)
     if (!isUnanswered) throw error
-    return pinnedResult(pinned, node, known ? 'conflict' : 'unconfirmed')
   }
+  return known ? 'conflict' : 'unconfirmed'
 }
 
 /**
- * Returns the pin, unless the node reports a later registration that revokes a part of it. The node's answer is not
+ * Allows the pin, unless the node reports a later registration that revokes a part of it. The node's answer is not
  * verified: it can only keep the pin out of use, and so hold messages back until the user decides.
  */
-async function lookUpWhileUndecided(
+async function pinReasonWhileUndecided(
   { federation }: Context,
   pinned: Certificate,
   { name, node, error }: InterruptedLookup,
   deadline: Deadline,
-): Promise<FoundName> {
+): Promise<PinReason> {
   const { body } = await federation.ask(node, { kind: 'lookup', name }, deadline)
   if (body.outcome === 'found' && revokes(body.certificate.registration, pinned.registration)) {
     throw error
@@ -238,7 +158,7 @@ async function lookUpWhileUndecided(
   // Anyone can make a record that needs an invite, so the other nodes are asked while any of them may answer.
   const asksOthers =
     error.details.recovery === 'needs-invite' && federation.hasOtherResponsiveNode(divergentKeys)
-  return pinnedResult(pinned, node, asksOthers ? 'unconfirmed' : 'recovery-pending')
+  return asksOthers ? 'unconfirmed' : 'recovery-pending'
 }
 
 function revokes(later: Registration, pinned: Registration): boolean {

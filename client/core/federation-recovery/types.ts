@@ -77,3 +77,10 @@ export interface FederationRecoveryStatus {
   /** The conflicts that lookups have found since the home was opened, and that are not resolved. */
   readonly conflicts: readonly NameConflict[]
 }
+
+/**
+ * Why a lookup returns the registration that the client had stored: a federation recovery waits for the user's decision
+ * (`recovery-pending`), the recovered directory contradicts it (`conflict`), or no node confirmed or refuted it
+ * (`unconfirmed`).
+ */
+export type PinReason = 'recovery-pending' | 'conflict' | 'unconfirmed'

@@ -6,10 +6,11 @@ import { firstValidEpochOf } from '../../../proto/members/manifest.js'
 import type { SignedNameAbsence } from '../../../proto/names/absence.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import { parseTypedName } from '../../../proto/names/names.js'
-import type { Verified } from '../../../proto/signatures/signatures.js'
+import { markAsVerified, type Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError, shortAddress } from '../errors.js'
+import type { PinReason } from '../federation-recovery/types.js'
 import { fingerprintOf } from '../fingerprint.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { hasPrivateKey } from './own-keys.js'
@@ -45,12 +46,8 @@ export interface FoundName extends LookupResultBase {
   readonly formerHolder: Holder | undefined
   /** False if the client found no node that has caught up with its epoch, so the registration may be outdated. */
   readonly settled: boolean
-  /**
-   * Set if this is the registration that the client had stored, because a federation recovery waits for the user's
-   * decision (`recovery-pending`), the recovered directory contradicts it (`conflict`), or no node confirmed or refuted it
-   * (`unconfirmed`). `settled` is then false.
-   */
-  readonly pinned?: 'recovery-pending' | 'conflict' | 'unconfirmed'
+  /** Set if this is the registration that the client had stored, because of a federation recovery. `settled` is then false. */
+  readonly pinned?: PinReason
 }
 
 /** The result of a lookup for a name that is not registered. The node that was asked has signed this as `absence`. */
@@ -192,12 +189,28 @@ export async function lookupAtNodeRejectingStale(
     return await lookupAtNodeAndStore(context, introduced, name, deadline)
   } catch (error) {
     if (!(error instanceof ClientError && error.details.recovery)) throw error
-    const interrupted = { name, node: introduced.address, error, allowsPin }
-    return (await loadPinRules()).continueLookup(context, interrupted, deadline)
+    const node = introduced.address
+    const reason = await context.pinReason(context, { name, node, error, allowsPin }, deadline)
+    const pinned = await context.memory.loadCertificate(name)
+    if (reason && pinned) return pinnedResult(pinned, node, reason)
+    return lookupAtNodeAndStore(context, introduced, name, deadline)
   }
 }
 
-const loadPinRules = () => import('../federation-recovery/pins.js')
+/** Returns a stored certificate as the result of a lookup. It was verified before it was stored. */
+export function pinnedResult(certificate: Certificate, node: string, pinned: PinReason): FoundName {
+  const { name } = certificate.registration
+  const fields = lookupFieldsOf(markAsVerified(certificate))
+  return {
+    name,
+    node,
+    ...fields,
+    quorum: undefined,
+    formerHolder: undefined,
+    settled: false,
+    pinned,
+  }
+}
 
 /**
  * Whether a node's answer may replace a stored certificate from before a federation recovery.
@@ -210,7 +223,8 @@ async function replacesEarlierPin(
   node: string,
 ): Promise<boolean> {
   if (firstValidEpochOf(context.federation.chain) === 0) return false
-  return (await loadPinRules()).mayReplaceEarlierPin(context, pinned, current, node)
+  const { mayReplaceEarlierPin } = await import('../federation-recovery/earlier-pins.js')
+  return mayReplaceEarlierPin(context, pinned, current, node)
 }
 
 async function lookupAtNodeAndStore(

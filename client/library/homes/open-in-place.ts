@@ -2,8 +2,7 @@
  * Connects to the federation with the keys of an open storage (`place`), and creates the Rookery. Node.js and browsers
  * both use it.
  */
-import { RefusedError } from '../../../proto/errors.js'
-import { type FederationInvite, parseInvite } from '../../../proto/invites/invite.js'
+import type { FederationInvite } from '../../../proto/invites/invite.js'
 import { type Client, type ConnectOptions, connect } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { createRookery } from '../create-rookery.js'
@@ -13,7 +12,10 @@ import { recordProblem } from '../report/problems.js'
 import type { CommonOptions, Rookery } from '../rookery.js'
 import { givenOrStoredInvite, type InviteErrors } from './choose-invite.js'
 import { parseEnteredInvite } from './entered-invite.js'
+import { asInvalidInput, readInvite } from './read-invite.js'
 import type { HomeStorage } from './storage-location.js'
+
+export { readInvite }
 
 export interface OpeningDeps {
   readonly place: HomeStorage
@@ -84,18 +86,6 @@ export async function openInPlace({
 }
 
 /**
- * Parses an invite, and reports a malformed one as a ClientError.
- * @param parse The parser. Pass `parseEnteredInvite` for an invite that the user has just entered.
- * @throws ClientError `invalid-input`
- */
-export function readInvite(
-  text: string,
-  parse: (text: string) => FederationInvite = parseInvite,
-): FederationInvite {
-  return asInvalidInput(() => parse(text))
-}
-
-/**
  * Returns the given invite, or else the stored one.
  * @throws ClientError `invalid-input` (there is neither), `memory` (they belong to different federations)
  */
@@ -117,13 +107,4 @@ const inviteErrors: InviteErrors = {
     const errorMessage = `This home belongs to federation ${known}. The invite is for another one.`
     return new ClientError('memory', errorMessage)
   },
-}
-
-function asInvalidInput<T>(parse: () => T): T {
-  try {
-    return parse()
-  } catch (error) {
-    if (error instanceof RefusedError) throw new ClientError('invalid-input', error.message)
-    throw error
-  }
 }

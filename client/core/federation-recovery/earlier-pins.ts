@@ -1,0 +1,56 @@
+/** Compares the recovered directory with the certificates that a client has pinned before the recovery. */
+import { RefusedError } from '../../../proto/errors.js'
+import { firstValidEpochOf } from '../../../proto/members/manifest.js'
+import { type Certificate, expectValidPrecommitQuorum } from '../../../proto/names/certificate.js'
+import type { Verified } from '../../../proto/signatures/signatures.js'
+import type { Context } from '../context.js'
+import { ClientError } from '../errors.js'
+import { continuesPin } from './conflicts.js'
+
+/** Whether a stored certificate is from before the newest accepted recovery, so that nodes no longer serve it. */
+export function predatesRecovery({ federation }: Context, pinned: Certificate): boolean {
+  if (firstValidEpochOf(federation.chain) === 0) return false
+  try {
+    // The epoch alone does not tell, because a discarded epoch has the same number as the recovered one.
+    expectValidPrecommitQuorum(pinned, federation.chain, federation.recovery.signatures)
+    return false
+  } catch (error) {
+    if (error instanceof RefusedError) return true
+    throw error
+  }
+}
+
+export function isContinuedBy(
+  { federation }: Context,
+  pinned: Certificate,
+  current: Certificate,
+): boolean {
+  const recoveryEpoch = firstValidEpochOf(federation.chain)
+  return continuesPin(pinned.registration, current.registration, {
+    recoveryEpoch,
+    isPinFromFork: pinned.epoch >= recoveryEpoch,
+    signatures: federation.recovery.signatures,
+  })
+}
+
+/**
+ * Compares a node's verified answer with a pin from before the recovery.
+ * @param current Undefined if the node says that the name is free.
+ * @returns False if the pin is from after the recovery, so that the usual rules apply. True if the answer may replace it.
+ * @throws ClientError `federation-recovery` if the answer contradicts the pin
+ */
+export function mayReplaceEarlierPin(
+  context: Context,
+  pinned: Certificate,
+  current: Verified<Certificate> | undefined,
+  node: string,
+): boolean {
+  if (!predatesRecovery(context, pinned)) return false
+  const { name } = pinned.registration
+  if (current === undefined || !isContinuedBy(context, pinned, current)) {
+    const message = `A node contradicts the registration of '${name}' from before the federation's recovery. Try again later.`
+    throw new ClientError('federation-recovery', message, { recovery: 'conflict', node })
+  }
+  context.federation.recovery.conflicts.delete(name)
+  return true
+}
