@@ -100,7 +100,8 @@ export function approveRecovery(plan: RecoveryPlan, node: ApprovingNode): NodeAp
   const voter = newMember === undefined ? undefined : newVoterOf(plan.entry, newMember, keys)
 
   const verified = buildBase([plan.base], { chain: plan.chain, signatures })
-  const base = planted === 'recovery-skips-coverage' ? verified : checkCoverage(verified, node.own)
+  const base =
+    planted === 'recovery-skips-coverage' ? verified : checkCoverage(verified, node.own, signatures)
   const precommits: Uint8Array[] = []
   for (const { number, votes } of batchesOfBase(base, plan.entry, plan.base.label)) {
     if (voter) precommits.push(signBatch(votes, voter.member, number, voter.key).batch.signature)

@@ -9,13 +9,13 @@ import {
   type SlotLock,
   verifyLock,
 } from '../../proto/decisions/epoch-close.js'
-import { IncrementalMerkleTree } from '../../proto/decisions/merkle.js'
+import { IncrementalMerkleTree, leafHash } from '../../proto/decisions/merkle.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
 import { catchRefusal } from '../../proto/errors.js'
 import { type ManifestChain, manifestAtEpoch } from '../../proto/members/manifest.js'
 import type { RecoveryRecordContent } from '../../proto/members/recovery-record.js'
 import { type Certificate, openCertificate } from '../../proto/names/certificate.js'
-import type { Registration } from '../../proto/names/registration.js'
+import { isRotationBy, type Registration } from '../../proto/names/registration.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { closeContentOf } from '../rules/close-and-settle.js'
 import type { Slot } from '../rules/slot.js'
@@ -118,8 +118,9 @@ export function* buildBase(
   let held: LabelledEntry | undefined
   try {
     for (let all = takeLowestSlot(cursors); all.length > 0; all = takeLowestSlot(cursors)) {
-      const chosen = chooseEntry(all, context)
-      if (chosen === undefined) continue
+      const decided = chooseEntry(all, context)
+      if (decided === undefined) continue
+      const chosen = withIntactCopy(decided, all, held?.entry, context.signatures)
       if (held !== undefined && contradicts(held.entry, chosen.entry)) {
         // The next registration names another predecessor, so the lock has lost its slot to one that no export has.
         if (!isLock(held.entry)) throw conflictError(held, chosen)
@@ -172,6 +173,39 @@ function chooseEntry(
   throw conflictError(chosen, rival)
 }
 
+/** Replaces the registration of an entry if its old owner's signature is corrupt, and another export has a valid one. */
+function withIntactCopy(
+  chosen: LabelledEntry,
+  all: readonly LabelledEntry[],
+  before: BaseEntry | undefined,
+  signatures: SignatureVerifier,
+): LabelledEntry {
+  const intact = all.find(({ entry }) => isBetterCopy(entry, chosen.entry, before, signatures))
+  if (intact === undefined) return chosen
+  return { ...chosen, entry: { ...chosen.entry, registration: intact.entry.registration } }
+}
+
+/**
+ * Whether two entries have the same key rotation, and only `copy` has the old owner's valid signature. Neither the id nor
+ * the votes cover that signature, so any node can corrupt it. A rotation without any intact copy stays in the base:
+ * otherwise a member that has passed on a corrupt certificate could prevent every recovery.
+ * @param before The preceding entry of the base.
+ */
+function isBetterCopy(
+  copy: BaseEntry,
+  other: BaseEntry,
+  before: BaseEntry | undefined,
+  signatures: SignatureVerifier,
+): boolean {
+  const ours = copy.registration.previousSignature
+  const theirs = other.registration.previousSignature
+  if (!ours || !theirs || equalBytes(ours, theirs) || !isSameRegistration(copy, other)) return false
+  if (before === undefined || !isDirectlyBefore(before, copy)) return false
+  const isIntact = ({ registration }: BaseEntry) =>
+    isRotationBy(registration, before.registration.ownerKey, signatures)
+  return isIntact(copy) && !isIntact(other)
+}
+
 export function isSameRegistration(a: BaseEntry, b: BaseEntry): boolean {
   return equalBytes(a.registration.id, b.registration.id)
 }
@@ -219,16 +253,28 @@ function verifyEntry(
 
 /**
  * Passes a base through, and checks that it covers a node's own entries. It must have each of the node's certificates.
- * For each lock it must have the same registration, or a proof that the lock was overtaken.
+ * For each lock it must have the same registration, or a proof that the lock was overtaken. Its copy of a key rotation
+ * must be intact if the node's own copy is.
  * @throws RecoveryError at the first entry that is not covered, which may be after the last entry of the base
  */
-export function* checkCoverage(base: Iterable<BaseEntry>, own: BaseSource): Generator<BaseEntry> {
+export function* checkCoverage(
+  base: Iterable<BaseEntry>,
+  own: BaseSource,
+  signatures: SignatureVerifier,
+): Generator<BaseEntry> {
   const cursor = new EntryCursor(own)
+  let before: BaseEntry | undefined
   try {
     for (const entry of base) {
       for (; cursor.current && compareEntries(cursor.current, entry) <= 0; cursor.advance()) {
-        if (!covers(entry, cursor.current)) throw notCoveredError(cursor.current)
+        if (
+          !covers(entry, cursor.current) ||
+          isBetterCopy(cursor.current, entry, before, signatures)
+        ) {
+          throw notCoveredError(cursor.current)
+        }
       }
+      before = entry
       yield entry
     }
     if (cursor.current !== undefined) throw notCoveredError(cursor.current)
@@ -258,7 +304,10 @@ export class BaseHasher {
   count = 0
 
   add(registration: Registration): void {
+    const { previousSignature } = registration
     this.#tree.add(certifiedSlotLeafHash(registration))
+    // No certificate covers this signature, so it could otherwise be replaced after the members have approved.
+    if (previousSignature) this.#tree.add(leafHash('certified-leaf', previousSignature))
     this.count += 1
   }
 

@@ -9,17 +9,20 @@ import {
 } from '../../cluster/recovery/base.js'
 import { recoveryThatStopsVoting } from '../../cluster/recovery/notice.js'
 import { createUnsignedRecovery } from '../../cluster/recovery/record.js'
+import { verifyReissuedBase } from '../../cluster/recovery/reissue.js'
 import { nodeSignatures as signatures } from '../../node/keys/signatures.js'
 import type { SlotLock } from '../../proto/decisions/epoch-close.js'
 import type { CertifiedManifest, ManifestChain } from '../../proto/members/manifest.js'
 import { precommitVoteOf } from '../../proto/names/certificate.js'
-import type { Registration } from '../../proto/names/registration.js'
+import { type Registration, signRegistration } from '../../proto/names/registration.js'
 import {
   certify,
+  claimContent,
   claimName,
   extendFederation,
   labelBytes,
   testFederation,
+  testOwner,
   testPolicy,
   testProofs,
   testSigner,
@@ -66,7 +69,7 @@ t.test('contradictions and forgeries stop the base, and name the files', async (
 
 t.test('a base must cover all certificates and locks of a node', async (t) => {
   const check = (base: readonly BaseEntry[], own: BaseEntry) => () => [
-    ...checkCoverage(base, { label: 'own', entries: [own] }),
+    ...checkCoverage(base, { label: 'own', entries: [own] }, signatures),
   ]
   const lacks = { message: /^The plan lacks/ }
   t.throws(check([certified(ada)], certified(update)), lacks)
@@ -77,6 +80,39 @@ t.test('a base must cover all certificates and locks of a node', async (t) => {
   t.doesNotThrow(check([locked(ada, 1)], locked(rival, 0)))
   t.doesNotThrow(check([certified(ada)], locked(rival, 0)))
   t.doesNotThrow(check([certified(update)], locked(rival, 0)))
+})
+
+t.test("no file can corrupt the old owner's signature of a key rotation", async (t) => {
+  const owner = testOwner('next owner of ada')
+  const content = claimContent(federation, 'ada', {
+    sequence: 1,
+    action: 'rotate',
+    previous: ada.id,
+    ownerKey: owner.publicKey,
+  })
+  const intact = signRegistration(content, owner, 0, testOwner('owner of ada'))
+  const corrupt = { ...intact, previousSignature: intact.signature }
+  const exportOf = (rotation: Registration) => [certified(ada), certified(rotation)]
+  t.strictSame(baseOf(exportOf(corrupt), exportOf(intact)), [ada, intact])
+  t.strictSame(baseOf(exportOf(intact), exportOf(corrupt)), [ada, intact])
+  t.strictSame(baseOf(exportOf(corrupt), [locked(intact, 0)]), [ada, intact])
+  t.strictSame(baseOf(exportOf(corrupt)), [ada, corrupt], 'the only copy does not stop a recovery')
+
+  const approve = (planned: Registration, own: Registration) => () => [
+    ...checkCoverage(exportOf(planned), { label: 'own', entries: exportOf(own) }, signatures),
+  ]
+  t.throws(approve(corrupt, intact), { message: /^The plan lacks registration 1 of ada/ })
+  t.doesNotThrow(approve(intact, corrupt))
+
+  const after = recoverFederation(federation, { base: [ada, intact] })
+  const install = (rotation: Registration) => () => {
+    const certificates = [ada, rotation].map((one) => certify(after, one))
+    return [
+      ...verifyReissuedBase({ label: 'file', certificates }, after.chain, after.entry, signatures),
+    ]
+  }
+  t.throws(install(corrupt), { message: /does not have the registrations that its record names/ })
+  t.doesNotThrow(install(intact))
 })
 
 t.test('a node refuses a plan that changes more than the members', async (t) => {

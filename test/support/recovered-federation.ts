@@ -1,6 +1,5 @@
 /** Builds recovered chains and their certificates from keys alone, for tests that need no node. */
-import { certifiedSlotLeafHash } from '../../proto/decisions/epoch-close.js'
-import { merkleRoot } from '../../proto/decisions/merkle.js'
+import { BaseHasher } from '../../cluster/recovery/base.js'
 import { type ManifestContent, newestManifestOf } from '../../proto/members/manifest.js'
 import {
   createRecoveredManifest,
@@ -55,9 +54,11 @@ export function recoverFederation(
     voting: (later: number) => testSigner(`${member.label} attempt ${attempt} voting ${later}`),
   }))
   const { manifest } = nextManifest(federation, members, options.content)
+  const hasher = new BaseHasher()
+  for (const registration of base) hasher.add(registration)
   const record = createRecoveryRecord({
     manifestId: manifest.id,
-    baseDigest: merkleRoot(base.map(certifiedSlotLeafHash)),
+    baseDigest: hasher.digest,
     baseCount: base.length,
     preparedAtMs: testTimeMs,
   })
