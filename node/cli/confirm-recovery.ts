@@ -17,6 +17,8 @@ export interface RecoverySummary {
   readonly epoch: number
   readonly registrations: number
   readonly members: readonly string[]
+  /** The addresses of each member, by its node key. */
+  readonly addresses: Readonly<Record<string, readonly string[]>>
   readonly added: readonly string[]
   readonly removed: readonly string[]
   readonly signedWithNodeKey: readonly string[]
@@ -38,6 +40,9 @@ export function summariseRecovery(chain: ManifestChain, entry: RecoveredManifest
     epoch: manifest.epoch,
     registrations: recovery.baseCount,
     members: keysOf(manifest.members),
+    addresses: Object.fromEntries(
+      manifest.members.map((one) => [bytesToHex(one.nodeKey), one.multiaddrs]),
+    ),
     added: keysOf(manifest.members.filter(notIn(before))),
     removed: keysOf(before.members.filter(notIn(manifest))),
     signedWithNodeKey: keysOf(before.members.filter((_, i) => nodeKeys.includes(i))),
@@ -52,12 +57,15 @@ export function formatNodeKeys(keys: readonly string[]): string {
 }
 
 export function formatRecoverySummary(summary: RecoverySummary): string[] {
-  const { fingerprint, epoch, registrations, members, added, removed } = summary
+  const { fingerprint, epoch, registrations, members, addresses, added, removed } = summary
   const isSigned = summary.signedWithNodeKey.length > 0
   return [
     `Recovery ${fingerprint}`,
     `  It begins epoch ${epoch} with ${countWithNoun(registrations, 'registration')}.`,
-    ...members.map((key) => `  Member ${key}${added.includes(key) ? ' (new)' : ''}`),
+    ...members.flatMap((key) => [
+      `  Member ${key}${added.includes(key) ? ' (new)' : ''}`,
+      ...(addresses[key] ?? []).map((address) => `    at ${address}`),
+    ]),
     ...(removed.length > 0 ? [`  No longer members: ${formatNodeKeys(removed)}`] : []),
     ...(isSigned
       ? [
@@ -68,24 +76,33 @@ export function formatRecoverySummary(summary: RecoverySummary): string[] {
   ]
 }
 
+/** Whether an operator has typed this recovery's fingerprint. Case, spaces and hyphens do not matter. */
+export function isFingerprintOf(
+  { fingerprint }: RecoverySummary,
+  given: string | undefined,
+): boolean {
+  const digitsOf = (text: string) => text.toLowerCase().replace(/[\s-]/g, '')
+  return given !== undefined && digitsOf(given) === digitsOf(fingerprint)
+}
+
 /**
  * Checks that `--recovery` names this recovery. Anybody can make a file with a recovery that hands the federation to
  * other members, so only the operator can tell whether it is the right one.
+ * @param advice What to do first. The error message continues it with "repeat this command".
  * @throws UsageError otherwise, after showing the recovery
  */
 export function requireConfirmedRecovery(
   cliOptions: CliOptions,
   summary: RecoverySummary,
   terminal: Terminal,
+  advice = 'Check the members above. Ask the other operators for the fingerprint, by another channel than the file, and',
 ): void {
   const given = cliOptions.text('recovery')
-  const digitsOf = (text: string) => text.toLowerCase().replace(/[\s-]/g, '')
-  if (given !== undefined && digitsOf(given) === digitsOf(summary.fingerprint)) return
+  if (isFingerprintOf(summary, given)) return
   for (const line of formatRecoverySummary(summary)) terminal.notice(line)
   throw new UsageError(
     given === undefined
-      ? 'Check the members above. Ask the other operators for the fingerprint, by another channel than the file, and ' +
-          'repeat this command with --recovery FINGERPRINT. Nothing was changed.'
+      ? `${advice} repeat this command with --recovery FINGERPRINT. Nothing was changed.`
       : 'The file has another fingerprint than --recovery. Do not use it before you know why. Nothing was changed.',
   )
 }

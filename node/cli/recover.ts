@@ -12,7 +12,7 @@ import type { DataPaths } from '../keys/data-directory.js'
 import { openKeyFile } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
-import { approvePlan, combineApprovals, openPlan } from '../recovery/approvals.js'
+import { approvePlan, checkOwnOffer, combineApprovals, openPlan } from '../recovery/approvals.js'
 import { formatDiscarded } from '../recovery/discarded.js'
 import { type FileKind, fileKindOf } from '../recovery/files.js'
 import { type InstalledRecovery, installRecovery } from '../recovery/install.js'
@@ -166,12 +166,16 @@ function prepareStep(context: StepContext): Promise<StepResult> {
         ...notes.flatMap((one) => (one ? `note: ${one}` : [])),
       ],
       next: [
-        `Send ${out} to the operators of all old and new members, and tell them the fingerprint by another channel.`,
-        `Each of them, and you, stops the node and runs: rookery-node recover approve ${quoteForShell(out)} --recovery FINGERPRINT`,
+        `Send ${out} to the operators of all old and new members. They must compare the fingerprint with each other, by another channel.`,
+        `Each of them, and you, stops the node and runs: rookery-node recover approve ${quoteForShell(out)}`,
       ],
     }
   })
 }
+
+const approvalAdvice =
+  'Check the members and their addresses above. Ask the operator of each of them directly, not through the coordinator, ' +
+  'whether this command shows them the same fingerprint and their own voting key. Only then'
 
 function approveStep(context: StepContext): Promise<StepResult> {
   const { cliOptions, paths, files, terminal, onProgress } = context
@@ -180,8 +184,14 @@ function approveStep(context: StepContext): Promise<StepResult> {
     withStoppedNode(paths, (node) => {
       const plan = openPlan(files[0] ?? '', node.chain[0].manifest.federationId, onProgress)
       const summary = summariseRecovery(plan.chain, plan.entry)
-      requireConfirmedRecovery(cliOptions, summary, terminal)
       const directory = new RecoveryDirectory(paths, node.chain, passphrase)
+      // The others rely on this operator's word for the fingerprint, so it is shown only after this check.
+      terminal.notice(
+        checkOwnOffer(plan, nodeKey.publicKey, directory)
+          ? `The plan lists this node, ${hex}, with the voting key that it has offered.`
+          : `The plan does not list this node, ${hex}, as a member.`,
+      )
+      requireConfirmedRecovery(cliOptions, summary, terminal, approvalAdvice)
       const { approval, precommits } = approvePlan(node, plan, { nodeKey, directory, out })
       const usedVotingKey = approval?.votingSignature !== undefined
       const isNewMember = precommits !== undefined

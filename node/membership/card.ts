@@ -55,6 +55,13 @@ export function signMemberCard(content: CardContent, nodeKey: Signer): Presence 
   return signPresence(presence, nodeKey)
 }
 
+/** Whether a presence has the fixed fields of `signMemberCard`, and offers a voting key. */
+export function hasShapeOfCard({ nextVotingKey, mixnetAddress, role, state }: Presence): boolean {
+  return (
+    nextVotingKey !== undefined && mixnetAddress === '' && role === 'mirror' && state === 'starting'
+  )
+}
+
 export function isFounderCard({ federationId }: Presence): boolean {
   return equalBytes(federationId, noFederation)
 }

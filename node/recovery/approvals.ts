@@ -33,6 +33,7 @@ import {
   recordKinds,
   writeRecordFile,
 } from './files.js'
+import { isOfferedBy } from './prepare.js'
 import type { RecoveryDirectory } from './recovery-directory.js'
 import { type OnProgress, ownEntriesOf, type StoppedNode, withProgress } from './stopped-node.js'
 
@@ -45,21 +46,35 @@ export function openPlan(path: string, federationId: Uint8Array, report: OnProgr
   const [genesis, ...later] = file.chain(federationId)
   const entry = later.pop()
   if (entry === undefined || !isRecoveredManifest(entry)) throw file.invalid('It has no record.')
-  // Otherwise the coordinator could list voting keys of its own under the node keys of others.
-  const cards = file.cards(entry.manifest.members.length)
-  for (const [i, { nodeKey, votingKey = new Uint8Array() }] of entry.manifest.members.entries()) {
-    const offered = cards[i]?.nextVotingKey
-    if (
-      cards[i] &&
-      equalBytes(cards[i].nodeKey, nodeKey) &&
-      offered &&
-      equalBytes(offered, votingKey)
-    )
-      continue
-    throw file.invalid('It lists a voting key that the member has not offered.')
+  // Otherwise the coordinator could list voting keys or addresses of its own under the node keys of others.
+  const { members } = entry.manifest
+  const cards = file.cards(members.length, federationId)
+  if (!members.every((member, i) => cards[i] !== undefined && isOfferedBy(cards[i], member))) {
+    throw file.invalid('It lists an address or a voting key that the member has not offered.')
   }
   const base = { label: path, entries: withProgress(file.entries(), report) }
   return { chain: [genesis, ...later], entry, base }
+}
+
+/**
+ * Checks that a plan lists this node with a voting key from its own data directory, if it lists the node at all. A card
+ * does not prove that, because anybody with a backup of the node can sign one.
+ * @returns Whether the node is a member of the new manifest.
+ * @throws RecoveryError
+ */
+export function checkOwnOffer(
+  { entry: { manifest, recovery } }: RecoveryPlan,
+  nodeKey: Uint8Array,
+  directory: RecoveryDirectory,
+): boolean {
+  const listed = manifest.members.find((one) => equalBytes(one.nodeKey, nodeKey))
+  if (listed === undefined) return false
+  if (directory.findKeyForRecord(recovery.id, listed.votingKey) !== undefined) return true
+  throw new RecoveryError(
+    'The plan lists this node with a voting key that it does not offer. Tell the other operators not to approve it. ' +
+      'Each export serves one plan: run rookery-node recover export again, and ask for a new plan. If you did not send ' +
+      'an earlier export, somebody else has the node key or a backup of this node.',
+  )
 }
 
 export interface ApproveOptions {

@@ -38,6 +38,7 @@ import {
 import { decodeCertificate, encodeCertificate } from '../../proto/names/certificate.js'
 import { fsyncDirectory } from '../keys/durable-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
+import { hasShapeOfCard } from '../membership/card.js'
 import { FederationError, verifyStoredChain } from '../membership/federation.js'
 import { encodeRecord, recordHeaderBytes, snapshotFirstLine } from '../names/snapshot.js'
 
@@ -206,11 +207,16 @@ export class RecordFile {
     throw new RecoveryError(`${this.path} is from another federation.`)
   }
 
-  /** Returns the file's cards, with verified signatures. */
-  cards(countMax: number): Presence[] {
-    return this.headRecords(recordKinds.card, countMax).map((bytes) =>
-      this.check(() => verifyPresenceSignature(decodePresence(bytes), nodeSignatures)),
-    )
+  /**
+   * Returns the file's cards, with verified signatures.
+   * @throws RecoveryError if one is from another federation, or is a presence that a running node has published
+   */
+  cards(countMax: number, federationId: Uint8Array): Presence[] {
+    return this.headRecords(recordKinds.card, countMax).map((bytes) => {
+      const card = this.check(() => verifyPresenceSignature(decodePresence(bytes), nodeSignatures))
+      if (equalBytes(card.federationId, federationId) && hasShapeOfCard(card)) return card
+      throw this.invalid('It has a card that is not an offer to be a member of this federation.')
+    })
   }
 
   /** Yields the file's certificates and locks, without verifying them. */

@@ -1,5 +1,6 @@
 /** The first two steps of a recovery: each node exports what it knows, and one operator prepares the plan. */
 import { rmSync } from 'node:fs'
+import { isDeepStrictEqual } from 'node:util'
 import { continuesWithoutRecovery, memberIndexOf } from '../../cluster/recovery/approve.js'
 import { BaseHasher, buildBase, isLock, RecoveryError } from '../../cluster/recovery/base.js'
 import { createUnsignedRecovery } from '../../cluster/recovery/record.js'
@@ -91,7 +92,7 @@ export function preparePlan(options: PrepareOptions): PreparedPlan {
   const { out, nowMs } = options
   const files = options.exports.map((path) => new RecordFile(path, ['export', 'names']))
   const chain = files.reduce(longerChainOf, options.chain)
-  const offers = readOffers(files)
+  const offers = readOffers(files, chain[0].manifest.federationId)
   const members = chooseMembers(offers, chain, options.members)
   const hasher = new BaseHasher()
   const counts = { certificates: 0, locks: 0 }
@@ -135,17 +136,41 @@ function longerChainOf(known: ManifestChain, file: RecordFile): ManifestChain {
 
 interface Offer extends Member {
   readonly card: Presence
+  /** The file that contains the card. */
+  readonly path: string
 }
 
-/** Returns the newest offer of each node. A node has several if its backup was restored more than once. */
-function readOffers(files: readonly RecordFile[]): Offer[] {
-  const cards = files.flatMap((file) => file.cards(1)).sort((a, b) => a.issuedAtMs - b.issuedAtMs)
+/**
+ * Returns the offer of each node.
+ * @throws RecoveryError if a node has two that differ. Any file can contain any card, so the operator must choose.
+ */
+function readOffers(files: readonly RecordFile[], federationId: Uint8Array): Offer[] {
   const offers = new Map<string, Offer>()
-  for (const card of cards) {
+  for (const file of files) {
+    const [card] = file.cards(1, federationId)
+    if (card === undefined) continue
     const { nodeKey, nextVotingKey: votingKey, multiaddrs } = card
-    offers.set(bytesToHex(nodeKey), { nodeKey, votingKey, multiaddrs, card })
+    const node = bytesToHex(nodeKey)
+    const known = offers.get(node)
+    if (known !== undefined && !isOfferedBy(card, known)) {
+      throw new RecoveryError(
+        `${known.path} and ${file.path} have different offers of node ${node}. Ask its operator which file is current, and leave out the other.`,
+      )
+    }
+    offers.set(node, { nodeKey, votingKey, multiaddrs, card, path: file.path })
   }
   return [...offers.values()]
+}
+
+/** Whether a card offers exactly this member: its node key, its voting key and its addresses. */
+export function isOfferedBy(card: Presence, member: Member): boolean {
+  const { nodeKey, votingKey = new Uint8Array(), multiaddrs } = member
+  return (
+    equalBytes(card.nodeKey, nodeKey) &&
+    card.nextVotingKey !== undefined &&
+    equalBytes(card.nextVotingKey, votingKey) &&
+    isDeepStrictEqual([...card.multiaddrs], [...multiaddrs])
+  )
 }
 
 function chooseMembers(

@@ -4,8 +4,11 @@ import { join } from 'node:path'
 import t from 'tap'
 import { openSlot } from '../../cluster/rules/slot-opening.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
+import { openKeyFile } from '../../node/keys/key-file.js'
 import { openVotingKeyFiles } from '../../node/keys/voting-keys.js'
+import { signMemberCard } from '../../node/membership/card.js'
 import {
+  cardRecord,
   type FileRecord,
   RecordFile,
   recordKinds,
@@ -16,10 +19,11 @@ import { acquireExclusiveFileLock } from '../../node/store/lock.js'
 import { openNameStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type Phase, signBatch } from '../../proto/decisions/votes.js'
+import { signPresence } from '../../proto/members/presence.js'
 import { precommitVoteOf } from '../../proto/names/certificate.js'
 import type { Registration } from '../../proto/names/registration.js'
 import { markAsVerified } from '../../proto/signatures/signatures.js'
-import { claimName } from '../support/federation.js'
+import { claimName, labelBytes } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import type { CleanUp } from './support/directory.js'
 import { foundTestNodeCluster } from './support/nodes-in-process.js'
@@ -57,7 +61,7 @@ function foundStoppedMembers(t: CleanUp) {
     opened.commit({ ...noWrites, certificates, slots }, () => undefined)
     opened.close()
   }
-  return { root, a, b, c, d, store }
+  return { root, a, b, c, d, store, federationId }
 }
 
 t.test('a lock is recovered, and a new member and a mirror install', async (t) => {
@@ -151,6 +155,75 @@ t.test('mistakes are refused, and change nothing', async (t) => {
   matches(t, await combine(stale), { code: 1, stderr: /approves another plan/ })
   const second = await approveAndCombine([a, b, c], await planRecovery([a, b, c]))
   matches(t, second, { registrations: 2, signedWithVotingKey: [String, String, String] })
+})
+
+t.test('only a plan with its own voting key shows a member the fingerprint', async (t) => {
+  const { root, a, b, c, d } = foundStoppedMembers(t)
+  const stolen = join(root, 'stolen')
+  cpSync(c, stolen, { recursive: true })
+  await runRecoveryStep(c, 'export', '--out', join(root, 'c.export'))
+  const { plan, fingerprint } = await planRecovery([a, b, stolen], {
+    announce: { [b]: '/ip4/127.0.0.1/tcp/7012' },
+  })
+  const show = (directory: string) =>
+    run(directory, 'recover', 'approve', plan, '--out', join(root, 'out'))
+  const refused = await show(c)
+  matches(t, refused, { code: 1, stdout: '', stderr: /voting key that it does not offer/ })
+  t.equal(refused.stderr.includes(fingerprint), false)
+  matches(t, await show(b), {
+    code: 2,
+    stderr:
+      /voting key that it has offered.*at \/ip4\/127.0.0.1\/tcp\/7012.*each of them directly/s,
+  })
+  matches(t, await show(d), { code: 2, stderr: /does not list this node/ })
+})
+
+t.test("no file replaces another member's offer", async (t) => {
+  const { root, a, b, federationId } = foundStoppedMembers(t)
+  const { folder, plan, fingerprint } = await planRecovery([a, b])
+  const [ofA = '', ofB = ''] = [0, 1].map((i) => join(folder, `${i}.export`))
+  const [changed, out] = [join(root, 'changed'), join(root, 'out')]
+  const nodeKey = openKeyFile(dataPaths(b).nodeKey, 'node key', undefined)
+  const [card] = new RecordFile(ofB, ['export']).cards(1, federationId)
+  if (card?.nextVotingKey === undefined) throw new Error('A member offers a voting key.')
+  const offer = { ...card, votingKey: card.nextVotingKey, issuedAtMs: card.issuedAtMs + 1 }
+  const original = Buffer.from(cardRecord(card).bytes)
+  function replaceCard(
+    path: string,
+    kind: 'export' | 'plan',
+    other: NonNullable<typeof card>,
+  ): string {
+    const records = [...new RecordFile(path, [kind]).records()]
+    writeRecordFile(
+      changed,
+      kind,
+      records.map((one) => (original.equals(one.bytes) ? cardRecord(other) : one)),
+    )
+    return changed
+  }
+  const prepare = (other: typeof card) =>
+    run(a, 'recover', 'prepare', ofA, ofB, replaceCard(ofB, 'export', other), '--out', out)
+
+  const moved = signMemberCard({ ...offer, multiaddrs: ['/ip4/127.0.0.1/tcp/7099'] }, nodeKey)
+  for (const other of [
+    moved,
+    signMemberCard({ ...offer, votingKey: labelBytes('other') }, nodeKey),
+  ]) {
+    matches(t, await prepare(other), {
+      code: 1,
+      stderr: /1\.export and .*changed have different offers/,
+    })
+  }
+  const foreign = signMemberCard({ ...offer, federationId: labelBytes('foreign') }, nodeKey)
+  for (const other of [foreign, signPresence({ ...card, role: 'member' }, nodeKey)]) {
+    matches(t, await prepare(other), { code: 1, stderr: /changed is not valid: .* not an offer/ })
+  }
+  const approve = ['approve', replaceCard(plan, 'plan', moved), '--recovery', fingerprint]
+  matches(t, await run(a, 'recover', ...approve, '--out', out), {
+    code: 1,
+    stderr: /an address .* has not offered/,
+  })
+  matches(t, await prepare(signMemberCard(offer, nodeKey)), { code: 0 }, 'a repeated export')
 })
 
 t.test('installing again completes an installation that has crashed', async (t) => {
