@@ -8,9 +8,12 @@ import { isKeyFileUnencrypted } from '../../node/keys/key-file.js'
 import { writeGenesisFile } from '../../node/membership/genesis-file.js'
 import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import { recoveryFingerprintOf } from '../../proto/members/recovery.js'
 import { readBackupsKept, readServerSettings } from '../../tools/server/settings.js'
 import { type CleanUp, temporaryDirectory } from '../node/support/directory.js'
+import { testFederation } from '../support/federation.js'
 import { containing, matches } from '../support/matches.js'
+import { recoverFederation } from '../support/recovered-federation.js'
 import { repositoryFile } from '../support/vectors.js'
 import { emptyServer, passphrase } from './support.js'
 
@@ -150,6 +153,35 @@ for (const role of ['member', 'mirror']) {
     t.strictSame(server.files(), created)
   })
 }
+
+t.test('a server joins a recovered federation only with its fingerprint', async (t) => {
+  const server = emptyServer(t)
+  const before = testFederation(4)
+  const { chain, entry } = recoverFederation(before, { nodeKeys: [] })
+  const fingerprint = recoveryFingerprintOf(entry.recovery.id)
+  const setUp = (given: string) =>
+    server.run(['setup'], { ...joining, ROOKERY_JOIN_AS: 'mirror', ROOKERY_NODE_RECOVERY: given })
+  writeGenesisFile(server.folders.genesis, before.chain, { replace: true })
+  matches(t, await setUp(fingerprint), { code: 2, lines: [/from after the recovery/] })
+  writeGenesisFile(server.folders.genesis, chain, { replace: true })
+  matches(t, await setUp(''), { code: 2, lines: [/set ROOKERY_NODE_RECOVERY.*Member /s] })
+  matches(t, await setUp('0000'), { code: 2, lines: [/another fingerprint/] })
+  t.strictSame(server.files(), {})
+  matches(t, await setUp(fingerprint), { code: 0, lines: [/^Created/, /https/] })
+})
+
+t.test(
+  "the manual's recovery runs in a service that has the keys, and keeps its files",
+  async (t) => {
+    const alias = /alias offline='docker compose run --rm --no-deps -T --workdir (\S+) (\w+)'/
+    const [, folder, service] = alias.exec(read('docs/public-network.md')) ?? []
+    const services = read('tools/docker/server/compose.yml').split('\n\n')
+    const settings = services.find((one) => one.startsWith(`  ${service}:`)) ?? ''
+    for (const needed of [`"tmp:${folder}"`, '"data:/var/lib/rookery"', 'NODE_PASSPHRASE_FILE']) {
+      t.ok(settings.includes(needed), needed)
+    }
+  },
+)
 
 t.test('a server that lost its data does not found a new federation', async (t) => {
   const server = emptyServer(t)

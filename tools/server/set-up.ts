@@ -1,6 +1,11 @@
 /** Prepares the server before every start: checks the settings, and creates the node if there is none. */
 import { accessSync, constants, existsSync, statSync } from 'node:fs'
 import type { Environment } from '../../client/platform/files/environment.js'
+import {
+  formatRecoverySummary,
+  isFingerprintOf,
+  summariseRecovery,
+} from '../../node/cli/confirm-recovery.js'
 import { parseTransportOptions } from '../../node/cli/mixnet-options.js'
 import { withReadOnlyStore } from '../../node/cli/node-directory.js'
 import {
@@ -25,6 +30,7 @@ import {
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { dayMs } from '../../proto/basics/days.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
+import { newestRecoveryOf } from '../../proto/members/recovery.js'
 import { listBackups } from './backups.js'
 import { saveSecrets } from './secrets.js'
 import { readServerSettings, type ServerFolders, type ServerSettings } from './settings.js'
@@ -50,6 +56,7 @@ export function setUpServer(environment: Environment, folders: ServerFolders): s
   const passphrase = Buffer.from(settings.passphrase.normalize('NFC'))
   if (isNew) {
     assertNoNodeToRestore(folders)
+    assertRecoveryConfirmed(joining?.chain, options.text('recovery'))
     createNode(folders.data, passphrase, joining, options)
   } else {
     assertPassphraseOpensKeys(paths, passphrase)
@@ -117,6 +124,27 @@ function readFederationToJoin(
     if (!(cause instanceof GenesisFileError)) throw cause
     throw new UsageError(`ROOKERY_GENESIS_FILE: ${cause.message}`, { cause })
   }
+}
+
+/** Checks the fingerprint as `rookery-node init` does, because anybody can add a recovery to a genesis file. */
+function assertRecoveryConfirmed(
+  chain: ManifestChain | undefined,
+  given: string | undefined,
+): void {
+  const entry = chain && newestRecoveryOf(chain)
+  if (chain === undefined || entry === undefined) {
+    if (given === undefined) return
+    throw new UsageError(
+      'ROOKERY_NODE_RECOVERY needs a ROOKERY_GENESIS_FILE from after the recovery. Ask a member for one.',
+    )
+  }
+  const summary = summariseRecovery(chain, entry)
+  if (isFingerprintOf(summary, given)) return
+  const problem =
+    given === undefined
+      ? 'ROOKERY_GENESIS_FILE contains a recovery. Ask the operators for its fingerprint, by another channel than the file, and set ROOKERY_NODE_RECOVERY to it.'
+      : 'ROOKERY_GENESIS_FILE has another fingerprint than ROOKERY_NODE_RECOVERY. Do not use it before you know why.'
+  throw new UsageError([problem, ...formatRecoverySummary(summary)].join('\n'))
 }
 
 function assertBackupFolderWritable({ backups }: ServerFolders): void {

@@ -85,6 +85,7 @@ services:
       ROOKERY_PASSPHRASE: ${ROOKERY_PASSPHRASE:?set it in the file .env to the output of openssl rand -hex 24}
       ROOKERY_GENESIS_FILE: ${ROOKERY_GENESIS_FILE:-}
       ROOKERY_JOIN_AS: ${ROOKERY_JOIN_AS:-}
+      ROOKERY_NODE_RECOVERY: ${ROOKERY_NODE_RECOVERY:-}
       ROOKERY_BACKUPS_KEPT: ${ROOKERY_BACKUPS_KEPT:-}
     volumes:
       - data:/var/lib/rookery
