@@ -8,7 +8,12 @@
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { utcDayNumberOf } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
-import type { Manifest } from '../../proto/members/manifest.js'
+import {
+  firstValidEpochOf,
+  type Manifest,
+  type ManifestChain,
+  manifestAtEpoch,
+} from '../../proto/members/manifest.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 
 /** Members accept a voucher from one day before its date until a week after it. */
@@ -18,8 +23,17 @@ export const voucherDays = 7
 const missingRetryMs = 2_000
 
 /**
+ * Returns the manifest whose members may vouch for a claim that names this epoch. The members that a recovery has
+ * removed may not, because others can have their node keys.
+ * @throws RefusedError `unknown-epoch`
+ */
+export function vouchingManifestAt(chain: ManifestChain, epoch: number): Manifest {
+  return manifestAtEpoch(chain, Math.max(epoch, firstValidEpochOf(chain)))
+}
+
+/**
  * Checks that a claim has a current voucher from a member.
- * @param manifest The manifest of the epoch that the claim names. Any of its members may vouch for the claim.
+ * @param manifest The result of `vouchingManifestAt`. Any of its members may vouch for the claim.
  * @param voucher The claim's voucher, or undefined if none has arrived.
  * @throws RefusedError `not-ready` while there is no voucher, or `not-invited`.
  */

@@ -190,7 +190,7 @@ export class OwnMembership {
 
   /**
    * Whether a node is a member of the current or the previous epoch. Previous members keep serving until the new epoch
-   * works.
+   * works, unless a recovery has removed them.
    */
   wasMemberLately(node: NodeId): boolean {
     return this.#memberSets.lately.has(node)
@@ -199,7 +199,8 @@ export class OwnMembership {
   get #memberSets() {
     const { current } = this
     if (this.#members.epoch !== current.epoch) {
-      const [nodes, before] = [current, this.#chain.at(-2)?.manifest].map(
+      const previous = this.#chain.at(-1)?.recovery ? undefined : this.#chain.at(-2)?.manifest
+      const [nodes, before] = [current, previous].map(
         (manifest) => manifest?.members.map(({ nodeKey }) => bytesToHex(nodeKey)) ?? [],
       )
       this.#members = {

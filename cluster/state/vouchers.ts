@@ -21,6 +21,7 @@ import {
   expectVoucherDay,
   notInvitedError,
   voucherDays,
+  vouchingManifestAt,
 } from '../rules/voucher-validity.js'
 import type { OwnMembership } from './own-membership.js'
 import type { Turn } from './turn.js'
@@ -114,10 +115,10 @@ export class Vouchers {
    * @throws RefusedError `not-ready` while none has arrived, or `not-invited`.
    */
   expectValidVoucherFor({ id, epoch }: Registration, nowMs: number): void {
-    const manifest = this.#deps.membership.chain[epoch]?.manifest
+    const { chain } = this.#deps.membership
     const voucher = this.receivedForRegistration(bytesToHex(id))
-    if (manifest !== undefined && !this.#isCheckSkipped(voucher, nowMs)) {
-      expectCurrentMemberVoucher(manifest, voucher, nowMs)
+    if (epoch < chain.length && !this.#isCheckSkipped(voucher, nowMs)) {
+      expectCurrentMemberVoucher(vouchingManifestAt(chain, epoch), voucher, nowMs)
     }
     if (voucher !== undefined) this.expectNumberUsedOnce(voucher)
   }

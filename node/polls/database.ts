@@ -1,5 +1,6 @@
 /** The database of polls and passes. It is separate from those of names and messages. */
-import { type LazyDatabaseSchema, openLazyDatabase } from '../store/lazy-database.js'
+import { decodePollHead } from '../../proto/polls/poll-file.js'
+import { LazyDatabase, type LazyDatabaseSchema, openLazyDatabase } from '../store/lazy-database.js'
 
 /**
  * Released migrations are never edited; new ones are appended. The tables:
@@ -71,5 +72,27 @@ export function excludePollsBeforeRestore(path: string, today: number): void {
     database.prepare(`INSERT OR REPLACE INTO settings VALUES ('first_day', ?)`).run(first)
   } finally {
     database.close()
+  }
+}
+
+/**
+ * Deletes the polls of this epoch and later ones, with their tickets and ballots. A recovery that discards those epochs
+ * leaves no manifest against which they could be checked.
+ * @throws StoreFault
+ */
+export function deletePollsFromEpoch(path: string, epoch: number): void {
+  const tables = new LazyDatabase(path, pollSchema)
+  if (!tables.exists) return
+  try {
+    const polls = tables.all<{ id: Uint8Array; head: Uint8Array }>('SELECT id, head FROM polls')
+    tables.inTransaction(() => {
+      for (const { id } of polls.filter(({ head }) => decodePollHead(head).epoch >= epoch)) {
+        tables.runAndCountChanges('DELETE FROM tickets WHERE poll = ?', id)
+        tables.runAndCountChanges('DELETE FROM ballots WHERE poll = ?', id)
+        tables.runAndCountChanges('DELETE FROM polls WHERE id = ?', id)
+      }
+    })
+  } finally {
+    tables.close()
   }
 }

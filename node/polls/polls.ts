@@ -9,7 +9,7 @@ import type { Timers } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { dayMs, formatDayAsIsoDate, utcDayNumberOf } from '../../proto/basics/days.js'
 import { RefusedError } from '../../proto/errors.js'
-import type { Manifest } from '../../proto/members/manifest.js'
+import { firstValidEpochOf, type Manifest } from '../../proto/members/manifest.js'
 import { keysAllowedToLogIn } from '../../proto/names/registration.js'
 import { type CheckSigners, verifyPollFileInSteps } from '../../proto/polls/poll-checks.js'
 import {
@@ -132,7 +132,8 @@ export class PollService {
     if (earlier?.keys.length === 0) throw conflictingFileError()
     if (earlier !== undefined) return earlier.keys.slice(day)
     this.#requireMemberIndex(head)
-    if (head.epoch < this.#deps.federation.current.epoch - 1) {
+    const { chain, current } = this.#deps.federation
+    if (head.epoch < Math.max(current.epoch - 1, firstValidEpochOf(chain))) {
       throw new RefusedError(
         'old-epoch',
         'The members have changed since this poll was created. Create it again.',

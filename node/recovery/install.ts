@@ -18,6 +18,7 @@ import { fsyncDirectory } from '../keys/durable-file.js'
 import { readPublicKey } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { openVotingKeyFiles } from '../keys/voting-keys.js'
+import { deletePollsFromEpoch } from '../polls/database.js'
 import { type NameStore, openNameStore } from '../store/store.js'
 import { type DiscardedList, writeDiscardedList } from './discarded.js'
 import { RecordFile } from './files.js'
@@ -59,20 +60,24 @@ export function installRecovery(options: InstallOptions): InstalledRecovery {
   const { paths, onStage } = options
   const file = new RecordFile(options.file, ['names'])
   return withLockedDirectory(paths, () => {
-    const { entry, discarded, before } = withOpenStore(paths, (node) => {
+    const { entry, discarded, before, after } = withOpenStore(paths, (node) => {
       const chain = file.chain(node.chain[0].manifest.federationId)
       const entry = newestRecoveryOf(chain)
       if (entry === undefined) {
         throw new RecoveryError(`${file.path} is from before any recovery. Nothing was changed.`)
       }
       const known = node.chain[entry.manifest.epoch]?.recovery
-      if (known && equalBytes(known.id, entry.recovery.id)) return { entry, before: node.chain }
+      if (known && equalBytes(known.id, entry.recovery.id))
+        return { entry, before: node.chain, after: chain }
       options.confirm(chain, entry, node)
       const discarded = buildNewStore(node, { file, chain, entry }, options)
       onStage?.('built')
-      return { entry, discarded, before: node.chain }
+      return { entry, discarded, before: node.chain, after: chain }
     })
-    const replaced = discarded && { discarded, oldStore: replaceStore(before, entry, options) }
+    const replaced = discarded && {
+      discarded,
+      oldStore: replaceStore(before, after, entry, options),
+    }
     return withOpenStore(paths, ({ chain }) => {
       const directory = new RecoveryDirectory(paths, chain)
       const key = findOwnKey(paths, directory, entry)
@@ -189,9 +194,15 @@ function shortIdOf({ recovery }: RecoveredManifest): string {
   return bytesToHex(recovery.id.subarray(0, 4))
 }
 
+function countCommonEpochs(one: ManifestChain, other: ManifestChain): number {
+  const idAt = (epoch: number) => other[epoch]?.manifest.id ?? new Uint8Array()
+  return one.filter(({ manifest }) => equalBytes(manifest.id, idAt(manifest.epoch))).length
+}
+
 /** Puts the new store in place of the closed old one, and returns the path under which that one is kept. */
 function replaceStore(
   before: ManifestChain,
+  after: ManifestChain,
   entry: RecoveredManifest,
   { paths, onStage }: InstallOptions,
 ): string {
@@ -204,6 +215,7 @@ function replaceStore(
   // Every key on this disk belongs to the old history, even one whose epoch has the number of the new epoch.
   new RecoveryDirectory(paths, before).stopVoting(Number.POSITIVE_INFINITY)
   rmSync(paths.approvals, { force: true })
+  deletePollsFromEpoch(paths.polls, countCommonEpochs(before, after))
   onStage?.('stopped-voting')
   const oldStore = join(paths.directory, `names-before-${shortIdOf(entry)}.sqlite`)
   rmSync(oldStore, { force: true })

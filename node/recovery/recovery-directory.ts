@@ -2,7 +2,8 @@
  * The state of an unfinished recovery in a data directory. It is in a folder of its own, which is named after the history
  * that is to be recovered, so that installing one recovery cannot touch the keys of the next. Backups leave it out.
  *
- * - `voting-N.key`: a voting key that was moved here, so that no version of the node can vote with it.
+ * - `voting-N.key`: a voting key that was moved here, so that no version of the node can vote with it. It is erased
+ *   when its epoch has ended.
  * - `offered.key`: the new voting key in the node's export, which has signed nothing yet.
  * - `<record id>.key`: the same key, once it has signed the base of that record.
  * - `pending.json`: the recovery for which the node has stopped voting.
@@ -14,7 +15,7 @@ import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
 import { newestRecoveryOf } from '../../proto/members/recovery.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import type { DataPaths } from '../keys/data-directory.js'
+import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { fsyncDirectory, writeDurably } from '../keys/durable-file.js'
 import { createKeyFile, openKeyFile, readPublicKey } from '../keys/key-file.js'
 import { openVotingKeyFiles } from '../keys/voting-keys.js'
@@ -36,11 +37,13 @@ export class RecoveryDirectory implements Omit<RecoveryKeys, 'nodeKey'> {
   readonly #paths: DataPaths
   readonly #passphrase: Uint8Array | undefined
   readonly #folder: string
+  readonly #epoch: number
 
   /** @param chain The chain in the node's store. */
   constructor(paths: DataPaths, chain: ManifestChain, passphrase?: Uint8Array | undefined) {
     const historyId = newestRecoveryOf(chain)?.recovery.id ?? chain[0].manifest.federationId
     this.#paths = paths
+    this.#epoch = chain.length - 1
     this.#passphrase = passphrase
     this.#folder = join(paths.directory, `recovery-${bytesToHex(historyId.subarray(0, 8))}`)
   }
@@ -109,6 +112,19 @@ export class RecoveryDirectory implements Omit<RecoveryKeys, 'nodeKey'> {
         (path) =>
           listed && existsSync(path) && equalBytes(readPublicKey(path, 'voting key'), listed),
       )
+  }
+
+  /**
+   * Erases the moved voting keys of epochs that have ended, which no recovery needs any more. Call it at startup and
+   * after each new manifest, because an attempt may be abandoned and never installed.
+   */
+  eraseKeysOfEndedEpochs(): void {
+    for (const folder of this.#allFolders()) {
+      const moved = openVotingKeyFiles(dataPaths(folder))
+      for (const epoch of moved.epochs()) {
+        if (folder !== this.#folder || epoch < this.#epoch) moved.erase(epoch)
+      }
+    }
   }
 
   /** Erases the folders of earlier histories, with all keys that are still in them. */

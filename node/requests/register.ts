@@ -18,6 +18,7 @@ import {
   expectVoucherDay,
   notInvitedError,
   voucherDays,
+  vouchingManifestAt,
 } from '../../cluster/rules/voucher-validity.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -74,7 +75,7 @@ function verifyVoucherIfRequired(
   if (!equalBytes(voucher.registrationId, id))
     throw notInvitedError('The invitation was confirmed for another registration.')
   expectSameFederation(voucher.federationId, federation.chain, 'voucher')
-  expectCurrentMemberVoucher(manifestAtEpoch(federation.chain, epoch), voucher, nowMs)
+  expectCurrentMemberVoucher(vouchingManifestAt(federation.chain, epoch), voucher, nowMs)
   expectVoucherDay(voucher, nowMs, voucherDays - 1)
   return verifyVoucherSignature(voucher, signatures)
 }

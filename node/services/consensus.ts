@@ -1,6 +1,7 @@
 /** Builds the services that decide names, and those that admit new ones. */
 import { createDriver } from '../../cluster/driver.js'
 import type { Driver } from '../../cluster/ports.js'
+import type { ManifestChain } from '../../proto/members/manifest.js'
 import { newestRecoveryOf } from '../../proto/members/recovery.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import { InvitationCodeStore } from '../invitations/invitations.js'
@@ -14,6 +15,7 @@ import { MemberAddresses } from '../peers/member-addresses.js'
 import { PeerReports } from '../peers/peer-reports.js'
 import { DeferredOverlay } from '../peers/peering.js'
 import { PresenceTable } from '../peers/presences.js'
+import { RecoveryDirectory } from '../recovery/recovery-directory.js'
 import { createEpochReport } from '../status/epoch-report.js'
 import { createVerificationWorkerPool } from '../verification/verification.js'
 import { runReportingFault, type SharedContext } from './context.js'
@@ -28,7 +30,12 @@ export function buildConsensus(
   const { publicKey: nodeKey } = opened.nodeKey
   const late = new DeferredOverlay()
   const nextVotingKey = createNextVotingKey({ keys: votingKeys, nodeKey, isMirror })
-  nextVotingKey.enter(opened.chain)
+  const paths = dataPaths(options.dataDirectory)
+  function updateVotingKeys(chain: ManifestChain): void {
+    nextVotingKey.enter(chain)
+    new RecoveryDirectory(paths, chain).eraseKeysOfEndedEpochs()
+  }
+  updateVotingKeys(opened.chain)
   const verification = createVerificationWorkerPool({ log: loggers.peers })
   const driver: Driver = createDriver({
     store,
@@ -44,7 +51,7 @@ export function buildConsensus(
     isApprovedByOperator: (manifest) => data.approvals.has(manifest),
     onManifest(chain) {
       epochReport.begin()
-      runReportingFault(() => nextVotingKey.enter(chain), onFault)
+      runReportingFault(() => updateVotingKeys(chain), onFault)
       late.opened?.onKnownNodesChanged()
     },
   })
@@ -60,7 +67,7 @@ export function buildConsensus(
   })
   const reports = new PeerReports({ connected: () => late.peers(), clock })
   const memberAddresses = new MemberAddresses({
-    path: dataPaths(options.dataDirectory).memberAddresses,
+    path: paths.memberAddresses,
     manifest: () => federation.current,
     recoveryId: newestRecoveryOf(opened.chain)?.recovery.id,
     presenceOf: (member) => presences.of(member)?.presence,
