@@ -7,7 +7,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { ClientError, formatInvite, newestManifestOf, normalizeName } from '../library/helpers.js'
 import { defaultHome } from '../library/home.js'
-import type { Assurance } from '../library/index.js'
+import type { Assurance, FederationRecoveryStatus } from '../library/index.js'
 import { presenceToJson } from '../rpc/answers/node-data.js'
 import { exclusiveAccessError, runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
@@ -76,7 +76,7 @@ function joinFederation(context: CommandContext, newInvite: string): Promise<Exi
         ['epoch', `${data.epoch}, ${countWithNoun(data.members, 'member')}, quorum ${data.quorum}`],
         ['nodes', `${nodes.length} known`],
         ['home', data.home],
-        ['verified', 'yes: the list of members matches the federation id of the invite'],
+        ['verified', verificationText(recovery)],
       ]),
       ...[...recoveryLines, ...(isPending ? [] : ['Next: rookery register NAME'])].map((line) =>
         addHomeOption(line, options.typedHome),
@@ -85,6 +85,13 @@ function joinFederation(context: CommandContext, newInvite: string): Promise<Exi
     showPublicNameNotice(context)
     return isPending ? exitCodes.undecided : exitCodes.ok
   })
+}
+
+/** Says what the list of members rests on. The federation id alone does not vouch for the members after a recovery. */
+function verificationText({ pending, accepted }: FederationRecoveryStatus): string {
+  if (pending.length > 0) return 'not yet: the recovery below needs your decision'
+  if (accepted) return 'up to a recovery: the list of members depends on the recovery below'
+  return 'yes: the list of members matches the federation id of the invite'
 }
 
 /** Tells the user on stderr that a registration cannot be undone. It asks nothing, so that scripts keep running. */

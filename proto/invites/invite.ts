@@ -23,7 +23,7 @@ import { parseShortInvite } from './short-invite.js'
 /** Identifies a federation, and gives the mixnet addresses of some of its nodes. */
 export interface FederationInvite {
   readonly federationId: Uint8Array
-  /** The id of a recovery record that the holder of the invite trusts (docs/protocol/recovery.md). */
+  /** The id of a recovery record that the giver of the invite follows (docs/protocol/recovery.md). */
   readonly recoveryId?: Uint8Array | undefined
   /** The mixnet addresses of nodes, at least one. */
   readonly addresses: readonly string[]

@@ -176,6 +176,84 @@ t.test('a successor needs an invite that names it, and then the consent of the u
   t.equal(statusOf(client).nodesNeedingInvite, 0)
 })
 
+t.test('a successor that is not accepted has no effect, whatever a link says', async (t) => {
+  const members = await startRecoveringMembers(t, { hasOutsider: true })
+  const { genesis, outsiders } = members
+  const outsider = members.nodes[4]?.address ?? ''
+  const claim = claimName(genesis, 'bob')
+  const update = after(claim, { devices: [phone] })
+  await members.memory.saveCertificate(certify(genesis, claim))
+  members.serve(genesis, [update])
+  await (await members.enter()).nodes()
+  const successor = recoverFederation(genesis, { nodeKeys: [], members: outsiders })
+  members.serve(successor, [], [4])
+  const link = { ...members.invite, addresses: [outsider], recoveryId: successor.entry.recovery.id }
+  const isStored = async () =>
+    (await members.memory.loadNodes()).some(({ mixnetAddress }) => mixnetAddress === outsider)
+  const client = await members.enter({ invite: link })
+  const { federation } = contextOf(client)
+  await askNodesForRecoveries(contextOf(client), link, soon())
+  matches(t, statusOf(client).pending, [{ kind: 'successor' }])
+  const preferOutsider = () =>
+    federation.withNodeFailover(soon(), async () => {}, members.invite.addresses)
+
+  await preferOutsider()
+  matches(t, await client.lookup('carol'), { status: 'absent' })
+  await preferOutsider()
+  t.strictSame(idOf(await client.lookup('bob')), update.id, 'the pin is not used')
+  await preferOutsider()
+  await client.nodes()
+  t.equal(await isStored(), false)
+  t.equal(federation.recovery.continuation, undefined, 'home nodes are still repaired')
+
+  const linked = await members.enter()
+  await askNodesForRecoveries(contextOf(linked), link, soon())
+  await accept(linked, successor)
+  t.equal(await isStored(), true)
+  matches(t, await linked.lookup('carol'), { status: 'absent', node: outsider })
+})
+
+t.test('a member that follows an invited successor does not stop a quorum lookup', async (t) => {
+  const members = await startRecoveringMembers(t)
+  await (await members.enter()).nodes()
+  const successor = recoverFederation(members.genesis, { nodeKeys: [0] })
+  members.serve(successor, [], [0])
+  const invite = { ...members.invite, recoveryId: successor.entry.recovery.id }
+  const client = await members.enter({ invite })
+  matches(t, await client.lookup('carol', { assurance: 'quorum' }), { status: 'absent' })
+})
+
+t.test('a continuation does not vouch for a node that appends its own record', async (t) => {
+  const members = await startRecoveringMembers(t, { hasOutsider: true })
+  const outsider = members.nodes[4]?.address ?? ''
+  const client = await members.enter()
+  const recovered = recoverFederation(members.genesis)
+  const forged = recoverFederation(recovered, { nodeKeys: [], members: members.outsiders })
+  members.serve(forged, [], [4])
+  await askNodesForRecoveries(
+    contextOf(client),
+    { ...members.invite, addresses: [outsider] },
+    soon(),
+  )
+  await accept(client, recovered)
+  const stored = await members.memory.loadNodes()
+  t.strictSame(
+    stored.filter(({ mixnetAddress }) => mixnetAddress === outsider),
+    [],
+  )
+})
+
+t.test('a node is not blamed for a recovery that it has installed since its Hello', async (t) => {
+  const members = await startRecoveringMembers(t)
+  const carol = claimName(members.genesis, 'carol')
+  members.serve(extendFederation(members.genesis), [carol])
+  const client = await members.enter()
+  await client.lookup('carol', { assurance: 'quorum' })
+  members.serve(recoverFederation(members.genesis), [carol])
+  matches(t, await client.lookup('carol'), { pinned: 'recovery-pending' })
+  t.equal(eventCount(members, 'misbehaviour'), 0)
+})
+
 t.test('a client that knows a different next manifest needs the invite', async (t) => {
   const members = await startRecoveringMembers(t)
   const fork = extendFederation(extendFederation(members.genesis))
@@ -198,7 +276,7 @@ t.test('a client that knows a different next manifest needs the invite', async (
   t.equal(eventCount(members, 'misbehaviour'), 0, 'a node on either side is not accused')
 })
 
-t.test('a newcomer trusts the record that its invite names, and no other', async (t) => {
+t.test('a newcomer is asked about a successor, even if its invite names it', async (t) => {
   const members = await startRecoveringMembers(t)
   const first = recoverFederation(members.genesis, { nodeKeys: [] })
   const second = recoverFederation(first, { attempt: 2 })
@@ -210,11 +288,47 @@ t.test('a newcomer trusts the record that its invite names, and no other', async
   t.strictSame(await failureOf(enter(first)), ['outdated', undefined], 'no node has the record')
   members.serve(second, [])
   matches(t, statusOf(await enter()), { pending: [], accepted: undefined })
-  matches(t, statusOf(await enter(first)), {
-    accepted: { epoch: 1, kind: 'successor' },
+  for (const named of [first, second]) {
+    const client = await enter(named)
+    const formerMembers = members.genesis.members.map(() => ({ signed: 'no' }))
+    matches(t, statusOf(client), {
+      accepted: undefined,
+      pending: [{ kind: 'successor', fingerprint: fingerprint(named), formerMembers }],
+    })
+    t.strictSame(await failureOf(client.register('ann')), ['federation-recovery', 'offered'])
+    await accept(client, named)
+    t.equal(statusOf(client).accepted?.fingerprint, fingerprint(named))
+  }
+})
+
+t.test('a newcomer follows the continuation that its invite names, and no other', async (t) => {
+  const members = await startRecoveringMembers(t)
+  const first = recoverFederation(members.genesis)
+  members.serve(recoverFederation(first, { attempt: 2 }), [])
+  const invite = { ...members.invite, recoveryId: first.entry.recovery.id }
+  matches(t, statusOf(await members.enter({ invite })), {
+    accepted: { epoch: 1 },
     pending: [{ epoch: 2, kind: 'continuation' }],
   })
-  matches(t, statusOf(await enter(second)), { pending: [], accepted: { epoch: 2 } })
+})
+
+t.test('a second recovery does not hide a revocation that the first has lost', async (t) => {
+  for (const isPinFromFork of [false, true]) {
+    const members = await startRecoveringMembers(t)
+    const { genesis } = members
+    const claim = claimName(genesis, 'bob', { devices: [phone, stolen] })
+    const revocation = after(claim, { devices: [phone] })
+    members.serve(isPinFromFork ? extendFederation(genesis) : genesis, [revocation])
+    await (await members.enter()).lookup('bob')
+    const first = recoverFederation(genesis)
+    const second = recoverFederation(extendFederation(extendFederation(first)), { attempt: 2 })
+    members.serve(second, [after(after(after(claim, {}), {}), { epoch: 1 })])
+    const invite = { ...members.invite, recoveryId: second.entry.recovery.id }
+    const client = await members.enter({ invite })
+    await accept(client, second)
+    const found = await client.lookup('bob')
+    t.strictSame([idOf(found), 'pinned' in found && found.pinned], [revocation.id, 'conflict'])
+  }
 })
 
 t.test('certificates of earlier epochs are invalid after the acceptance', async (t) => {

@@ -68,7 +68,7 @@ async function answersOf(versions: Readonly<Record<string, number>>) {
     greetings: new SharedWork(),
     clocks,
     chain: undefined,
-    recovery: createRecoveryState(portableSignatures),
+    recovery: createRecoveryState(),
   }
   return { asked, answers: new VerifiedAnswers(deps, learned) }
 }

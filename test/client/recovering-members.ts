@@ -15,10 +15,15 @@ import { type FakeNode, openFakeNode } from './fake-node.js'
 import { fastRetransmission } from './rig.js'
 import { type SmallFederation, signerOf, smallFederation } from './small-federation.js'
 
-export async function startRecoveringMembers(t: { teardown(run: () => unknown): void }) {
+/** @param hasOutsider Whether to start a fifth node, which no invite and no other node lists. */
+export async function startRecoveringMembers(
+  t: { teardown(run: () => unknown): void },
+  { hasOutsider = false } = {},
+) {
   const genesis = testFederation(4)
   const { federationId } = genesis
-  const nodeKeys = genesis.members.map(({ node }) => node)
+  const outsiders = hasOutsider ? testFederation(5).members.slice(4) : []
+  const nodeKeys = [...genesis.members, ...outsiders].map(({ node }) => node)
   const network = createMemoryNetwork()
   const followed: TestFederation[] = nodeKeys.map(() => genesis)
   const template = smallFederation()
@@ -42,7 +47,11 @@ export async function startRecoveringMembers(t: { teardown(run: () => unknown): 
       network,
       federation,
       member,
-      others: () => nodes.filter((one) => one.member !== member).map((one) => one.presence()),
+      others: () =>
+        nodes
+          .slice(0, 4)
+          .filter((one) => one.member !== member)
+          .map((one) => one.presence()),
       twist(truth) {
         const recoveryId = newestRecoveryOf(current().chain)?.recovery.id
         return truth.kind === 'hello' ? { ...truth, version: recoveryVersion, recoveryId } : truth
@@ -51,12 +60,16 @@ export async function startRecoveringMembers(t: { teardown(run: () => unknown): 
     t.teardown(() => node.close())
     nodes.push(node)
   }
-  const invite: FederationInvite = { federationId, addresses: nodes.map(({ address }) => address) }
+  const invite: FederationInvite = {
+    federationId,
+    addresses: nodes.slice(0, 4).map(({ address }) => address),
+  }
   const keys = createInMemoryKeys()
   const memory = createInMemoryStore()
   const events: ClientEvent[] = []
   return {
     genesis,
+    outsiders,
     network,
     nodes,
     invite,

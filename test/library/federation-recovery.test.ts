@@ -205,4 +205,19 @@ t.test('a successor has lost a revocation, which its owner repeats', async (t) =
   await bob.rookery.lookup('ann', { assurance: 'quorum' })
   t.equal(await devicesKnownToBob(), 1)
   t.equal(bob.kinds().includes('misbehaviour'), false)
+
+  const cyd = commandsOf(t, { network: operators.network, at: () => nodes[0] }, 'cyd')
+  const joined = await cyd.run('init', newInvite)
+  matches(t, joined, { exitCode: 8, stdout: /verified +not yet[\s\S]+choose to trust/ })
+  t.equal((await cyd.run('register', 'cyd')).exitCode, 8, 'a newcomer is asked too')
+  t.equal((await cyd.run('federation', 'accept', fingerprint)).exitCode, 0)
+  t.equal((await cyd.run('register', 'cyd')).exitCode, 0)
+  matches(t, await cyd.run('init', newInvite), {
+    exitCode: 0,
+    stdout: /verified +up to a recovery/,
+  })
+  const { rookery: dan } = await operators.open(newInvite)
+  await t.rejects(dan.register('dan'), { code: 'federation-recovery' })
+  await dan.federationRecovery.accept(fingerprint)
+  matches(t, await dan.register('dan'), { changed: true })
 })

@@ -10,9 +10,9 @@ import { fingerprintOf } from '../fingerprint.js'
 import type { ConflictingRegistration, FederationRecoveryEvent, NameConflict } from './types.js'
 
 export interface RecoveredHistory {
-  /** The first epoch after the newest recovery. */
+  /** The epoch of the first recovery after the pin. Each recovery from then on may have lost the pin. */
   readonly recoveryEpoch: number
-  /** Whether the pin was certified in an epoch that the recovery has discarded. */
+  /** Whether the pin was certified in an epoch that a recovery has discarded. */
   readonly isPinFromFork: boolean
   readonly signatures: SignatureVerifier
 }

@@ -5,7 +5,11 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { type ManifestChain, newestManifestOf } from '../../../proto/members/manifest.js'
 import type { Presence } from '../../../proto/members/presence.js'
-import { extendChainTrustingRecovery, newestRecoveryOf } from '../../../proto/members/recovery.js'
+import {
+  extendChainTrustingRecovery,
+  isRecoveredManifest,
+  newestRecoveryOf,
+} from '../../../proto/members/recovery.js'
 import {
   helloVersions,
   type RequestBody,
@@ -25,6 +29,7 @@ import {
   divergenceError,
   emitRecoveryEvent,
   findRecovery,
+  isSignedByQuorum,
   type Offer,
   offerEventOf,
   offerIn,
@@ -79,7 +84,7 @@ export async function examineDivergentHello(
     !body.manifests.some((one) => one.recovery) &&
     (body.recoveryId === undefined || findRecovery(known ?? [], body.recoveryId))
   if (known !== undefined && newestRecoveryOf(known) && isNothingNew) {
-    return introduceNodeBehind(state, hello, known)
+    return introduceNodeBehind(deps, state, hello, known)
   }
   const theirs = await fetchChainOfNode(deps, hello)
   const presence = verifyPresenceAt(address, body.self, theirs, deps.signatures)
@@ -89,7 +94,7 @@ export async function examineDivergentHello(
   const chain = shared === ours.length ? untilNextRecovery(theirs, shared - 1) : ours
   if (!theirs.slice(shared).some((one) => one.recovery)) {
     if (shared < ours.length && newestRecoveryOf(ours.slice(shared))) {
-      return introduceNodeBehind(state, hello, ours)
+      return introduceNodeBehind(deps, state, hello, ours)
     }
     if (shared < Math.min(ours.length, theirs.length)) {
       throw misbehaviour(address, 'manifest', `Manifest ${shared} is not the one pinned here.`)
@@ -98,20 +103,41 @@ export async function examineDivergentHello(
     return { chain, presence, isVouchedFor: true }
   }
   const offer = offerIn(theirs, chain, state.invitedId)
-  state.divergent.set(address, offer ? 'offered' : 'needs-invite')
+  state.divergent.set(address, offer?.recovery.kind ?? 'needs-invite')
   if (offer) recordOffer(deps, state, offer)
-  const isMember = isMemberInEpoch(presence.nodeKey, chain, chain.length - 1)
-  return { chain, presence, isVouchedFor: isMember || offer !== undefined }
+  const isVouchedFor =
+    isMemberInEpoch(presence.nodeKey, chain, chain.length - 1) ||
+    (offer?.recovery.kind === 'continuation' && fitsChain(presence, offer.chain))
+  if (offer && !isVouchedFor) state.unvouched.set(address, presence)
+  return { chain, presence, isVouchedFor }
+}
+
+/** Whether a chain confirms the role that a presence claims. The node's own chain may have further recoveries. */
+function fitsChain({ role, nodeKey, epoch }: Presence, chain: ManifestChain): boolean {
+  return role !== 'member' || isMemberInEpoch(nodeKey, chain, epoch)
+}
+
+/**
+ * Forgets what was learned before the user accepted the recovery of a chain.
+ * @returns The presences that were held back, and that this chain vouches for.
+ */
+export function resetForAcceptedChain(state: RecoveryState, chain: ManifestChain): Presence[] {
+  const presences = [...state.unvouched.values()].filter((one) => fitsChain(one, chain))
+  for (const stale of [state.offers, state.conflicts, state.unvouched]) stale.clear()
+  state.continuation = undefined
+  for (const node of state.divergent.keys()) state.divergent.set(node, 'behind')
+  return presences
 }
 
 /** Introduces a node that lacks our recovery, such as an old disk that has come back. That is no lie. */
 function introduceNodeBehind(
+  { signatures }: HelloDeps,
   state: RecoveryState,
   { address, body }: DivergentHello,
   chain: ManifestChain,
 ): ExaminedHello {
   try {
-    const presence = verifyPresenceAt(address, body.self, chain, state.signatures)
+    const presence = verifyPresenceAt(address, body.self, chain, signatures)
     state.divergent.set(address, 'behind')
     return { chain, presence, isVouchedFor: true }
   } catch (error) {
@@ -151,8 +177,8 @@ async function fetchChainOfNode(
 }
 
 /**
- * Returns the chain with which a client without history starts. It trusts the record that its invite names just as it
- * trusts the genesis.
+ * Returns the chain with which a client without history starts. It includes the record that the invite names only if a
+ * quorum has signed that record and all before it. Anyone can put another record beside a genuine federation id.
  * @throws ClientError `outdated` if the node lacks that record
  */
 function firstChainOfNewcomer(
@@ -165,7 +191,9 @@ function firstChainOfNewcomer(
     const message = `Node ${shortAddress(node)} does not have the recovery that the invite names.`
     throw new ClientError('outdated', message, { node })
   }
-  return untilNextRecovery(theirs, invited?.manifest.epoch ?? 0)
+  const epoch = invited?.manifest.epoch ?? 0
+  const named = theirs.slice(0, epoch + 1).filter(isRecoveredManifest)
+  return untilNextRecovery(theirs, named.every((one) => isSignedByQuorum(one, theirs)) ? epoch : 0)
 }
 
 function recordOffer({ tell }: HelloDeps, state: RecoveryState, { chain, recovery }: Offer): void {
@@ -177,5 +205,6 @@ function recordOffer({ tell }: HelloDeps, state: RecoveryState, { chain, recover
   // The id of a record does not cover its signatures, so a node can leave some out.
   if (earlier && signatureCountOf(earlier) > signatureCountOf(chain)) return
   state.offers.set(recovery.fingerprint, chain)
+  if (recovery.kind === 'continuation') state.continuation = chain
   if (earlier === undefined) emitRecoveryEvent(state, tell, offerEventOf(recovery))
 }

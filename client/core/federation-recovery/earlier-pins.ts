@@ -1,21 +1,30 @@
 /** Compares the recovered directory with the certificates that a client has pinned before the recovery. */
 import { RefusedError } from '../../../proto/errors.js'
-import { firstValidEpochOf } from '../../../proto/members/manifest.js'
+import { firstValidEpochOf, type ManifestChain } from '../../../proto/members/manifest.js'
 import { type Certificate, expectValidPrecommitQuorum } from '../../../proto/names/certificate.js'
-import type { Verified } from '../../../proto/signatures/signatures.js'
+import type { SignatureVerifier, Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
 import { continuesPin } from './conflicts.js'
+import { untilNextRecovery } from './offers.js'
 
 /** Whether a stored certificate is from before the newest accepted recovery, so that nodes no longer serve it. */
 export function predatesRecovery({ federation }: Context, pinned: Certificate): boolean {
-  if (firstValidEpochOf(federation.chain) === 0) return false
+  const { chain, signatures } = federation
+  return firstValidEpochOf(chain) > 0 && !isValidIn(chain, pinned, signatures)
+}
+
+/** The epoch alone does not tell, because a discarded epoch has the same number as the recovered one. */
+function isValidIn(
+  chain: ManifestChain,
+  pinned: Certificate,
+  signatures: SignatureVerifier,
+): boolean {
   try {
-    // The epoch alone does not tell, because a discarded epoch has the same number as the recovered one.
-    expectValidPrecommitQuorum(pinned, federation.chain, federation.recovery.signatures)
-    return false
+    expectValidPrecommitQuorum(pinned, chain, signatures)
+    return true
   } catch (error) {
-    if (error instanceof RefusedError) return true
+    if (error instanceof RefusedError) return false
     throw error
   }
 }
@@ -25,11 +34,12 @@ export function isContinuedBy(
   pinned: Certificate,
   current: Certificate,
 ): boolean {
-  const recoveryEpoch = firstValidEpochOf(federation.chain)
+  const { chain, signatures } = federation
+  const untilRecovery = untilNextRecovery(chain, pinned.epoch)
   return continuesPin(pinned.registration, current.registration, {
-    recoveryEpoch,
-    isPinFromFork: pinned.epoch >= recoveryEpoch,
-    signatures: federation.recovery.signatures,
+    recoveryEpoch: untilRecovery.length,
+    isPinFromFork: !isValidIn(untilRecovery, pinned, signatures),
+    signatures,
   })
 }
 

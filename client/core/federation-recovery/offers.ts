@@ -58,18 +58,19 @@ export function offerIn(
   const entry = invited ?? unaccepted[0]
   if (entry === undefined) return undefined
   const { epoch } = entry.manifest
-  const isContinuation =
-    shared === ours.length &&
-    unaccepted.every((one) => one.manifest.epoch > epoch || isSignedByQuorum(one, theirs))
+  const weak = unaccepted.find(
+    (one) => one.manifest.epoch <= epoch && !isSignedByQuorum(one, theirs),
+  )
+  const isContinuation = shared === ours.length && weak === undefined
   if (!isContinuation && invited === undefined) return undefined
-  const recovery = describeRecovery(entry, theirs)
+  const recovery = describeRecovery(entry, theirs, weak)
   return {
     chain: untilNextRecovery(theirs, epoch),
     recovery: isContinuation ? recovery : { ...recovery, kind: 'successor' },
   }
 }
 
-function isSignedByQuorum(
+export function isSignedByQuorum(
   { recovery, manifest }: RecoveredManifest,
   chain: ManifestChain,
 ): boolean {
@@ -77,13 +78,18 @@ function isSignedByQuorum(
   return recoverySignersOf(recovery, before).support === 'quorum'
 }
 
+/**
+ * @param signed The recovery whose signers are shown. Whoever makes a recovery without signatures can add a fully signed
+ *   one after it, so an offer shows the signers of the first that lacks a quorum.
+ */
 export function describeRecovery(
   entry: RecoveredManifest,
   chain: ManifestChain,
+  signed = entry,
 ): FederationRecovery {
   const { manifest, recovery } = entry
-  const before = manifestAtEpoch(chain, manifest.epoch - 1)
-  const { nodeKeys, votingKeys, support } = recoverySignersOf(recovery, before)
+  const before = manifestAtEpoch(chain, signed.manifest.epoch - 1)
+  const { nodeKeys, votingKeys, support } = recoverySignersOf(signed.recovery, before)
   return {
     fingerprint: recoveryFingerprintOf(recovery.id),
     epoch: manifest.epoch,
@@ -123,14 +129,18 @@ export function emitRecoveryEvent(
 
 /**
  * Returns the error for a request that a node with a different chain cannot serve. Another node is tried if the error
- * names this one. That is not so for an offer, because the old epoch has stopped or the user has asked for the successor.
+ * names this one. That is not so for a continuation, because a quorum has stopped the old epoch.
  */
 export function divergenceError(divergence: Divergence, node: string): ClientError {
   if (divergence === 'behind') {
     const message = `Node ${shortAddress(node)} has not installed the federation's recovery.`
     return new ClientError('outdated', message, { node })
   }
-  if (divergence === 'offered') {
+  if (divergence === 'successor') {
+    const message = `Node ${shortAddress(node)} follows the successor that your invite names, which needs your decision first. Review it: rookery federation show`
+    return new ClientError('federation-recovery', message, { recovery: 'offered', node })
+  }
+  if (divergence === 'continuation') {
     const message =
       'The federation was recovered, and this needs your decision first. Review it: rookery federation show'
     return new ClientError('federation-recovery', message, { recovery: 'offered' })

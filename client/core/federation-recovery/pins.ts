@@ -155,9 +155,9 @@ async function pinReasonWhileUndecided(
   const divergentKeys = federation.knownNodes.presences
     .filter(({ mixnetAddress }) => divergent.has(mixnetAddress))
     .map(({ nodeKey }) => nodeKey)
-  // Anyone can make a record that needs an invite, so the other nodes are asked while any of them may answer.
+  // Anyone can make a successor, so the other nodes are asked while any of them may answer.
   const asksOthers =
-    error.details.recovery === 'needs-invite' && federation.hasOtherResponsiveNode(divergentKeys)
+    error.details.node !== undefined && federation.hasOtherResponsiveNode(divergentKeys)
   return asksOthers ? 'unconfirmed' : 'recovery-pending'
 }
 

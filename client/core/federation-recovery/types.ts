@@ -67,7 +67,7 @@ export type FederationRecoveryEvent =
 export interface FederationRecoveryStatus {
   /** The recoveries that wait for the user's decision. There is more than one only if operators have signed rival records. */
   readonly pending: readonly FederationRecovery[]
-  /** The newest recovery that this home has accepted, or that its first invite named. */
+  /** The newest recovery that this home has accepted, or the continuation that its first invite named. */
   readonly accepted: FederationRecovery | undefined
   /**
    * The number of nodes that follow a recovery which only an invite can vouch for. Any node can claim that, so do not

@@ -174,7 +174,7 @@ function classifyFailure({ code, details, cause }: ClientError): MemberAnswer | 
   if (code === 'timeout') return 'silent'
   if (code === 'misbehaviour') return 'caught'
   if (code === 'outdated') return 'lagging'
-  if (details.recovery === 'needs-invite') return 'refused'
+  if (details.recovery && details.node) return 'refused'
   // A member that believes it is a mirror has not received the newest manifest.
   const lagCodes: readonly (string | undefined)[] = ['not-ready', 'unknown-name']
   if (code === 'refused') return lagCodes.includes(details.refusal?.code) ? 'lagging' : 'refused'

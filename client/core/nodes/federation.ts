@@ -90,7 +90,7 @@ export class Federation {
     const chain = await loadStoredChain(memory, invite.federationId, signatures)
     const clocks = new NodeClocks(options.clock)
     const greetings = new SharedWork<IntroducedNode>()
-    const recovery = createRecoveryState(signatures, invite.recoveryId)
+    const recovery = createRecoveryState(invite.recoveryId)
     const knowledge = { nodes, introduced: new Map(), greetings, clocks, chain, recovery }
     return new Federation(options, knowledge, { isSeparate: false })
   }

@@ -257,13 +257,11 @@ export class VerifiedAnswers {
   /** Stores and uses a chain whose recovery the user has accepted. Every node then needs a new introduction. */
   async adoptRecoveredChain(chain: ManifestChain): Promise<void> {
     const knowledge = this.#knowledge
+    const rules = await loadRecoveryRules()
     await this.#deps.memory.saveManifests(chain)
     knowledge.chain = chain
-    const { offers, conflicts } = knowledge.recovery
-    for (const stale of [knowledge.introduced, offers, conflicts]) stale.clear()
-    for (const node of knowledge.recovery.divergent.keys()) {
-      knowledge.recovery.divergent.set(node, 'behind')
-    }
+    knowledge.introduced.clear()
+    await this.#storePresences(rules.resetForAcceptedChain(knowledge.recovery, chain))
   }
 
   /**
@@ -332,8 +330,8 @@ export class VerifiedAnswers {
     deadline: Deadline,
   ): Promise<Verified<Presence>[]> {
     if (nodes.some(({ epoch }) => epoch > this.newest.epoch)) await this.hello(node, deadline)
-    // While a recovery is on offer, its members are the only ones that can be reached.
-    const [chain = this.chain] = this.#knowledge.recovery.offers.values()
+    // While a continuation is on offer, its members are the only ones that can be reached.
+    const chain = this.#knowledge.recovery.continuation ?? this.chain
     const valid = nodes.flatMap((presence) => {
       try {
         return [verifyPresenceInChain(presence, chain, this.#deps.signatures)]
@@ -370,7 +368,16 @@ export class VerifiedAnswers {
   ): Promise<Verified<Certificate>> {
     const { signatures } = this.#deps
     const verify = () => verifyCertificateFor(name, certificate, this.chain, signatures, node)
-    const verified = verify() ?? (await this.#retryWithNewManifests(verify, node, deadline))
+    let verified: Verified<Certificate> | undefined
+    try {
+      verified = verify()
+    } catch (error) {
+      // Since its Hello, the node may have installed a recovery that replaces our manifest of this epoch.
+      if (certificate.epoch > 0) await this.hello(node, deadline).catch(() => {})
+      await this.assertSameRecoveries(node, deadline)
+      throw error
+    }
+    verified ??= await this.#retryWithNewManifests(verify, node, deadline)
     if (verified !== undefined) return verified
     const message = `it is of epoch ${certificate.epoch}, for which the node has no manifest.`
     throw misbehaviour(node, 'certificate', message)

@@ -38,9 +38,9 @@ export interface RepairDeps {
  */
 export async function repairHomeNodes(deps: RepairDeps): Promise<void> {
   const { client, storage, name, warn } = deps
-  // No change can succeed before the user has decided about a federation recovery, which has its own warning.
-  const { offers, conflicts } = contextOf(client).federation.recovery
-  if (offers.size > 0 || conflicts.has(name)) return
+  // No change can succeed before the user has decided about a recovery by a quorum, which has its own warning.
+  const { continuation, conflicts } = contextOf(client).federation.recovery
+  if (continuation || conflicts.has(name)) return
   const registration = await storedRegistration(deps)
   if (registration === undefined) return
   try {
