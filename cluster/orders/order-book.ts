@@ -21,6 +21,9 @@ import { sha256 } from '../../proto/signatures/sha256.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { OrderFault } from './planted-faults.js'
 
+/** The estimated size of an order's header and approvals. */
+const orderOverheadBytes = 512
+
 /** Durable storage for orders. A write is on disk when it returns. */
 export interface OrderStore {
   orders(): readonly Uint8Array[]
@@ -61,6 +64,7 @@ export class OrderBook {
   readonly #applied = new Map<string, AppliedEntry>()
   /** The entries that applied until a recovery invalidated their orders. They only inform the operator. */
   readonly #voided = new Map<string, Pick<AppliedEntry, 'entry' | 'order'>>()
+  #entryBytes = 0
   #index: { readonly sorted: readonly Order[]; readonly digest: Uint8Array } | undefined
 
   /**
@@ -86,6 +90,11 @@ export class OrderBook {
   /** The SHA-256 of the sorted ids. */
   get digest(): Uint8Array {
     return this.#currentIndex().digest
+  }
+
+  /** An estimate of the size of all orders. */
+  get sizeBytes(): number {
+    return this.#entryBytes + this.#orders.size * orderOverheadBytes
   }
 
   has(id: Uint8Array): boolean {
@@ -143,11 +152,11 @@ export class OrderBook {
   #apply(order: Order): OrderEntry[] {
     this.#orders.set(bytesToHex(order.id), order)
     this.#index = undefined
-    const ignoresTimes = this.#deps.planted === 'orders-in-arrival-order'
+    this.#entryBytes += order.encodedEntries.reduce((sum, { length }) => sum + length, 0)
     const applied: OrderEntry[] = []
     for (const [index, entry] of order.entries.entries()) {
       const subject = subjectOf(entry)
-      if (!ignoresTimes && !supersedes(order, this.appliedTo(subject)?.order)) continue
+      if (!this.#replaces(order, this.appliedTo(subject)?.order)) continue
       let proof: Uint8Array | undefined
       const cachedProof = () => {
         proof ??= encodeOrderProof(order, index)
@@ -157,6 +166,13 @@ export class OrderBook {
       applied.push(entry)
     }
     return applied
+  }
+
+  #replaces(order: Order, other: Order | undefined): boolean {
+    const { planted } = this.#deps
+    if (planted === 'orders-in-arrival-order') return true
+    const ignoresEpochs = planted === 'orders-ranked-by-time'
+    return supersedes(order, other && ignoresEpochs ? { ...other, epoch: order.epoch } : other)
   }
 
   #recordVoided(order: Order): void {

@@ -96,10 +96,13 @@ export class OrderProposals {
     return [...byId.values()].sort((a, b) => a.expiresAtMs - b.expiresAtMs)
   }
 
-  /** Returns the time for a new order. It is later than the entries that it replaces, even if this clock is behind. */
+  /** Returns the time for a new order. It is later than this epoch's entries that it replaces, even if this clock is behind. */
   timeForNewOrder(entries: readonly OrderEntry[]): number {
     const { book, timers } = this.#deps
-    const replaced = entries.map((entry) => book.appliedTo(subjectOf(entry))?.order.issuedAtMs ?? 0)
+    const replaced = entries.map((entry) => {
+      const order = book.appliedTo(subjectOf(entry))?.order
+      return order?.epoch === this.#manifest.epoch ? order.issuedAtMs : 0
+    })
     return Math.max(timers.now(), ...replaced.map((timeMs) => timeMs + 1))
   }
 

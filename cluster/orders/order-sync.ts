@@ -2,11 +2,16 @@
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
 import { catchRefusal, type GossipVerdict } from '../../proto/errors.js'
 import { knownOrdersMax } from '../../proto/limits.js'
-import { type ManifestChain, newestManifestOf } from '../../proto/members/manifest.js'
+import {
+  firstValidEpochOf,
+  type ManifestChain,
+  newestManifestOf,
+} from '../../proto/members/manifest.js'
 import { encodeOrder, type Order } from '../../proto/orders/order.js'
 import type { MessageOf } from '../messages.js'
 import type { NodeId, Overlay, Timers } from '../ports.js'
 import type { OrderBook } from './order-book.js'
+import type { OrderFault } from './planted-faults.js'
 
 /** The bytes of orders that one peer gets in one interval. It asks for the rest in the next. */
 const peerBytesMax = 1_048_576
@@ -14,6 +19,8 @@ const peerBytesMax = 1_048_576
 const strangersBytesMax = 4 * peerBytesMax
 /** The charge for a request itself, which makes this node scan its orders. */
 const requestCostBytes = 16_384
+/** A book of this size takes no more orders of past epochs, so that a holder of old keys cannot fill the disk. */
+const pastOrdersBytesMax = 16 * 1_048_576
 /** A peer that stays connected for this many intervals without sending a digest runs a version without orders. */
 const silentIntervalsMax = 3
 
@@ -33,6 +40,7 @@ export interface OrderSyncDeps {
   readonly timers: Pick<Timers, 'after'>
   /** The interval between comparisons. */
   readonly reconcileMs: number
+  readonly planted?: OrderFault | undefined
 }
 
 export class OrderSync {
@@ -64,6 +72,7 @@ export class OrderSync {
     if (message.kind === 'order') {
       // The approvals of a known order are not verified again, so this copy must not be forwarded.
       if (this.#deps.book.has(message.order.id)) return 'ignore'
+      if (!this.#acceptsFrom(from, message.order)) return 'ignore'
       return catchRefusal(() => this.#add(message.order))?.gossip
     }
     if (message.kind === 'orders-digest') this.#compare(from, message)
@@ -87,6 +96,19 @@ export class OrderSync {
   stop(): void {
     this.#cancelInterval()
     this.#cancelReport?.()
+  }
+
+  /**
+   * The voting keys of a past epoch may have survived, for example in the backup of a sole founder. Only members of the
+   * current and the previous epoch may therefore pass on its orders.
+   */
+  #acceptsFrom(peer: NodeId, order: Order): boolean {
+    const { book, planted } = this.#deps
+    const chain = this.#deps.chain()
+    const { epoch } = newestManifestOf(chain).manifest
+    if (order.epoch >= epoch || planted === 'old-orders-from-strangers') return true
+    if (book.sizeBytes >= pastOrdersBytesMax) return false
+    return this.#isMember(peer, Math.max(epoch - 1, firstValidEpochOf(chain)))
   }
 
   #add(order: Order): boolean {
@@ -160,8 +182,11 @@ export class OrderSync {
     return true
   }
 
-  #isMember(peer: NodeId): boolean {
-    const { members } = newestManifestOf(this.#deps.chain()).manifest
-    return members.some(({ nodeKey }) => bytesToHex(nodeKey) === peer)
+  /** Whether the peer is a current member, or has been one since the given epoch. */
+  #isMember(peer: NodeId, sinceEpoch?: number): boolean {
+    return this.#deps
+      .chain()
+      .slice(sinceEpoch ?? -1)
+      .some(({ manifest }) => manifest.members.some(({ nodeKey }) => bytesToHex(nodeKey) === peer))
   }
 }

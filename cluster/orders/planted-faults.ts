@@ -7,6 +7,8 @@ export const orderFaults = [
   'orders-by-node-keys',
   'suspension-blocks-updates',
   'far-future-orders',
+  'orders-ranked-by-time',
+  'old-orders-from-strangers',
 ] as const
 
 export type OrderFault = (typeof orderFaults)[number]

@@ -2,6 +2,7 @@
 import type { OrderBook } from '../../cluster/orders/order-book.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { orderEntriesMax } from '../../proto/limits.js'
+import { firstValidEpochOf } from '../../proto/members/manifest.js'
 import { parseTypedName } from '../../proto/names/names.js'
 import { type LabelEntry, type OrderEntry, suspensionReasons } from '../../proto/orders/entry.js'
 import type { Federation } from '../membership/federation.js'
@@ -23,15 +24,24 @@ export function parseRequestedEntries(
   args: OperatorArguments,
   deps: RequestedEntriesDeps,
 ): OrderEntry[] {
-  const { book, isRegistered } = deps
+  const { book, federation, isRegistered } = deps
   const items = Array.isArray(args.items) ? args.items.map(String) : []
   if (args.change === 'label') return [parseLabel(items, args.contact, deps)]
   const names = [...new Set(items.map(parseTypedName))]
   if (names.length < 1 || names.length > orderEntriesMax) {
     throw new OperatorError(`Give 1 to ${orderEntriesMax} names.`)
   }
+  // A client may hold a forged order of a past epoch that no honest node has. Only a new order overrules that, so an
+  // entry that changes nothing here is refused only if the current epoch has the last word on the name already.
+  const isFinal = (name: string) =>
+    (book.appliedTo(name)?.order.epoch ?? firstValidEpochOf(federation.chain)) ===
+    federation.current.epoch
   if (args.change === 'lift') {
-    refuseNames('Not suspended', names, (name) => !book.isSuspended(name))
+    refuseNames(
+      'Not suspended',
+      names,
+      (name) => !book.isSuspended(name) && (isFinal(name) || !isRegistered(name)),
+    )
     return names.map((name) => ({ kind: 'lift', name }))
   }
   const reason = suspensionReasons.find((one) => one === args.reason)
@@ -41,7 +51,7 @@ export function parseRequestedEntries(
   refuseNames('Not registered', names, (name) => !isRegistered(name))
   refuseNames('Already suspended for this reason', names, (name) => {
     const entry = book.appliedTo(name)?.entry
-    return entry?.kind === 'suspend' && entry.reason === reason
+    return entry?.kind === 'suspend' && entry.reason === reason && isFinal(name)
   })
   return names.map((name) => ({ kind: 'suspend', name, reason }))
 }

@@ -26,6 +26,7 @@ export interface OrderApproval {
 
 /** The fields of an order that decide its precedence. */
 export interface OrderRank {
+  readonly epoch: number
   readonly issuedAtMs: number
   readonly id: Uint8Array
 }
@@ -35,9 +36,13 @@ export function orderSigningBytes(header: OrderHeader): Uint8Array {
   return domainSeparatedBytes('order', encode(wire.OrderHeader, header))
 }
 
-/** Whether `order` replaces `other` for a subject that both have: the later time wins, and then the higher id. */
+/**
+ * Whether `order` replaces `other` for a subject that both have. The later epoch wins, so that the current quorum can
+ * overrule any holder of old voting keys. Within an epoch the later time wins, and then the higher id.
+ */
 export function supersedes(order: OrderRank, other: OrderRank | undefined): boolean {
   if (other === undefined) return true
+  if (order.epoch !== other.epoch) return order.epoch > other.epoch
   return (order.issuedAtMs - other.issuedAtMs || compareBytes(order.id, other.id)) > 0
 }
 

@@ -19,8 +19,7 @@ import {
 } from './header.js'
 
 /** An entry with the id, time and epoch of its order. Of two about one subject, `supersedes` says which applies. */
-export type OrderedEntry<Entry extends OrderEntry = OrderEntry> = Entry &
-  OrderRank & { readonly epoch: number }
+export type OrderedEntry<Entry extends OrderEntry = OrderEntry> = Entry & OrderRank
 
 /**
  * Decodes and verifies a proof. It cannot tell whether a later order has replaced the entry.

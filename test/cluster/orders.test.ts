@@ -3,9 +3,12 @@ import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { createOrderService } from '../../cluster/orders/order-service.js'
 import { decodePeerMessage, encodePeerMessage } from '../../cluster/wire/peer-message.js'
+import type { Federation } from '../../node/membership/federation.js'
+import { parseRequestedEntries } from '../../node/orders/requested-entries.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { dayMs } from '../../proto/basics/days.js'
 import { orderProposalKind, signApprovalNotice } from '../../proto/members/approval-notice.js'
+import type { ManifestChain } from '../../proto/members/manifest.js'
 import { encodeOrder, type Order } from '../../proto/orders/order.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { fakeEd25519Signer, simulatedSignatures } from '../../tools/simulator/signatures.js'
@@ -25,7 +28,7 @@ const members = [0, 1, 2, 3].map((i) => ({
   votingKey: votingKey(i).publicKey,
   multiaddrs: [],
 }))
-const chain = [{ ...genesis, manifest: { ...genesis.manifest, members } }] as const
+const firstChain = [{ ...genesis, manifest: { ...genesis.manifest, members } }] as const
 
 function orderAt(issuedAtMs: number, keys: readonly (Signer | undefined)[]): Order {
   const entry = { kind: 'suspend', name: 'mallory', reason: 'spam' } as const
@@ -42,7 +45,11 @@ function noticeOf(member: number, issuedAtMs: number, key = votingKey(member)): 
 }
 
 /** Starts member 0 with these stored orders. It is connected to member 1. */
-function setUp(orders: readonly Order[] = [], disk = { notices: [] as readonly Uint8Array[] }) {
+function setUp(
+  orders: readonly Order[] = [],
+  disk = { notices: [] as readonly Uint8Array[] },
+  chain: ManifestChain = firstChain,
+) {
   const time = createVirtualTime(1_000)
   const sent: PeerMessage[] = []
   const send = (message: PeerMessage) =>
@@ -89,6 +96,49 @@ t.test('forged approvals are rejected, and a known order is not forwarded', asyn
   const verdicts = messages.map((message) => receive(idOf(1), message))
   t.strictSame(verdicts, ['reject', 'reject', 'ignore', 'ignore'])
   t.strictSame(proposals.list(), [])
+})
+
+/** Member 3 leaves in epoch 1, and member 2 in epoch 2. */
+const laterChain: ManifestChain = [
+  ...firstChain,
+  ...[1, 2].map((epoch) => ({
+    ...genesis,
+    manifest: { ...genesis.manifest, epoch, members: members.slice(0, -epoch) },
+  })),
+]
+
+t.test('only current and recent members can pass on an order of a past epoch', async (t) => {
+  const { receive } = setUp([], undefined, laterChain)
+  const verdicts = ['stranger', idOf(3), idOf(2), idOf(1)].map((peer, i) =>
+    receive(peer, { kind: 'order', order: approvedAt(i) }),
+  )
+  t.strictSame(verdicts, ['ignore', 'ignore', undefined, undefined])
+})
+
+t.test('a full book takes orders of the current epoch only', async (t) => {
+  for (const [chain, sizeBytes, verdict] of [
+    [laterChain, 2 ** 24 - 1, undefined],
+    [laterChain, 2 ** 24, 'ignore'],
+    [firstChain, 2 ** 24, undefined],
+  ] as const) {
+    const { receive, book } = setUp([approvedAt(1)], undefined, chain)
+    t.equal(book.sizeBytes, 512 + 29)
+    Object.defineProperty(book, 'sizeBytes', { value: sizeBytes })
+    t.equal(receive(idOf(1), { kind: 'order', order: approvedAt(2) }), verdict)
+  }
+})
+
+t.test('operators can overrule an order of a past epoch that only clients have', async (t) => {
+  const request = (change: string, chain: ManifestChain, orders: readonly Order[]) => {
+    const { book } = setUp(orders, undefined, chain)
+    const federation = { chain, current: chain.at(-1)?.manifest } as Federation
+    const args = { change, items: ['mallory'], reason: 'spam' }
+    return parseRequestedEntries(args, { book, federation, isRegistered: () => true }).length
+  }
+  t.equal(request('lift', laterChain, []), 1)
+  t.equal(request('suspend', laterChain, [approvedAt(1)]), 1)
+  t.throws(() => request('lift', firstChain, []), /Not suspended/)
+  t.throws(() => request('suspend', firstChain, [approvedAt(1)]), /Already suspended/)
 })
 
 t.test('one member cannot crowd out the proposals of another', async (t) => {

@@ -103,11 +103,13 @@ t.test('a proof cannot be moved to another entry', async (t) => {
   t.throws(() => openOrderProof(forged, chain, portableSignatures), { code: 'bad-signature' })
 })
 
-t.test('the later time wins, and then the higher id', async (t) => {
-  const rank = (issuedAtMs: number, id: number) => ({ issuedAtMs, id: Uint8Array.of(id) })
+t.test('the later epoch wins, then the later time, and then the higher id', async (t) => {
+  const rank = (issuedAtMs: number, id: number) => ({ epoch: 1, issuedAtMs, id: Uint8Array.of(id) })
   const others = [undefined, rank(4, 9), rank(5, 4), rank(5, 5), rank(5, 6), rank(6, 0)]
   const outcomes = others.map((other) => supersedes(rank(5, 5), other))
   t.strictSame(outcomes, [true, true, true, false, false, false])
+  t.equal(supersedes(rank(5, 5), { ...rank(9, 9), epoch: 0 }), true)
+  t.equal(supersedes(rank(5, 5), { ...rank(1, 1), epoch: 2 }), false)
 })
 
 t.test('an order has 1 to 256 entries about different subjects', async (t) => {

@@ -8,6 +8,8 @@ const promiseBrokenBy: Record<OrderFault, string> = {
   'orders-by-node-keys': 'orders-need-q',
   'suspension-blocks-updates': 'orders-keep-names',
   'far-future-orders': 'orders-liftable',
+  'orders-ranked-by-time': 'orders-converge',
+  'old-orders-from-strangers': 'orders-need-q',
 }
 
 t.test('the promises hold in 100 worlds', async (t) => {

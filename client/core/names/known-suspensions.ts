@@ -62,7 +62,7 @@ export class KnownSuspensions {
   /** Whether the order replaces the one that is known about its name. */
   isNew(order: NameOrder): boolean {
     const known = this.#validOrder(order.name)
-    return supersedes(order, known && { issuedAtMs: known.issuedAtMs, id: hexToBytes(known.id) })
+    return supersedes(order, known && { ...known, id: hexToBytes(known.id) })
   }
 
   /** Stores the newest of several orders about one name, unless a newer one is known. */

@@ -97,3 +97,16 @@ export function lie(world: OrderWorld, kind: Lie): void {
     sendToSome({ kind: 'order', order: { ...order, approvals } })
   }
 }
+
+/** Signs an order of epoch 0 with the key from the sole founder's backup, dated as late as possible. */
+export function forge(world: OrderWorld, asFounder: boolean): void {
+  const unsigned = orderOf(world, 0, timeMsMax, randomEntries(world))
+  const approval = signOrderApproval(unsigned, 0, votingSigner(nameOfNode(0), 0))
+  const order = { ...unsigned, approvals: [approval] }
+  const sender = asFounder ? bytesToHex(keyOfNode(0).publicKey) : 'thief'
+  if (asFounder) world.forgedByMember.add(bytesToHex(order.id))
+  world.trace(`the thief sends an order of epoch 0 as ${asFounder ? 'the founder' : 'a stranger'}`)
+  for (const { service } of world.nodes) {
+    if (world.random.happens(0.7)) service?.receive(sender, { kind: 'order', order })
+  }
+}

@@ -4,6 +4,8 @@ import { createRandomStream } from '../random-streams.js'
 
 /** The period in which operators and liars act, and faults occur. */
 export const activeMs = 90_000
+/** The time that all nodes need to learn of a new epoch. */
+export const epochSpreadMs = 7_000
 export const orderedNames = ['mallory', 'trudy', 'oscar'] as const
 
 const lies = ['node-keys', 'too-few', 'far-future', 'almost-ahead', 'flood', 'replay'] as const
@@ -26,6 +28,11 @@ export interface OrderScenario {
   readonly outages: readonly { readonly atMs: number; readonly ms: number; readonly node: number }[]
   /** Whether a suspended name's owner changes its registration, which takes the members' consensus drivers. */
   readonly hasUpdates: boolean
+  /**
+   * The forgeries of a thief who has the first founder's backup. If there are any, that founder is the only member of
+   * epoch 0, so the backup contains a quorum of voting keys. The thief connects as a stranger or with the stolen node key.
+   */
+  readonly forgeries: readonly { readonly atMs: number; readonly asFounder: boolean }[]
 }
 
 export function makeOrderScenario(seed: number, givenMembers?: number): OrderScenario {
@@ -35,7 +42,7 @@ export function makeOrderScenario(seed: number, givenMembers?: number): OrderSce
   const times = (countMax: number) =>
     Array.from({ length: random.below(countMax + 1) }, () => random.below(activeMs))
   const changesEpoch = random.happens(0.4)
-  return {
+  const scenario = {
     seed,
     members,
     liars,
@@ -49,4 +56,11 @@ export function makeOrderScenario(seed: number, givenMembers?: number): OrderSce
     }),
     hasUpdates: !changesEpoch && random.happens(0.15),
   }
+  const { epochChangeAtMs } = scenario
+  if (epochChangeAtMs === undefined || random.happens(0.5)) return { ...scenario, forgeries: [] }
+  const forgeries = [0, ...times(3)].map((ms) => ({
+    atMs: epochChangeAtMs + epochSpreadMs + (ms % (activeMs - epochChangeAtMs)),
+    asFounder: random.happens(0.5),
+  }))
+  return { ...scenario, forgeries }
 }

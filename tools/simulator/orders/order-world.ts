@@ -15,6 +15,7 @@ import {
   encodeManifest,
   type Manifest,
   type ManifestChain,
+  manifestAtEpoch,
 } from '../../../proto/members/manifest.js'
 import { defaultNameGrammar } from '../../../proto/names/names.js'
 import { decodeOrder, type Order } from '../../../proto/orders/order.js'
@@ -62,6 +63,8 @@ export class OrderWorld {
   readonly stored = new Map<string, Order>()
   /** The honest operators who have approved each order, by its id. */
   readonly approvers = new Map<string, Set<number>>()
+  /** The ids of the forged orders that a member has sent. Nodes cannot tell them from real ones. */
+  readonly forgedByMember = new Set<string>()
   /** The first broken promise. */
   broken: { readonly promise: string; readonly sentence: string } | undefined
   lossRate: number
@@ -73,7 +76,10 @@ export class OrderWorld {
     this.random = createRandomStream(seed, 'order world')
     this.lossRate = scenario.lossRate
     const founders = Array.from({ length: members }, (_, i) => i)
-    const genesis = manifestOf(founders, { epoch: 0, random: sha256(uint32BigEndianBytes(seed)) })
+    const genesis = manifestOf(scenario.forgeries.length > 0 ? [0] : founders, {
+      epoch: 0,
+      random: sha256(uint32BigEndianBytes(seed)),
+    })
     const { federationId, id: previous } = genesis.manifest
     const next = () => manifestOf(founders.with(0, members), { epoch: 1, federationId, previous })
     this.chain = scenario.epochChangeAtMs === undefined ? [genesis] : [genesis, next()]
@@ -177,8 +183,10 @@ export class OrderWorld {
 
   #checkApprovers(id: string, order: Order): void {
     this.stored.set(id, order)
-    const operators = (this.approvers.get(id)?.size ?? 0) + this.liars.length
-    if (operators >= this.chain[0].manifest.quorum) return
+    const { members, quorum } = manifestAtEpoch(this.chain, order.epoch)
+    const liars = this.liars.filter((index) => index < members.length)
+    const operators = (this.approvers.get(id)?.size ?? 0) + liars.length
+    if (operators >= quorum || this.forgedByMember.has(id)) return
     this.fail('orders-need-q', `Order ${id.slice(0, 8)} applies, approved by ${operators} at most.`)
   }
 

@@ -4,8 +4,14 @@ import { type OrderFault, orderFaults } from '../../../cluster/orders/planted-fa
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { subjectOf } from '../../../proto/orders/entry.js'
 import type { Order } from '../../../proto/orders/order.js'
-import { approve, lie, propose, randomEntries } from './order-actors.js'
-import { activeMs, makeOrderScenario, type OrderScenario, orderedNames } from './order-scenario.js'
+import { approve, forge, lie, propose, randomEntries } from './order-actors.js'
+import {
+  activeMs,
+  epochSpreadMs,
+  makeOrderScenario,
+  type OrderScenario,
+  orderedNames,
+} from './order-scenario.js'
 import { OrderWorld, type OrderWorldOptions, reconcileMs } from './order-world.js'
 import { changeSuspendedName } from './suspended-owner.js'
 
@@ -55,6 +61,8 @@ function scheduleEvents(world: OrderWorld): void {
       time.after(atMs, () => propose(world, node, randomEntries(world)))
   }
   for (const { atMs, lie: kind } of scenario.lies) time.after(atMs, () => lie(world, kind))
+  for (const { atMs, asFounder } of scenario.forgeries)
+    time.after(atMs, () => forge(world, asFounder))
   for (const { atMs, ms, node: index } of scenario.outages) {
     for (const node of nodeAt(index)) {
       time.after(atMs, () => world.stop(node))
@@ -63,7 +71,7 @@ function scheduleEvents(world: OrderWorld): void {
   }
   if (scenario.epochChangeAtMs === undefined) return
   for (const node of nodes) {
-    time.after(scenario.epochChangeAtMs + random.below(reviewMs), () => {
+    time.after(scenario.epochChangeAtMs + random.below(epochSpreadMs), () => {
       node.chain = world.chain
     })
   }
@@ -85,7 +93,8 @@ function expectConvergence(world: OrderWorld): void {
     time.runUntil(time.nowMs + 2 * reconcileMs)
   }
   const ranked = [...stored].sort(
-    ([idA, a], [idB, b]) => a.issuedAtMs - b.issuedAtMs || (idA < idB ? -1 : 1),
+    ([idA, a], [idB, b]) =>
+      a.epoch - b.epoch || a.issuedAtMs - b.issuedAtMs || (idA < idB ? -1 : 1),
   )
   const latest = new Map(
     ranked.flatMap(([, { entries, id }]) =>
