@@ -17,6 +17,11 @@ import type { OrderFault } from './planted-faults.js'
 const peerBytesMax = 1_048_576
 /** The same for all peers together that are not members. */
 const strangersBytesMax = 4 * peerBytesMax
+/**
+ * A peer that has been connected since the interval began gets this much even if others have used up the shared
+ * allowance. The limit on connections bounds the total.
+ */
+const reservedBytes = 131_072
 /** The charge for a request itself, which makes this node scan its orders. */
 const requestCostBytes = 16_384
 /** A book of this size takes no more orders of past epochs, so that a holder of old keys cannot fill the disk. */
@@ -51,6 +56,7 @@ export class OrderSync {
   /** The peers that this node has asked, and the bytes that it has served, in this interval. */
   readonly #asked = new Set<NodeId>()
   readonly #servedBytes = new Map<NodeId, number>()
+  #peersAtIntervalStart = new Set<NodeId>()
   #cancelInterval: () => void
   #cancelReport: (() => void) | undefined
 
@@ -128,6 +134,7 @@ export class OrderSync {
     const peers = overlay.peers()
     this.#asked.clear()
     this.#servedBytes.clear()
+    this.#peersAtIntervalStart = new Set(peers)
     this.#silentIntervals = new Map(
       peers.map((peer) => [peer, (this.#silentIntervals.get(peer) ?? 0) + 1]),
     )
@@ -175,8 +182,9 @@ export class OrderSync {
   /** Charges bytes to a peer's allowance for this interval. Returns false if that is used up. */
   #charge(peer: NodeId, bytes: number): boolean {
     const allowances = new Map([[peer, peerBytesMax]])
-    if (!this.#isMember(peer)) allowances.set('strangers', strangersBytesMax)
     const served = (key: NodeId) => this.#servedBytes.get(key) ?? 0
+    const isReserved = this.#peersAtIntervalStart.has(peer) && served(peer) < reservedBytes
+    if (!isReserved && !this.#isMember(peer)) allowances.set('strangers', strangersBytesMax)
     for (const [key, bytesMax] of allowances) if (served(key) >= bytesMax) return false
     for (const key of allowances.keys()) this.#servedBytes.set(key, served(key) + bytes)
     return true

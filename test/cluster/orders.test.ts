@@ -44,7 +44,7 @@ function noticeOf(member: number, issuedAtMs: number, key = votingKey(member)): 
   return { kind: 'approval-notice', notice }
 }
 
-/** Starts member 0 with these stored orders. It is connected to member 1. */
+/** Starts member 0 with these stored orders. It is connected to member 1 and a mirror. */
 function setUp(
   orders: readonly Order[] = [],
   disk = { notices: [] as readonly Uint8Array[] },
@@ -67,7 +67,11 @@ function setUp(
     signatures: simulatedSignatures,
     nodeKey: nodeKey(0),
     keys: { signer: () => votingKey(0) },
-    overlay: { broadcast: send, send: (_, message) => send(message), peers: () => [idOf(1)] },
+    overlay: {
+      broadcast: send,
+      send: (_, message) => send(message),
+      peers: () => [idOf(1), 'mirror'],
+    },
     timers: { now: () => testTimeMs + time.nowMs, after: time.after },
     reconcileMs,
     onSuspended() {},
@@ -178,7 +182,7 @@ t.test(
   },
 )
 
-t.test('strangers cannot use up the allowance of a member', async (t) => {
+t.test('strangers cannot use up the allowance of a member or a connected mirror', async (t) => {
   const { receive, sent, time } = setUp([approvedAt(1)])
   const want = { kind: 'want-orders', after: undefined, before: undefined, known: [] } as const
   const answersTo = (peers: readonly string[]) => {
@@ -191,6 +195,9 @@ t.test('strangers cannot use up the allowance of a member', async (t) => {
   t.equal(answersTo([idOf(1)]), 1)
   time.runUntil(reconcileMs)
   t.equal(answersTo(['one']), 1)
+  answersTo(Array.from({ length: 300 }, (_, i) => `stranger ${i}`))
+  t.equal(answersTo(['newcomer']), 0)
+  t.equal(answersTo(new Array(100).fill('mirror')), 7)
 })
 
 t.test('a peer that never sends a digest counts as an older version', async (t) => {
