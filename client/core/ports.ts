@@ -124,6 +124,8 @@ export interface StoredNameOrder {
   readonly issuedAtMs: number
   /** The id of the order, in hex. */
   readonly id: string
+  /** The id of the newest recovery when the order was verified, in hex. Absent if there was none. */
+  readonly recoveryId?: string
   /** Absent if the order lifts the suspension. */
   readonly reason?: SuspensionReason
 }

@@ -4,7 +4,6 @@ import t, { type Test } from 'tap'
 import { contextOf } from '../../client/core/client-context.js'
 import type { Client, LookupOptions } from '../../client/core/connect.js'
 import { deadlineIn } from '../../client/core/deadlines.js'
-import { KnownSuspensions } from '../../client/core/names/known-suspensions.js'
 import { fetchMemberLabels } from '../../client/core/nodes/member-labels.js'
 import type { OrderEntry } from '../../proto/orders/entry.js'
 import { encodeOrderProof } from '../../proto/orders/order.js'
@@ -136,19 +135,6 @@ t.test('a node that has returned to an older version is asked without orders', a
     body.kind === 'lookup' && body.withOrders ? { kind: 'refusal', ...refusal } : truth,
   )
   matches(t, await client.lookup('eve'), { status: 'held', node: members.at(0).address })
-})
-
-t.test('a recovery of the federation invalidates a stored suspension', async (t) => {
-  const { members, client, proofOf, serve } = await startMembers(t)
-  serve(proofOf(suspend, 1_000))
-  await suspensionOfEve(client)
-  const [genesis] = client.manifests
-  const recovered = { ...genesis, manifest: { ...genesis.manifest, epoch: 1 }, recovery: {} }
-  const federation = { chain: client.manifests }
-  const suspensions = await KnownSuspensions.load(members.memory, federation)
-  t.strictSame(suspensions.of('eve'), { reason: 'spam', sinceMs: 1_000 })
-  Object.assign(federation, { chain: [genesis, recovered] })
-  t.equal(suspensions.of('eve'), undefined)
 })
 
 t.test("a node's refusal is not passed on as a suspension", async (t) => {

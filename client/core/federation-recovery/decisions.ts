@@ -77,6 +77,7 @@ export async function acceptRecovery(
     throw new ClientError('invalid-input', 'No recovery with this fingerprint is on offer.')
   }
   await federation.answers.adoptRecoveredChain(offer.chain)
+  await context.suspensions.forgetInvalid()
   await discoverMemberAddresses(federation, deadline)
 }
 

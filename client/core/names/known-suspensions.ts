@@ -13,7 +13,13 @@ import { ClientError } from '../errors.js'
 import type { Memory, StoredNameOrder } from '../ports.js'
 import type { Suspension } from './suspension.js'
 
-export type NameOrder = Verified<OrderedEntry<NameEntry>>
+export type NameOrder = Verified<OrderedEntry<NameEntry>> & Pick<StoredNameOrder, 'recoveryId'>
+
+/** Returns the field that ties an order to a chain. The epoch cannot, because a recovery may reuse a discarded one. */
+export function recoveryFieldOf(chain: ManifestChain): Pick<StoredNameOrder, 'recoveryId'> {
+  const id = chain[firstValidEpochOf(chain)]?.recovery?.id
+  return id ? { recoveryId: bytesToHex(id) } : {}
+}
 
 interface ChainSource {
   readonly chain: ManifestChain
@@ -38,7 +44,11 @@ export class KnownSuspensions {
   /** Returns the stored order about a name, unless a recovery of the federation has invalidated it. */
   #validOrder(name: string): StoredNameOrder | undefined {
     const order = this.#orders.get(name)
-    return order && order.epoch >= firstValidEpochOf(this.#federation.chain) ? order : undefined
+    return order && this.#isValid(order) ? order : undefined
+  }
+
+  #isValid({ recoveryId }: NameOrder | StoredNameOrder): boolean {
+    return recoveryId === recoveryFieldOf(this.#federation.chain).recoveryId
   }
 
   /** Returns the name's suspension, if the newest known order suspends it. */
@@ -68,16 +78,36 @@ export class KnownSuspensions {
   /** Stores the newest of several orders about one name, unless a newer one is known. */
   async remember(orders: readonly (NameOrder | undefined)[]): Promise<void> {
     let newest: NameOrder | undefined
-    for (const order of orders) if (order && supersedes(order, newest)) newest = order
+    for (const order of orders)
+      if (order && this.#isValid(order) && supersedes(order, newest)) newest = order
     if (newest === undefined || !this.isNew(newest)) return
     const { name, epoch, issuedAtMs } = newest
     const reason = newest.kind === 'suspend' && { reason: newest.reason }
-    this.#orders.set(name, { name, epoch, issuedAtMs, id: bytesToHex(newest.id), ...reason })
-    for (const listener of this.#listeners) listener(name)
+    const recovery = recoveryFieldOf(this.#federation.chain)
+    this.#orders.set(name, {
+      name,
+      epoch,
+      issuedAtMs,
+      id: bytesToHex(newest.id),
+      ...recovery,
+      ...reason,
+    })
+    await this.#notifyAndSave([name])
+  }
+
+  /** Deletes the orders that an accepted recovery has invalidated, and notifies the listeners. */
+  async forgetInvalid(): Promise<void> {
+    const names = [...this.#orders.keys()].filter((name) => !this.#validOrder(name))
+    for (const name of names) this.#orders.delete(name)
+    await this.#notifyAndSave(names)
+  }
+
+  async #notifyAndSave(names: readonly string[]): Promise<void> {
+    for (const name of names) for (const listener of this.#listeners) listener(name)
     await this.#memory.saveNameOrders?.([...this.#orders.values()])
   }
 
-  /** Subscribes to new orders, and returns a function that unsubscribes. */
+  /** Subscribes to new and invalidated orders, and returns a function that unsubscribes. */
   onChange(listener: (name: string) => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)

@@ -5,7 +5,7 @@ import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
-import type { NameOrder } from './known-suspensions.js'
+import { type NameOrder, recoveryFieldOf } from './known-suspensions.js'
 
 /**
  * Verifies the proof that a node has returned about a name. The manifests up to the node's epoch must be known.
@@ -18,7 +18,8 @@ export function verifyNameOrder(
   node: string,
 ): NameOrder {
   try {
-    return openNameOrder(proof, name, federation.chain, federation.signatures)
+    const { chain, signatures } = federation
+    return { ...openNameOrder(proof, name, chain, signatures), ...recoveryFieldOf(chain) }
   } catch (error) {
     if (!(error instanceof RefusedError)) throw error
     throw misbehaviour(node, 'order', error.message, error)
