@@ -3,7 +3,9 @@
 import t, { type Test } from 'tap'
 import { contextOf } from '../../client/core/client-context.js'
 import type { Client, LookupOptions } from '../../client/core/connect.js'
-import { deadlineIn } from '../../client/core/deadlines.js'
+import { deadlineIn, narrowDeadline } from '../../client/core/deadlines.js'
+import { fetchVerifiedLookup } from '../../client/core/names/lookup.js'
+import { rememberOrderFromNode, verifyNameOrder } from '../../client/core/names/name-orders.js'
 import { fetchMemberLabels } from '../../client/core/nodes/member-labels.js'
 import type { OrderEntry } from '../../proto/orders/entry.js'
 import { encodeOrderProof } from '../../proto/orders/order.js'
@@ -117,6 +119,49 @@ t.test(
     t.equal(countRequests() - before, lookups)
   },
 )
+
+/** Lets member 0 deliver a suspension at the very end of its time. Returns the nodes that were asked to confirm it. */
+async function deliverLate(client: Client, address: string, proof: Uint8Array): Promise<string[]> {
+  const context = contextOf(client)
+  const deadline = deadlineIn(context.clock, 120_000)
+  const first = await context.federation.answers.hello(address, deadline)
+  const order = verifyNameOrder(context, 'eve', proof, address)
+  const asked: string[] = []
+  await rememberOrderFromNode(
+    context,
+    order,
+    first,
+    narrowDeadline(deadline, 0),
+    async (node, share) => {
+      asked.push(node.address)
+      const answer = await fetchVerifiedLookup(context, node, 'eve', share)
+      return answer.kind === 'certificate' ? answer.order : undefined
+    },
+  )
+  return asked.sort()
+}
+
+t.test('a node cannot prevent the second check by answering late', async (t) => {
+  const { members, client, proofOf, serve, changes } = await startMembers(t)
+  serve(proofOf(lift, 2_000))
+  await deliverLate(client, members.at(0).address, proofOf(suspend, 1_000))
+  t.strictSame(changes(), [undefined])
+})
+
+t.test('the second check skips older versions, and nodes that lack the order', async (t) => {
+  const { members, client, proofOf, serve, changes } = await startMembers(t)
+  const { federation, clock } = contextOf(client)
+  members.twists.set(1, (truth) =>
+    truth.kind === 'hello' ? { ...truth, version: ordersVersion - 1 } : truth,
+  )
+  await federation.answers.hello(members.at(1).address, deadlineIn(clock, 120_000))
+  serve(proofOf(lift, 500), [2])
+  t.strictSame(
+    await deliverLate(client, members.at(0).address, proofOf(suspend, 1_000)),
+    [members.at(2).address, members.at(3).address].sort(),
+  )
+  t.strictSame(changes(), [{ reason: 'spam', sinceMs: 1_000 }])
+})
 
 t.test('a quorum lookup uses the newest order of any member', async (t) => {
   const { client, proofOf, serve } = await startMembers(t)

@@ -249,7 +249,7 @@ async function lookupAtNodeAndStore(
   await rememberOrderFromNode(
     context,
     statement.order,
-    answered.node,
+    introduced,
     deadline,
     async (other, share) => {
       const second = await fetchVerifiedLookup(context, other, name, share)
