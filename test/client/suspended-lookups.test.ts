@@ -7,6 +7,7 @@ import { deadlineIn, narrowDeadline } from '../../client/core/deadlines.js'
 import { fetchVerifiedLookup } from '../../client/core/names/lookup.js'
 import { rememberOrderFromNode, verifyNameOrder } from '../../client/core/names/name-orders.js'
 import { fetchMemberLabels } from '../../client/core/nodes/member-labels.js'
+import { createRecipientDirectory } from '../../client/messaging/mail/recipient-directory.js'
 import type { OrderEntry } from '../../proto/orders/entry.js'
 import { encodeOrderProof } from '../../proto/orders/order.js'
 import { ordersVersion, type ResponseBody } from '../../proto/requests/requests.js'
@@ -161,6 +162,24 @@ t.test('the second check skips older versions, and nodes that lack the order', a
     [members.at(2).address, members.at(3).address].sort(),
   )
   t.strictSame(changes(), [{ reason: 'spam', sinceMs: 1_000 }])
+})
+
+t.test('a sender looks a suspended recipient up again after a minute', async (t) => {
+  const { client, proofOf, serve } = await startMembers(t)
+  const context = contextOf(client)
+  let elapsedMs = 0
+  const clock = { ...context.clock, elapsedMs: () => elapsedMs }
+  const recipients = createRecipientDirectory({ ...context, clock })
+  const isSuspendedAt = async (atMs: number) => {
+    elapsedMs = atMs
+    await recipients.find('eve', deadlineIn(context.clock, 120_000))
+    return context.suspensions.of('eve') !== undefined
+  }
+  serve(proofOf(suspend, 1_000))
+  t.equal(await isSuspendedAt(0), true)
+  serve(proofOf(lift, 2_000))
+  t.equal(await isSuspendedAt(59_999), true)
+  t.equal(await isSuspendedAt(60_000), false)
 })
 
 t.test('a quorum lookup uses the newest order of any member', async (t) => {

@@ -8,7 +8,7 @@ import type { Clock } from '../../core/ports.js'
 import { SharedWork } from '../../core/requests/shared-work.js'
 import type { CachedLookup, Mail, RecipientInfo } from './mail.js'
 import { isLaterRegistration, positionOf, recoveryEpochOf } from './registration-order.js'
-import { cachedRecipientsMax, recipientCacheMaxAgeMs } from './timings.js'
+import { cachedRecipientsMax, recipientCacheMaxAgeMs, suspendedCacheMaxAgeMs } from './timings.js'
 
 /**
  * Caches the results of the name lookups in this run. It is the only such cache, so that no name is looked up twice.
@@ -59,7 +59,7 @@ export class LookupCache {
 
 export interface RecipientDirectory {
   /**
-   * Returns the recipient from a result of the last few minutes, or else looks the name up.
+   * Returns the recipient from a result of the last few minutes (one, if it is suspended), or else looks the name up.
    * @throws ClientError `unknown-name`, `pending`, and the errors of `lookup`
    */
   find(name: string, deadline: Deadline): Promise<RecipientInfo>
@@ -114,9 +114,11 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
   return {
     async find(name, deadline) {
       const known = names.get(name)
+      const maxAgeMs = context.suspensions.of(name)
+        ? suspendedCacheMaxAgeMs
+        : recipientCacheMaxAgeMs
       // A cached "not registered" is not reused, because the name may have been registered since.
-      if (known?.addressee !== undefined && known.ageMs < recipientCacheMaxAgeMs)
-        return known.addressee
+      if (known?.addressee !== undefined && known.ageMs < maxAgeMs) return known.addressee
       return lookups.joinOrStart(name, deadline, (own) => lookUpNewestRegistration(name, own))
     },
     findNewest: lookUpNewestRegistration,

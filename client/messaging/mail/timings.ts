@@ -133,6 +133,8 @@ export const contactTokenRoundsMax = 3
  * device goes unnoticed.
  */
 export const recipientCacheMaxAgeMs = 5 * 60_000
+/** The same for a suspended name. It is shorter, because envelopes are dropped until a lookup finds the lift. */
+export const suspendedCacheMaxAgeMs = 60_000
 
 /** The maximum number of cached names. The least recently looked up are evicted. */
 export const cachedRecipientsMax = 1_024
