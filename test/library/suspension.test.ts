@@ -240,6 +240,27 @@ t.test('a group carries on without suspended members, who catch up later', async
   await until(async () => (await membersAt(dan)) === 'ann,cleo', 'an admin can remove the creator')
 })
 
+t.test('members can send files in a group whose creator is suspended', async (t) => {
+  const { register, suspend } = await startCommunity(t)
+  const [eve, ann, bob] = [await register('eve'), await register('ann'), await register('bob')]
+  const { key } = await eve.groups.create('Walks', ['ann', 'bob'])
+  for (const member of [ann, bob]) {
+    await until(async () => (await member.groups.list()).length === 1)
+    await member.groups.accept(key)
+  }
+  await untilSent(ann)
+  await suspend('eve')
+  // Ann learns of the suspension only from the refusal of her first upload.
+  for (const text of ['first', 'second']) {
+    const content = Buffer.from(`the ${text} file`)
+    await ann.groups.sendFile(key, content, { text, name: 'notes.txt' })
+    const find = async () => (await bob.history(key)).find((one) => one.text === text)
+    await until(async () => (await find()) !== undefined)
+    const chunks = await Array.fromAsync(bob.fileOf((await find())?.key ?? ''))
+    t.strictSame(Buffer.concat(chunks), content)
+  }
+})
+
 t.test(
   'the suspended user learns why, keeps control of the name, and resumes after a lift',
   async (t) => {

@@ -1,7 +1,11 @@
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { suspendedRefusalCode } from '../../../proto/orders/refusal.js'
 import type { Context, DedicatedLane } from '../../core/context.js'
 import { backgroundDeadline, deadlineIn } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
+import { lookup } from '../../core/names/lookup.js'
 import type { Clock, RandomBytes } from '../../core/ports.js'
+import { isRefusedFor } from '../../core/requests/failures.js'
 import type { Message } from '../events.js'
 import { withNodeByKey } from '../mail/home-nodes.js'
 import type { Messenger } from '../messenger.js'
@@ -29,6 +33,14 @@ export interface FileTransfersDeps {
   readonly fetchesPictures: boolean
 }
 
+type FileMessage = Pick<Message, 'conversation' | 'sender'>
+
+export interface FileLocation {
+  /** The name whose quota the file uses. */
+  readonly owner: string
+  readonly nodes: readonly Uint8Array[]
+}
+
 export class FileNodes {
   readonly #deps: FileTransfersDeps
   readonly #semaphores = { up: createSemaphore(transfersMax), down: createSemaphore(transfersMax) }
@@ -39,34 +51,66 @@ export class FileNodes {
 
   /** Returns the name whose quota a message's file uses, and the home nodes of that name. */
   async quotaOwnerAndHomeNodes(
-    message: Pick<Message, 'conversation' | 'sender'>,
+    message: FileMessage,
     signal: AbortSignal | undefined,
-  ): Promise<{ readonly owner: string; readonly nodes: readonly Uint8Array[] }> {
-    const { messenger, name, clock, homesOf } = this.#deps
-    const locationOf = async (owner: string) => ({
-      owner,
-      nodes: await homesOf(owner, { clock, signal }),
-    })
-    try {
-      return await locationOf(
-        quotaOwnerOf(message, messenger.conversation(message.conversation), name),
-      )
-    } catch (error) {
-      if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error
-      // A group's creator stays a member for a while after retiring the name.
-      return locationOf(quotaOwnerOf(message, undefined, name))
+  ): Promise<FileLocation> {
+    const { clock, homesOf, context } = this.#deps
+    const [usual, substitute] = this.#possibleOwnersOf(message)
+    if (usual !== substitute) {
+      // A group's creator stays a member while suspended, and for a while after retiring the name.
+      const nodes = await this.#homesUnlessRetired(usual, signal)
+      if (nodes && !context?.suspensions.of(usual)) return { owner: usual, nodes }
     }
+    return { owner: substitute, nodes: await homesOf(substitute, { clock, signal }) }
   }
 
-  /** Returns the nodes that may also have a message's file. A retired name has none. */
+  /**
+   * Returns another location for an upload that has failed because the group's creator is suspended. A node's refusal
+   * proves nothing, so the name is looked up.
+   * @throws `error` if it has another cause, and the errors of `lookup`
+   */
+  async locationAfterFailure(
+    message: FileMessage,
+    owner: string,
+    error: unknown,
+    signal: AbortSignal,
+  ): Promise<FileLocation> {
+    const { clock, context } = this.#deps
+    const [, substitute] = this.#possibleOwnersOf(message)
+    if (!context || owner === substitute || !isRefusedFor(error, suspendedRefusalCode)) throw error
+    const deadline = backgroundDeadline(clock, chooseNodeTimeoutMs, signal)
+    await context.about(owner, deadline, (about) => lookup(about, owner, deadline))
+    if (!context.suspensions.of(owner)) throw error
+    return this.quotaOwnerAndHomeNodes(message, signal)
+  }
+
+  /**
+   * Returns the nodes that may also have a message's file. In a group, these are the home nodes of both the creator and
+   * the sender, because members learn of a suspension or a lift at different times.
+   */
   async fallbackNodesForFile(
-    message: Message,
+    message: FileMessage,
     signal: AbortSignal,
   ): Promise<readonly Uint8Array[]> {
+    const nodes: Uint8Array[] = []
+    for (const owner of new Set(this.#possibleOwnersOf(message)))
+      nodes.push(...((await this.#homesUnlessRetired(owner, signal)) ?? []))
+    return distinctNodeKeys(nodes)
+  }
+
+  /** Returns the usual quota owner, and the one for a group without its creator. They may be the same. */
+  #possibleOwnersOf(message: FileMessage): [string, string] {
+    const { messenger, name } = this.#deps
+    const group = messenger.conversation(message.conversation)
+    return [quotaOwnerOf(message, group, name), quotaOwnerOf(message, undefined, name)]
+  }
+
+  async #homesUnlessRetired(owner: string, signal: AbortSignal | undefined) {
+    const { clock, homesOf } = this.#deps
     try {
-      return (await this.quotaOwnerAndHomeNodes(message, signal)).nodes
+      return await homesOf(owner, { clock, signal })
     } catch (error) {
-      if (error instanceof ClientError && error.code === 'unknown-name') return []
+      if (error instanceof ClientError && error.code === 'unknown-name') return undefined
       throw error
     }
   }
@@ -129,4 +173,8 @@ export class FileNodes {
       throw error
     }
   }
+}
+
+export function distinctNodeKeys(nodes: readonly Uint8Array[]): readonly Uint8Array[] {
+  return [...new Map(nodes.map((node) => [bytesToHex(node), node])).values()]
 }

@@ -1,5 +1,4 @@
 /** Uploads a message's file, retries after temporary failures, and records the outcome in the message. */
-import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { DedicatedLane } from '../../core/context.js'
 import { sleep } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
@@ -10,7 +9,12 @@ import { defaultTimings, jitteredBackoffMs } from '../runtime/timings.js'
 import type { Upload } from '../store/rows/history-rows.js'
 import { isDiskFullError } from '../store/transactions.js'
 import { chunkBytes } from './encrypted-chunks.js'
-import type { FileNodes, FileTransfersDeps } from './file-nodes.js'
+import {
+  distinctNodeKeys,
+  type FileLocation,
+  type FileNodes,
+  type FileTransfersDeps,
+} from './file-nodes.js'
 import { uploadRetryMs, uploadTimeoutMs } from './limits.js'
 import type { LocalFiles } from './local-files.js'
 import type { ProgressTracker, TransferReporter } from './progress.js'
@@ -94,22 +98,27 @@ export class FileUploader {
     for (let attempt = 1, mostChunks = 0; ; attempt++) {
       let client: DedicatedLane | undefined
       try {
-        client = await this.#nodes.openLane('up', signal)
-        const { owner: name, nodes } = await this.#nodes.quotaOwnerAndHomeNodes(message, signal)
-        await uploadChunks(client, {
-          clock,
-          signal,
-          name,
-          fileId: file.id,
-          pieces: file.pieces,
-          nodes: distinctNodeKeys([file.node, ...nodes]),
-          piece: (number) => this.#readChunk(message.key, number),
-          onPieces(count) {
-            if (count > mostChunks) attempt = 0
-            mostChunks = Math.max(mostChunks, count)
-            reporter.going(Math.min(file.size, count * chunkBytes))
-          },
-        })
+        const lane = await this.#nodes.openLane('up', signal)
+        client = lane
+        const uploadTo = ({ owner: name, nodes }: FileLocation) =>
+          uploadChunks(lane, {
+            clock,
+            signal,
+            name,
+            fileId: file.id,
+            pieces: file.pieces,
+            nodes: distinctNodeKeys([file.node, ...nodes]),
+            piece: (number) => this.#readChunk(message.key, number),
+            onPieces(count) {
+              if (count > mostChunks) attempt = 0
+              mostChunks = Math.max(mostChunks, count)
+              reporter.going(Math.min(file.size, count * chunkBytes))
+            },
+          })
+        const location = await this.#nodes.quotaOwnerAndHomeNodes(message, signal)
+        await uploadTo(location).catch(async (error: unknown) =>
+          uploadTo(await this.#nodes.locationAfterFailure(message, location.owner, error, signal)),
+        )
         return
       } catch (error) {
         const { keptAtMs = 0 } = this.#localFiles.get(message.key) ?? {}
@@ -128,8 +137,4 @@ export class FileUploader {
     if (chunk !== undefined) return chunk
     throw new ClientError('refused', { code: 'file-gone' })
   }
-}
-
-function distinctNodeKeys(nodes: readonly Uint8Array[]): readonly Uint8Array[] {
-  return [...new Map(nodes.map((node) => [bytesToHex(node), node])).values()]
 }

@@ -1,4 +1,4 @@
-/** Determines whose home nodes store a message's file. The sender and the recipients reach the same result. */
+/** Determines whose home nodes store a message's file. `FileNodes` also considers retired and suspended names. */
 import type { Conversation, Message } from '../events.js'
 
 /**
