@@ -2,18 +2,30 @@
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
 import { catchRefusal, type GossipVerdict } from '../../proto/errors.js'
 import { knownOrdersMax } from '../../proto/limits.js'
-import { type ManifestChain, newestManifestOf } from '../../proto/members/manifest.js'
+import {
+  firstValidEpochOf,
+  type ManifestChain,
+  newestManifestOf,
+} from '../../proto/members/manifest.js'
 import { encodeOrder, type Order } from '../../proto/orders/order.js'
 import type { MessageOf } from '../messages.js'
 import type { NodeId, Overlay, Timers } from '../ports.js'
 import type { OrderBook } from './order-book.js'
+import type { OrderFault } from './planted-faults.js'
 
 /** The bytes of orders that one peer gets in one interval. It asks for the rest in the next. */
 const peerBytesMax = 1_048_576
 /** The same for all peers together that are not members. */
 const strangersBytesMax = 4 * peerBytesMax
+/**
+ * A peer that has been connected since the interval began gets this much even if others have used up the shared
+ * allowance. The limit on connections bounds the total.
+ */
+const reservedBytes = 131_072
 /** The charge for a request itself, which makes this node scan its orders. */
 const requestCostBytes = 16_384
+/** A book of this size takes no more orders of past epochs, so that a holder of old keys cannot fill the disk. */
+const pastOrdersBytesMax = 16 * 1_048_576
 /** A peer that stays connected for this many intervals without sending a digest runs a version without orders. */
 const silentIntervalsMax = 3
 
@@ -33,6 +45,7 @@ export interface OrderSyncDeps {
   readonly timers: Pick<Timers, 'after'>
   /** The interval between comparisons. */
   readonly reconcileMs: number
+  readonly planted?: OrderFault | undefined
 }
 
 export class OrderSync {
@@ -43,6 +56,7 @@ export class OrderSync {
   /** The peers that this node has asked, and the bytes that it has served, in this interval. */
   readonly #asked = new Set<NodeId>()
   readonly #servedBytes = new Map<NodeId, number>()
+  #peersAtIntervalStart = new Set<NodeId>()
   #cancelInterval: () => void
   #cancelReport: (() => void) | undefined
 
@@ -64,6 +78,7 @@ export class OrderSync {
     if (message.kind === 'order') {
       // The approvals of a known order are not verified again, so this copy must not be forwarded.
       if (this.#deps.book.has(message.order.id)) return 'ignore'
+      if (!this.#acceptsFrom(from, message.order)) return 'ignore'
       return catchRefusal(() => this.#add(message.order))?.gossip
     }
     if (message.kind === 'orders-digest') this.#compare(from, message)
@@ -89,6 +104,19 @@ export class OrderSync {
     this.#cancelReport?.()
   }
 
+  /**
+   * The voting keys of a past epoch may have survived, for example in the backup of a sole founder. Only members of the
+   * current and the previous epoch may therefore pass on its orders.
+   */
+  #acceptsFrom(peer: NodeId, order: Order): boolean {
+    const { book, planted } = this.#deps
+    const chain = this.#deps.chain()
+    const { epoch } = newestManifestOf(chain).manifest
+    if (order.epoch >= epoch || planted === 'old-orders-from-strangers') return true
+    if (book.sizeBytes >= pastOrdersBytesMax) return false
+    return this.#isMember(peer, Math.max(epoch - 1, firstValidEpochOf(chain)))
+  }
+
   #add(order: Order): boolean {
     const { book, overlay, timers } = this.#deps
     if (!book.add(order)) return false
@@ -106,6 +134,7 @@ export class OrderSync {
     const peers = overlay.peers()
     this.#asked.clear()
     this.#servedBytes.clear()
+    this.#peersAtIntervalStart = new Set(peers)
     this.#silentIntervals = new Map(
       peers.map((peer) => [peer, (this.#silentIntervals.get(peer) ?? 0) + 1]),
     )
@@ -153,15 +182,19 @@ export class OrderSync {
   /** Charges bytes to a peer's allowance for this interval. Returns false if that is used up. */
   #charge(peer: NodeId, bytes: number): boolean {
     const allowances = new Map([[peer, peerBytesMax]])
-    if (!this.#isMember(peer)) allowances.set('strangers', strangersBytesMax)
     const served = (key: NodeId) => this.#servedBytes.get(key) ?? 0
+    const isReserved = this.#peersAtIntervalStart.has(peer) && served(peer) < reservedBytes
+    if (!isReserved && !this.#isMember(peer)) allowances.set('strangers', strangersBytesMax)
     for (const [key, bytesMax] of allowances) if (served(key) >= bytesMax) return false
     for (const key of allowances.keys()) this.#servedBytes.set(key, served(key) + bytes)
     return true
   }
 
-  #isMember(peer: NodeId): boolean {
-    const { members } = newestManifestOf(this.#deps.chain()).manifest
-    return members.some(({ nodeKey }) => bytesToHex(nodeKey) === peer)
+  /** Whether the peer is a current member, or has been one since the given epoch. */
+  #isMember(peer: NodeId, sinceEpoch?: number): boolean {
+    return this.#deps
+      .chain()
+      .slice(sinceEpoch ?? -1)
+      .some(({ manifest }) => manifest.members.some(({ nodeKey }) => bytesToHex(nodeKey) === peer))
   }
 }

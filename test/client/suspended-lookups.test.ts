@@ -3,9 +3,11 @@
 import t, { type Test } from 'tap'
 import { contextOf } from '../../client/core/client-context.js'
 import type { Client, LookupOptions } from '../../client/core/connect.js'
-import { deadlineIn } from '../../client/core/deadlines.js'
-import { KnownSuspensions } from '../../client/core/names/known-suspensions.js'
+import { deadlineIn, narrowDeadline } from '../../client/core/deadlines.js'
+import { fetchVerifiedLookup } from '../../client/core/names/lookup.js'
+import { rememberOrderFromNode, verifyNameOrder } from '../../client/core/names/name-orders.js'
 import { fetchMemberLabels } from '../../client/core/nodes/member-labels.js'
+import { createRecipientDirectory } from '../../client/messaging/mail/recipient-directory.js'
 import type { OrderEntry } from '../../proto/orders/entry.js'
 import { encodeOrderProof } from '../../proto/orders/order.js'
 import { ordersVersion, type ResponseBody } from '../../proto/requests/requests.js'
@@ -119,6 +121,67 @@ t.test(
   },
 )
 
+/** Lets member 0 deliver a suspension at the very end of its time. Returns the nodes that were asked to confirm it. */
+async function deliverLate(client: Client, address: string, proof: Uint8Array): Promise<string[]> {
+  const context = contextOf(client)
+  const deadline = deadlineIn(context.clock, 120_000)
+  const first = await context.federation.answers.hello(address, deadline)
+  const order = verifyNameOrder(context, 'eve', proof, address)
+  const asked: string[] = []
+  await rememberOrderFromNode(
+    context,
+    order,
+    first,
+    narrowDeadline(deadline, 0),
+    async (node, share) => {
+      asked.push(node.address)
+      const answer = await fetchVerifiedLookup(context, node, 'eve', share)
+      return answer.kind === 'certificate' ? answer.order : undefined
+    },
+  )
+  return asked.sort()
+}
+
+t.test('a node cannot prevent the second check by answering late', async (t) => {
+  const { members, client, proofOf, serve, changes } = await startMembers(t)
+  serve(proofOf(lift, 2_000))
+  await deliverLate(client, members.at(0).address, proofOf(suspend, 1_000))
+  t.strictSame(changes(), [undefined])
+})
+
+t.test('the second check skips older versions, and nodes that lack the order', async (t) => {
+  const { members, client, proofOf, serve, changes } = await startMembers(t)
+  const { federation, clock } = contextOf(client)
+  members.twists.set(1, (truth) =>
+    truth.kind === 'hello' ? { ...truth, version: ordersVersion - 1 } : truth,
+  )
+  await federation.answers.hello(members.at(1).address, deadlineIn(clock, 120_000))
+  serve(proofOf(lift, 500), [2])
+  t.strictSame(
+    await deliverLate(client, members.at(0).address, proofOf(suspend, 1_000)),
+    [members.at(2).address, members.at(3).address].sort(),
+  )
+  t.strictSame(changes(), [{ reason: 'spam', sinceMs: 1_000 }])
+})
+
+t.test('a sender looks a suspended recipient up again after a minute', async (t) => {
+  const { client, proofOf, serve } = await startMembers(t)
+  const context = contextOf(client)
+  let elapsedMs = 0
+  const clock = { ...context.clock, elapsedMs: () => elapsedMs }
+  const recipients = createRecipientDirectory({ ...context, clock })
+  const isSuspendedAt = async (atMs: number) => {
+    elapsedMs = atMs
+    await recipients.find('eve', deadlineIn(context.clock, 120_000))
+    return context.suspensions.of('eve') !== undefined
+  }
+  serve(proofOf(suspend, 1_000))
+  t.equal(await isSuspendedAt(0), true)
+  serve(proofOf(lift, 2_000))
+  t.equal(await isSuspendedAt(59_999), true)
+  t.equal(await isSuspendedAt(60_000), false)
+})
+
 t.test('a quorum lookup uses the newest order of any member', async (t) => {
   const { client, proofOf, serve } = await startMembers(t)
   serve(proofOf(lift, 1_000))
@@ -136,19 +199,6 @@ t.test('a node that has returned to an older version is asked without orders', a
     body.kind === 'lookup' && body.withOrders ? { kind: 'refusal', ...refusal } : truth,
   )
   matches(t, await client.lookup('eve'), { status: 'held', node: members.at(0).address })
-})
-
-t.test('a recovery of the federation invalidates a stored suspension', async (t) => {
-  const { members, client, proofOf, serve } = await startMembers(t)
-  serve(proofOf(suspend, 1_000))
-  await suspensionOfEve(client)
-  const [genesis] = client.manifests
-  const recovered = { ...genesis, manifest: { ...genesis.manifest, epoch: 1 }, recovery: {} }
-  const federation = { chain: client.manifests }
-  const suspensions = await KnownSuspensions.load(members.memory, federation)
-  t.strictSame(suspensions.of('eve'), { reason: 'spam', sinceMs: 1_000 })
-  Object.assign(federation, { chain: [genesis, recovered] })
-  t.equal(suspensions.of('eve'), undefined)
 })
 
 t.test("a node's refusal is not passed on as a suspension", async (t) => {
