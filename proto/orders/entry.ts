@@ -23,6 +23,7 @@ export const suspensionReasons = [
   'compromised',
 ] as const
 
+/** The reason that the operators give for a suspension. */
 export type SuspensionReason = (typeof suspensionReasons)[number]
 
 export type NameEntry =

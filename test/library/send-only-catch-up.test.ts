@@ -1,6 +1,8 @@
 /** A program that only sends must still read its mailbox once a day, or receipts and group changes expire there. */
 import t from 'tap'
+import { attachContextToClient } from '../../client/core/client-context.js'
 import type { Client } from '../../client/core/connect.js'
+import type { Context } from '../../client/core/context.js'
 import { MessageSender } from '../../client/library/chats/message-sender.js'
 import type { ActiveName } from '../../client/library/messenger/active-name.js'
 
@@ -28,7 +30,9 @@ async function callsWhenLastRead(hoursAgo: number): Promise<string[]> {
     getOrOpenMessaging: async () => ({ readAtMs: Date.now() - hoursAgo * hourMs }),
     waitLimitsFor: () => ({ signals: [signal], timeoutMs: hourMs }),
   }
-  await new MessageSender(activeName as unknown as ActiveName, {} as Client).send('bob', 'Hello')
+  const client = {} as Client
+  attachContextToClient(client, { suspensions: { of: () => undefined } } as unknown as Context)
+  await new MessageSender(activeName as unknown as ActiveName, client).send('bob', 'Hello')
   return calls
 }
 
