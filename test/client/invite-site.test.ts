@@ -124,7 +124,8 @@ t.test('rookery init fetches the invite from the site, and shows what it contain
   })
   const home = join(t.testdir(), 'home')
   const local = ['--mixnet', 'local', '--mixnet-api', `http://${host}`, '--home', home]
-  const ended = await rookery(['init', host, ...local, '--timeout', '2'])
+  // The timeout leaves a busy machine time to load the Nym client and to get the 404.
+  const ended = await rookery(['init', host, ...local, '--timeout', '15'])
   t.equal(ended.exitCode, 5)
   t.match(ended.stderr, new RegExp(`${host} has an invite for federation ${'04'.repeat(32)}`))
   t.match(ended.stderr, /can see who gets the invite/)
