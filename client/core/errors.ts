@@ -1,6 +1,7 @@
 /** Defines the errors of a client. Error codes are stable; error messages may change. */
 
 import { truncateErrorMessage } from '../../proto/basics/truncate.js'
+import { RefusedError } from '../../proto/errors.js'
 import { describeReason, type Reason, reasonFromEnglishText } from '../../proto/reasons.js'
 import type { Refusal } from '../../proto/requests/requests.js'
 import type { Holder, QuorumView } from './names/quorum-view.js'
@@ -147,4 +148,17 @@ export function misbehaviour(
 /** Abbreviates a mixnet address to a prefix that is long enough for a person to tell nodes apart. */
 export function shortAddress(address: string): string {
   return address.length <= 16 ? address : `${address.slice(0, 12)}…`
+}
+
+/**
+ * Runs a validation function of proto/ on user input, and converts its refusal to a ClientError.
+ * @throws ClientError `invalid-input`
+ */
+export function asInvalidInput<Value>(read: () => Value): Value {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof RefusedError) throw new ClientError('invalid-input', error.message)
+    throw error
+  }
 }

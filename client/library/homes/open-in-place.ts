@@ -4,7 +4,7 @@
  */
 import type { FederationInvite } from '../../../proto/invites/invite.js'
 import { type Client, type ConnectOptions, connect } from '../../core/connect.js'
-import { ClientError } from '../../core/errors.js'
+import { asInvalidInput, ClientError } from '../../core/errors.js'
 import { createRookery } from '../create-rookery.js'
 import { createListeners } from '../listeners.js'
 import type { ActiveNameDeps } from '../messenger/active-name.js'
@@ -12,7 +12,7 @@ import { recordProblem } from '../report/problems.js'
 import type { CommonOptions, Rookery } from '../rookery.js'
 import { givenOrStoredInvite, type InviteErrors } from './choose-invite.js'
 import { parseEnteredInvite } from './entered-invite.js'
-import { asInvalidInput, readInvite } from './read-invite.js'
+import { readInvite } from './read-invite.js'
 import type { HomeStorage } from './storage-location.js'
 
 export { readInvite }

@@ -7,7 +7,7 @@ import { type Manifest, manifestAtEpoch } from '../../../proto/members/manifest.
 import { formatPass } from '../../../proto/polls/pass.js'
 import type { PollFile } from '../../../proto/polls/poll-file.js'
 import { type Deadline, remainingMs, sleep } from '../../core/deadlines.js'
-import { ClientError } from '../../core/errors.js'
+import { asInvalidInput, ClientError } from '../../core/errors.js'
 import { buildAndPublishPollFile } from '../../core/polls/create-poll.js'
 import {
   advanceTicketRequest,
@@ -23,7 +23,6 @@ import { expectShowableText } from '../../messaging/content/showable.js'
 import type { PassRow } from '../../messaging/store/rows/poll-rows.js'
 import type { DrawOptions, PassServiceWishes } from './passes.js'
 import {
-  asInvalidInput,
   draftRowKeyOf,
   firstDeviceSigner,
   type PollIdentity,

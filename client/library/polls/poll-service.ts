@@ -10,7 +10,7 @@ import { type PollFile, pollEndMs } from '../../../proto/polls/poll-file.js'
 import { writePollResult } from '../../../proto/polls/result-file.js'
 import type { Context } from '../../core/context.js'
 import { type Deadline, remainingMs, sleep } from '../../core/deadlines.js'
-import { ClientError } from '../../core/errors.js'
+import { asInvalidInput, ClientError } from '../../core/errors.js'
 import { createKeyedMutex } from '../../core/keyed-mutex.js'
 import { assertCanVoteAnonymously } from '../../core/polls/cast-ballot.js'
 import { collectBallots } from '../../core/polls/collect-ballots.js'
@@ -38,7 +38,6 @@ import { pickSendTimeMs } from './own-ballot.js'
 import { toPollCount } from './poll-count.js'
 import type { PollRows } from './poll-rows.js'
 import {
-  asInvalidInput,
   draftRowKeyOf,
   lookUpOwnRegistration,
   type PollIdentity,

@@ -5,7 +5,6 @@
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { utcDayNumberOf } from '../../../proto/basics/days.js'
-import { RefusedError } from '../../../proto/errors.js'
 import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
 import {
   decodePollFile,
@@ -15,7 +14,7 @@ import {
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../../core/context.js'
 import type { Deadline } from '../../core/deadlines.js'
-import { ClientError } from '../../core/errors.js'
+import { asInvalidInput, ClientError } from '../../core/errors.js'
 import { lookup } from '../../core/names/lookup.js'
 import {
   createSignedPollHead,
@@ -133,17 +132,4 @@ export async function lookUpOwnRegistration(
   const found = await lookup(context, name, deadline)
   if (found.status === 'held') return found.certificate.registration
   throw new ClientError('unknown-name', { code: 'name-not-registered', name })
-}
-
-/**
- * Runs a validation function of proto/ on user input, and converts its refusal to a ClientError.
- * @throws ClientError `invalid-input`
- */
-export function asInvalidInput<Value>(read: () => Value): Value {
-  try {
-    return read()
-  } catch (error) {
-    if (error instanceof RefusedError) throw new ClientError('invalid-input', error.message)
-    throw error
-  }
 }
