@@ -1,4 +1,4 @@
-/** What a node checks and signs when its operator approves a recovery. See docs/protocol/recovery.md, "Approving". */
+/** Checks and signs a recovery that the node's operator approves. See docs/protocol/recovery.md, "Approving". */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { signBatch } from '../../proto/decisions/votes.js'
 import {

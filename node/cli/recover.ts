@@ -48,7 +48,7 @@ interface StepResult {
   readonly facts: object
   /** The same for people. */
   readonly lines: readonly string[]
-  /** What to do next. */
+  /** Instructions for the operator's next step. */
   readonly next: readonly string[]
 }
 

@@ -1,5 +1,5 @@
 /**
- * What a running node does about recoveries. It stops voting when it learns that a quorum has recovered the federation
+ * Handles recovery notices. A running node stops voting when it learns that a quorum has recovered the federation
  * without it. After a recovery, it tells the old members that are still missing. See docs/protocol/recovery.md, "Other
  * nodes".
  */

@@ -1,4 +1,4 @@
-/** What a client believes about suspensions and labels, when nodes forge, replay or withhold orders. */
+/** Tests which suspensions and labels a client accepts when nodes forge, replay or withhold orders. */
 
 import t, { type Test } from 'tap'
 import { contextOf } from '../../client/core/client-context.js'

@@ -1,4 +1,4 @@
-/** What the commands print about suspended names and about the labels of members. */
+/** Tests the commands' output for suspended names and for the labels of members. */
 
 import t from 'tap'
 import { openConversationView } from '../../client/tui/conversation-view.js'

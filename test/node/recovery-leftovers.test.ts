@@ -1,4 +1,4 @@
-/** What must not outlast a recovery or an abandoned attempt: voting keys, polls, and the rights of removed members. */
+/** Tests that old voting keys, polls and removed members' rights end with a recovery or an abandoned attempt. */
 import { existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'

@@ -28,7 +28,7 @@ import { nameOfNode, worldStartMs } from './node-identity.js'
 import { fakeEd25519Signer, simulatedSignatures as signatures } from './signatures.js'
 import type { MemberNode } from './world-context.js'
 
-/** What one disk holds. */
+/** The contents of one member's disk. */
 export interface DiskContent {
   readonly chain: ManifestChain
   readonly entries: readonly BaseEntry[]

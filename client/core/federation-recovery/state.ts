@@ -1,5 +1,5 @@
 /**
- * What a client knows about federation recoveries while it is open. Only the decisions are stored: an accepted recovery
+ * Holds an open client's in-memory state of federation recoveries. Only the decisions are stored: an accepted recovery
  * as part of the chain, and an accepted change of a name as its certificate. The other files of this folder are loaded
  * when a recovery is met.
  */

@@ -38,7 +38,7 @@ export interface ConflictingRegistration {
 export interface NameConflict {
   readonly name: string
   /**
-   * What the directory has: no such name (`missing`), another owner key (`other-owner`), an earlier registration
+   * The directory has no such name (`missing`), another owner key (`other-owner`), an earlier registration
    * (`older`), or one that cannot be shown to follow the pinned one (`different`).
    */
   readonly kind: 'missing' | 'other-owner' | 'older' | 'different'
@@ -63,7 +63,7 @@ export type FederationRecoveryEvent =
   /** A quorum of the recovered federation contradicts a pinned registration, which stays in use. */
   | { readonly kind: 'name-conflict'; readonly conflict: NameConflict; readonly sentence: string }
 
-/** What a home knows about recoveries of its federation. */
+/** The accepted and pending recoveries of a home's federation, and the name conflicts that they have caused. */
 export interface FederationRecoveryStatus {
   /** The recoveries that wait for the user's decision. There is more than one only if operators have signed rival records. */
   readonly pending: readonly FederationRecovery[]
