@@ -78,6 +78,7 @@ export async function pollForSuitableGateway(
   signal?: AbortSignal,
 ): Promise<ListedGateway> {
   let reported = ''
+  let doublings = 0
   for (let polls = 0; ; polls++) {
     const reason = await directory.refresh().then(
       () => undefined,
@@ -89,8 +90,10 @@ export async function pollForSuitableGateway(
     if (waitsFor !== reported) onWaiting(waitsFor)
     reported = waitsFor
     const isNetworkStarting = reason === undefined && directory.gateways().length === 0
-    const doublings = isNetworkStarting ? Math.max(0, polls - earlyPolls) : polls
-    await new Promise((resolve) => setTimeout(resolve, retryDelayMs(doublings, pollDelays)))
+    const delayMs = retryDelayMs(doublings, pollDelays)
+    // The early polls do not count, or one incomplete list after them would cause the longest pause.
+    if (!isNetworkStarting || polls >= earlyPolls) doublings += 1
+    await new Promise((resolve) => setTimeout(resolve, delayMs))
     signal?.throwIfAborted()
   }
 }

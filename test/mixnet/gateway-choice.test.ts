@@ -1,4 +1,5 @@
 /** Tests which gateway a client chooses, depending on the gateways that nym-api lists. */
+import { mock } from 'node:test'
 import t from 'tap'
 import { type GatewayCriteria, pollForSuitableGateway } from '../../client/mixnet/gateway-choice.js'
 import { createOutageWatcher } from '../../client/mixnet/gateway-outage.js'
@@ -36,6 +37,31 @@ t.test('an additional client chooses another gateway when the suggested one fail
   t.equal(await choice(api, { suggested: 'near', tried: ['near'] }, 1), 'far', 'it refused')
   api.gateways = ['far']
   t.equal(await choice(api, { suggested: 'near' }), 'far', 'it is not in the list')
+})
+
+t.test('the quick polls of a starting network do not lengthen the pauses after them', async (t) => {
+  const lists = [...Array<string[]>(20).fill([]), ['other'], ['other'], ['other', 'own']]
+  let gateways: { identity: string }[] = []
+  const directory = {
+    async refresh() {
+      gateways = (lists.shift() ?? []).map((identity) => ({ identity }))
+    },
+    gateways: () => gateways,
+    lastListingOfGateway: (key: string) => gateways.find(({ identity }) => identity === key),
+  } as unknown as NetworkDirectory
+  const pausesMs: number[] = []
+  const timer = mock.method(globalThis, 'setTimeout', (run: () => void, ms: number) => {
+    pausesMs.push(ms)
+    queueMicrotask(run)
+  })
+  const found = await pollForSuitableGateway(
+    directory,
+    { registered: 'own', tls: false },
+    0,
+    nobody,
+  ).finally(() => timer.mock.restore())
+  t.equal(found.identity, 'own')
+  t.strictSame(pausesMs, [...Array<number>(21).fill(250), 500])
 })
 
 t.test('a client that needs wss leaves a gateway that no longer offers it', async (t) => {
