@@ -60,7 +60,10 @@ async function startCluster(t: Test, data: StoredData): Promise<ClusterOverview>
   const program = fileURLToPath(repositoryFile('dist/tools/cluster/main.js'))
   await clusterUp(t, program, ['--data', data.path('fed'), '--mean-delay-ms', '0'])
   const status = await askCluster(clusterPaths(data.path('fed')), { ask: 'status' })
-  return status as unknown as ClusterOverview
+  const overview = status as unknown as ClusterOverview
+  const failed = overview.nodes.find(({ state }) => state !== 'running')
+  if (failed) throw new Error(`${failed.name} ${failed.event}\n${readFileSync(failed.log, 'utf8')}`)
+  return overview
 }
 
 async function checkHomes(t: Test, version: StoredVersion, data: StoredData, apiUrl: string) {
