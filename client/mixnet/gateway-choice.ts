@@ -90,9 +90,9 @@ export async function pollForSuitableGateway(
     if (waitsFor !== reported) onWaiting(waitsFor)
     reported = waitsFor
     const isNetworkStarting = reason === undefined && directory.gateways().length === 0
-    const delayMs = retryDelayMs(doublings, pollDelays)
+    const isEarly = isNetworkStarting && polls < earlyPolls
     // The early polls do not count, or one incomplete list after them would cause the longest pause.
-    if (!isNetworkStarting || polls >= earlyPolls) doublings += 1
+    const delayMs = retryDelayMs(isEarly ? 0 : doublings++, pollDelays)
     await new Promise((resolve) => setTimeout(resolve, delayMs))
     signal?.throwIfAborted()
   }

@@ -39,12 +39,14 @@ t.test('an additional client chooses another gateway when the suggested one fail
   t.equal(await choice(api, { suggested: 'near' }), 'far', 'it is not in the list')
 })
 
-t.test('the quick polls of a starting network do not lengthen the pauses after them', async (t) => {
-  const lists = [...Array<string[]>(20).fill([]), ['other'], ['other'], ['other', 'own']]
+/** Waits for the gateway `own` while nym-api gives these answers in turn, and records the pauses between them. */
+async function pollThrough(lists: (string[] | Error)[]) {
   let gateways: { identity: string }[] = []
   const directory = {
     async refresh() {
-      gateways = (lists.shift() ?? []).map((identity) => ({ identity }))
+      const list = lists.shift() ?? []
+      if (list instanceof Error) throw list
+      gateways = list.map((identity) => ({ identity }))
     },
     gateways: () => gateways,
     lastListingOfGateway: (key: string) => gateways.find(({ identity }) => identity === key),
@@ -60,9 +62,24 @@ t.test('the quick polls of a starting network do not lengthen the pauses after t
     0,
     nobody,
   ).finally(() => timer.mock.restore())
+  return { found, pausesMs }
+}
+
+t.test('the quick polls of a starting network do not lengthen the pauses after them', async (t) => {
+  const lists = [...Array<string[]>(20).fill([]), ['other'], ['other'], ['other', 'own']]
+  const { found, pausesMs } = await pollThrough(lists)
   t.equal(found.identity, 'own')
   t.strictSame(pausesMs, [...Array<number>(21).fill(250), 500])
 })
+
+t.test(
+  'a starting network is polled quickly although nym-api was unreachable before',
+  async (t) => {
+    const down = new Error('unreachable')
+    const { pausesMs } = await pollThrough([down, down, down, [], [], ['own']])
+    t.strictSame(pausesMs, [250, 500, 1_000, 250, 250])
+  },
+)
 
 t.test('a client that needs wss leaves a gateway that no longer offers it', async (t) => {
   const api = await startNymApi(t, ['old', 'new', 'plain'])
