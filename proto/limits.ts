@@ -101,6 +101,16 @@ export const orderEntryBytesMax = 512
 export const orderBytesMax = 131_072
 /** Fits the largest entry with its path and the approvals of 64 members. */
 export const orderProofBytesMax = 5_376
+/** Fits the signatures of 64 members. */
+export const checkpointBytesMax = 4_608
+/** Slots have 256 bits, so the tree over them has at most this many hashes on a path beside one fork. */
+export const slotPathMax = 255
+/** Fits two slot proofs whose paths have the greatest length. */
+export const nameProofBytesMax = 34_816
+/** A checkpoint is fresh if its time differs from the reader's own clock by at most this much. */
+export const checkpointFreshMs = 10 * 60_000
+/** A node adds further names to an answer with proofs as long as that fits into this many reply packets. */
+export const provenLookupPackets = 2
 /** Fits a proposal with its claim and the prevotes of its valid round. */
 export const proposalBytesMax = 98_304
 export const epochCloseBytesMax = 256

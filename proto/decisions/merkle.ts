@@ -13,7 +13,8 @@ export function leafHash(domain: Domain, leaf: Uint8Array): Uint8Array {
   return sha256OfParts(leafPrefix, domainSeparationPrefix(domain), leaf)
 }
 
-function innerNodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {
+/** Returns SHA-256(0x01 || left || right). */
+export function innerNodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {
   return sha256OfParts(nodePrefix, left, right)
 }
 

@@ -89,6 +89,8 @@ export type RequestBody =
       readonly more?: readonly string[] | undefined
       /** Asks for the names' suspensions and lifts. The node must support `ordersVersion`. */
       readonly withOrders?: boolean | undefined
+      /** Asks for the orders too, and for a checkpoint with proofs. The node must support `checkpointsVersion`. */
+      readonly withProofs?: boolean | undefined
     }
   | ({
       readonly kind: 'login'
@@ -179,8 +181,10 @@ function requestBodyToWire(body: RequestBody): Omit<wire.Request.$Properties, 'i
       const vouched = voucher && { voucher: encodeVoucher(voucher) }
       return { register: { registration, challenge, signature, ...vouched } }
     }
-    case 'lookup':
-      return { lookup: { names: [body.name, ...(body.more ?? [])], withOrders: !!body.withOrders } }
+    case 'lookup': {
+      const { name, more = [], withOrders = false, withProofs = false } = body
+      return { lookup: { names: [name, ...more], withOrders, withProofs } }
+    }
     case 'login': {
       const contactWords = body.contactTokens && { words: contactTokensToWire(body.contactTokens) }
       return { login: { ...deviceProofToWire(body), ...(contactWords && { contactWords }) } }
@@ -289,8 +293,13 @@ function readRequestBody(message: wire.Request): RequestBody {
     }
   }
   if (message.lookup) {
-    const { names, withOrders } = message.lookup
-    return { kind: 'lookup', ...readLookupNames(names), ...(withOrders && { withOrders }) }
+    const { names, withOrders, withProofs } = message.lookup
+    return {
+      kind: 'lookup',
+      ...readLookupNames(names),
+      ...(withOrders && { withOrders }),
+      ...(withProofs && { withProofs }),
+    }
   }
   if (message.login) {
     const { contactWords } = message.login

@@ -93,8 +93,14 @@ export type LookupOutcome =
        * the request has `withOrders` and the node knows an order about the name.
        */
       readonly order?: Uint8Array | undefined
+      /** The unverified NameProof against the response's checkpoint, which `verifyNameProof` checks. */
+      readonly proof?: Uint8Array | undefined
     }
-  | { readonly outcome: 'absent'; readonly absence: SignedNameAbsence }
+  | {
+      readonly outcome: 'absent'
+      readonly absence: SignedNameAbsence
+      readonly proof?: Uint8Array | undefined
+    }
   /** The node has precommitted the registration with this id, or is locked on it. */
   | { readonly outcome: 'pending'; readonly id: Uint8Array; readonly epoch: number }
 
@@ -143,6 +149,8 @@ export type ResponseBody =
        * none.
        */
       readonly more?: readonly LookupOutcome[] | undefined
+      /** The node's newest checkpoint, unverified, if it has one and the request has `withProofs`. */
+      readonly checkpoint?: Uint8Array | undefined
     } & LookupOutcome)
   | {
       readonly kind: 'login'
@@ -210,6 +218,7 @@ function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties,
         lookup: {
           ...lookupOutcomeToWire(body),
           ...(body.more && { more: body.more.map(lookupOutcomeToWire) }),
+          ...(body.checkpoint && { checkpoint: body.checkpoint }),
         },
       }
     case 'login': {
@@ -262,10 +271,17 @@ function registerOutcomeToWire(body: RegisterOutcome): wire.RegisterAnswer.$Prop
 }
 
 function lookupOutcomeToWire(body: LookupOutcome): wire.LookupOutcome.$Properties {
-  if (body.outcome === 'absent') return { absence: absenceToWire(body.absence) }
   if (body.outcome === 'pending') return { pending: { id: body.id }, epoch: body.epoch }
+  const proof = body.proof && { proof: body.proof }
+  if (body.outcome === 'absent') return { absence: absenceToWire(body.absence), ...proof }
   const { certificate, epoch, settled, order } = body
-  return { certificate: certificateToWire(certificate), epoch, settled, ...(order && { order }) }
+  return {
+    certificate: certificateToWire(certificate),
+    epoch,
+    settled,
+    ...(order && { order }),
+    ...proof,
+  }
 }
 
 /** Extracts the request id from a response that may otherwise be malformed. Returns undefined if no id can be read. */
@@ -390,7 +406,8 @@ function readRegisterOutcome(message: wire.RegisterAnswer.$Properties): Register
 }
 
 function readLookupAnswer(message: wire.LookupAnswer.$Properties): ResponseBody {
-  const first = readLookupOutcome(message)
+  const checkpoint = message.checkpoint?.length ? message.checkpoint : undefined
+  const first = { ...readLookupOutcome(message), ...(checkpoint && { checkpoint }) }
   const more = message.more ?? []
   if (more.length >= lookupNamesMax) {
     throw new RefusedError('malformed', `A Lookup has at most ${lookupNamesMax} outcomes.`)
@@ -403,9 +420,10 @@ function readLookupOutcome(message: wire.LookupOutcome.$Properties): LookupOutco
   const epoch = message.epoch ?? 0
   const settled = message.settled ?? false
   const order = message.order?.length ? message.order : undefined
+  const proof = message.proof?.length ? { proof: message.proof } : undefined
   if (message.certificate) {
     const certificate = readCertificate(message.certificate)
-    return { outcome: 'found', certificate, epoch, settled, ...(order && { order }) }
+    return { outcome: 'found', certificate, epoch, settled, ...(order && { order }), ...proof }
   }
   if (settled || order) {
     throw new RefusedError('malformed', 'Only a certificate comes with `settled` or an order.')
@@ -413,7 +431,8 @@ function readLookupOutcome(message: wire.LookupOutcome.$Properties): LookupOutco
   if (message.absence && epoch !== 0) {
     throw new RefusedError('malformed', 'An absence names its epoch itself.')
   }
-  if (message.absence) return { outcome: 'absent', absence: readAbsence(message.absence) }
+  if (message.absence) return { outcome: 'absent', absence: readAbsence(message.absence), ...proof }
+  if (proof) throw new RefusedError('malformed', 'A pending name has no proof.')
   return { outcome: 'pending', id: readPendingId(message.pending), epoch }
 }
 

@@ -24,6 +24,8 @@ export const ordersVersion = 9
 export const recoveryVersion = 9
 /** From this version on, a push address can come with the keys for which its notifications are encrypted. */
 export const pushKeysVersion = 10
+/** From this version on, a lookup can ask for a checkpoint and for proofs that its answers are complete. */
+export const checkpointsVersion = 11
 /** The versions that a client offers in its Hello. */
 export const helloVersions: readonly number[] = [
   protocolVersion,
@@ -36,4 +38,5 @@ export const helloVersions: readonly number[] = [
   reportsVersion,
   recoveryVersion,
   pushKeysVersion,
+  checkpointsVersion,
 ]

@@ -21,6 +21,7 @@ const domains = [
   'order', // the approvals and the id of an order
   'order-leaf', // an entry of an order
   'recovery', // the approvals and the id of a recovery record
+  'checkpoint', // a member's signature of a checkpoint
   'closing',
   'certified-leaf', // a certified slot in an epoch close, whose wire name is `closing`
   'lock', // the hash of one lock
