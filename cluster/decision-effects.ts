@@ -88,7 +88,7 @@ export class DecisionEffects {
     const key = bytesToHex(slot)
     const value = bytesToHex(id)
     turn.queueCertificateWrite(stored)
-    openSlots.removeDecidedFromMemory(key)
+    openSlots.removeDecidedFromMemory(key, turn)
     voteRecipients.untrackDecidedSlot(key)
     reconciler.onCertified(slot, turn)
     const { onCertified } = this.#deps.driver

@@ -3,7 +3,7 @@
  * and only then sends messages and answers clients. External events are always queued and never change state directly.
  * See CONTRIBUTING.md, "One registration, from the command line to disk".
  */
-import { bytesToHex } from '../proto/basics/bytes.js'
+import { bytesToHex, hexToBytes } from '../proto/basics/bytes.js'
 import { catchRefusal, RefusedError } from '../proto/errors.js'
 import type { ManifestChain } from '../proto/members/manifest.js'
 import type { Voucher } from '../proto/members/voucher.js'
@@ -20,6 +20,7 @@ import type {
   NameContest,
   NameLookupResult,
   NodeId,
+  SigningState,
   TurnWrites,
   VotingKeys,
 } from './ports.js'
@@ -106,6 +107,24 @@ class DriverLoop implements Driver {
     return this.#slotsBeingWritten.has(bytesToHex(slot))
       ? { kind: 'pending', value: id, epoch: known.epoch }
       : known
+  }
+
+  signingState(): SigningState | undefined {
+    const { membership, openSlots } = this.#member
+    const { current } = membership
+    const member = membership.ownMemberIndexIn(current)
+    if (member === undefined || this.#stopped !== undefined || membership.voting !== true)
+      return undefined
+    const signer = membership.ownVotingSignerFor(current)
+    const unstoredSlots = () => [
+      ...openSlots.lockedNameSlots(),
+      ...[...this.#slotsBeingWritten].map((key) => hexToBytes(key)),
+    ]
+    return signer && { epoch: current.epoch, member, signer, unstoredSlots }
+  }
+
+  dateOfSlot(key: Hex): number {
+    return this.#member.openSlots.dates.dateOf(key)
   }
 
   submit(

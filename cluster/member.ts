@@ -219,6 +219,7 @@ export class Member {
     const { federationId } = this.membership
     const key = bytesToHex(manifestSlotId(federationId, next.manifest.epoch))
     this.openSlots.dropFromMemoryAndDisk(key, turn)
+    this.openSlots.dates.clear()
     this.#voteRecipients.clear()
     this.#epochChange.enterNextEpoch(next, turn)
     this.#waitingOwners.answerAllOnceDurable(key, turn, ({ value }) => ({

@@ -4,6 +4,7 @@
  * docs/protocol/peer-wire.md, "Messages".
  */
 
+import type { Checkpoint } from '../proto/checkpoints/checkpoint.js'
 import type { CloseContent, EpochClose } from '../proto/decisions/epoch-close.js'
 import type { Evidence } from '../proto/decisions/evidence.js'
 import type { ProposalOffer } from '../proto/decisions/proposal.js'
@@ -96,6 +97,24 @@ export type PeerMessage =
       readonly after: Uint8Array | undefined
       readonly before: Uint8Array | undefined
       readonly known: readonly Uint8Array[]
+    }
+  /**
+   * A checkpoint with q signatures, a proposal with its proposer's signature, or a vote with its sender's. These and the
+   * next message go to checkpoints/checkpoint-service.ts, not to the driver.
+   */
+  | { readonly kind: 'checkpoint'; readonly checkpoint: Checkpoint }
+  | { readonly kind: 'checkpoint-proposal'; readonly checkpoint: Checkpoint }
+  | { readonly kind: 'checkpoint-vote'; readonly checkpoint: Checkpoint }
+  /** Like `want-ranges` and `ranges`, but about the set that has this digest. */
+  | {
+      readonly kind: 'want-checkpoint-ranges'
+      readonly namesRoot: Uint8Array
+      readonly ranges: RangeMessage
+    }
+  | {
+      readonly kind: 'checkpoint-ranges'
+      readonly namesRoot: Uint8Array
+      readonly ranges: RangeMessage
     }
   | EpochStatusMessage
   /** A node's report about itself, for the operators of its peers. The node handles it, not the driver. */

@@ -370,6 +370,16 @@ export interface NameContest {
   readonly voters: number
 }
 
+/** The state of a member that currently votes, as far as signing a checkpoint depends on it. */
+export interface SigningState {
+  readonly epoch: number
+  /** The member's index in the epoch's manifest. */
+  readonly member: number
+  readonly signer: Signer
+  /** Returns the name slots that the member has precommitted or decided, but that its store may lack. */
+  unstoredSlots(): readonly Uint8Array[]
+}
+
 export interface Driver {
   readonly status: DriverStatus
   /** The same as `status.epochWork`, without the cost of computing the whole status. */
@@ -396,6 +406,13 @@ export interface Driver {
   /** Notifies the driver that a peer has become reachable. */
   connected(peer: NodeId): void
   lookUpName(name: string): NameLookupResult
+  /** Returns undefined unless this member currently votes. */
+  signingState(): SigningState | undefined
+  /**
+   * Returns the time at which this member first precommitted or stored a slot. It is minus infinity for an old slot, and
+   * for one that the member found at startup or inherited from the previous epoch.
+   */
+  dateOfSlot(key: Hex): number
   askStoredTimes(slot: Uint8Array): void
   /** Notifies the driver that `VotingKeys` no longer returns some keys. It casts no vote with them from now on. */
   onVotingKeysRemoved(): void

@@ -3,6 +3,7 @@ import { createReplySender } from './addresses/reply-sender.js'
 import { endUnlistedSessions } from './mixnet/session-expiry.js'
 import type { NodeStores } from './open-stores.js'
 import { startOrders } from './orders/start-orders.js'
+import { startCheckpoints } from './services/checkpoints.js'
 import { buildConsensus, buildInvitationCodeStore } from './services/consensus.js'
 import {
   type OnFault,
@@ -44,12 +45,13 @@ export function buildServices(
   })
   const invitations = buildInvitationCodeStore(shared, names)
   const orders = startOrders(shared, names, (name) => messaging.endSessions(name))
+  const checkpoints = startCheckpoints(shared, names, orders.book)
   const messaging = buildMessaging(shared, names, orders.book)
   const eraser = buildRetirementEraser(shared, messaging, invitations)
   const polls = buildPollService(shared, names, messaging)
   const requests = buildRequestHandling(
     shared,
-    { ...names, invitations, polls, orders: orders.book },
+    { ...names, invitations, polls, checkpoints, orders: orders.book },
     messaging,
     () => ownMixnet.measured,
   )
@@ -60,6 +62,7 @@ export function buildServices(
     ...requests,
     invitations,
     orders,
+    checkpoints,
     eraser,
     polls,
     ownMixnet,

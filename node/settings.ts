@@ -1,5 +1,9 @@
 /** The settings of a running node, with safe defaults. */
 
+import {
+  type CheckpointSettings,
+  defaultCheckpointSettings,
+} from '../cluster/checkpoints/settings.js'
 import type { DriverSettings } from '../cluster/ports.js'
 import { defaultTimeouts } from '../cluster/rules/round-timeouts.js'
 import { type BlobStoreSettings, defaultBlobStoreSettings } from './blobs/settings.js'
@@ -63,6 +67,7 @@ export interface NodeSettings extends ReachabilitySettings, AddressSettings, Epo
   readonly pendingMs: number
   /** The consensus settings. `slotsMax` also limits the number of registrations that wait for a decision. */
   readonly deciding: DriverSettings
+  readonly checkpoints: CheckpointSettings
   readonly cachedNamesMax: number
   readonly mailboxes: MailboxSettings
   readonly shelf: BlobStoreSettings
@@ -101,6 +106,7 @@ export const defaultSettings: NodeSettings = {
     queueMax: 4_096,
     slotsMax: 16_384,
   },
+  checkpoints: defaultCheckpointSettings,
   cachedNamesMax: 10_000,
   mailboxes: defaultMailboxSettings,
   shelf: defaultBlobStoreSettings,

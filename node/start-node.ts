@@ -219,6 +219,7 @@ function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void
   shutdown.add(() => quality.stop())
   shutdown.add(() => deps.proposals.stop())
   shutdown.add(() => deps.orders.stop())
+  shutdown.add(() => deps.checkpoints.stop())
   shutdown.add(() => epochReport.stop())
   shutdown.add(() => messages.close())
   shutdown.add(() => shelf.close())
@@ -380,6 +381,7 @@ async function connectToPeers(
     ownMixnet,
     proposals,
     orders,
+    checkpoints,
   }: Pick<
     NodeDeps,
     | 'driver'
@@ -392,6 +394,7 @@ async function connectToPeers(
     | 'ownMixnet'
     | 'proposals'
     | 'orders'
+    | 'checkpoints'
   >,
   heartbeat: PresenceHeartbeat,
   recovery: RecoveryWatch,
@@ -414,6 +417,7 @@ async function connectToPeers(
     ownMixnet,
     proposals,
     orders,
+    checkpoints,
     federationId: federation.id,
     log: loggers.peers,
   })

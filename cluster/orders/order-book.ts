@@ -120,6 +120,13 @@ export class OrderBook {
     return this.#applied.get(subject)
   }
 
+  /** Returns each name that has been suspended, with the order that applies to it. That may be a lift. */
+  appliedToNames(): { readonly name: string; readonly order: Order }[] {
+    return [...this.#applied.values()].flatMap(({ entry, order }) =>
+      entry.kind === 'label' ? [] : { name: entry.name, order },
+    )
+  }
+
   isSuspended(name: string): boolean {
     return this.appliedTo(name)?.entry.kind === 'suspend'
   }

@@ -166,7 +166,7 @@ function collectAllPairsInto(tree: Tree | undefined, found: CertifiedSlot[]): vo
 
 // ---------------------------------------------------------------- bits and digits
 
-function bitOf(slot: Uint8Array, bit: number): number {
+export function bitOf(slot: Uint8Array, bit: number): number {
   return ((slot[bit >> 3] ?? 0) >> (7 - (bit & 7))) & 1
 }
 

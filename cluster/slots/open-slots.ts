@@ -40,6 +40,7 @@ import type { BatchNumbers } from '../state/batch-numbers.js'
 import type { EvidencePool } from '../state/evidence-pool.js'
 import type { OwnMembership } from '../state/own-membership.js'
 import { toProvenVote, toVoteContent } from '../state/signed-votes.js'
+import { SlotDates } from '../state/slot-dates.js'
 import type { Turn } from '../state/turn.js'
 import type { ClaimTiming } from './claim-timing.js'
 import { OrphanVotes } from './orphan-votes.js'
@@ -65,6 +66,7 @@ export interface OpenSlotsDeps {
 }
 
 export class OpenSlots {
+  readonly dates = new SlotDates()
   readonly #deps: OpenSlotsDeps
   readonly #slots = new Map<Hex, Slot>()
   readonly #orphans = new OrphanVotes()
@@ -117,9 +119,27 @@ export class OpenSlots {
   }
 
   /** Removes a decided slot from memory. On disk, its certificate replaces it. */
-  removeDecidedFromMemory(key: Hex): void {
+  removeDecidedFromMemory(key: Hex, turn: Turn): void {
+    this.#dateIfNew(this.#slots.get(key), key, turn)
     this.#slots.delete(key)
     this.#orphans.discardSlot(key)
+  }
+
+  /** Returns the name slots in which this member has precommitted a value, or has inherited a lock. */
+  lockedNameSlots(): Uint8Array[] {
+    const isLockedName = ({ locked, claims }: Slot) =>
+      locked !== undefined && claims.get(locked.value)?.kind !== 'manifest'
+    return this.all.filter(isLockedName).map(({ slot }) => slot)
+  }
+
+  /**
+   * Dates a slot at its first lock or at its decision. A slot that had a lock keeps its date, or stays without one, since
+   * a certificate may have existed from then on. The slots that a member learns before it votes stay without one too.
+   */
+  #dateIfNew(before: Slot | undefined, key: Hex, turn: Turn): void {
+    if (before?.locked !== undefined) return
+    const { membership } = this.#deps
+    if (membership.epochInfoAt(membership.current.epoch).votes) this.dates.record(key, turn.nowMs)
   }
 
   /** Removes an undecided slot from memory and from disk. */
@@ -146,6 +166,7 @@ export class OpenSlots {
     if (slot === undefined) return
     const { epoch } = slot
     const output = applyInputAndRules(slot, input, this.#buildStepContext(epoch, turn))
+    if (output.slot.locked !== undefined) this.#dateIfNew(slot, key, turn)
     this.#slots.set(key, output.slot)
     if (output.durable || turn.slots.has(key)) turn.queueSlotWrite(output.slot)
     for (const statement of output.casts) turn.casts.push({ key, epoch, statement })

@@ -3,6 +3,7 @@
  * signatures later (slots/signature-checks.ts). See docs/protocol/peer-wire.md, "Messages".
  */
 
+import { decodeCheckpoint, encodeCheckpoint } from '../../proto/checkpoints/checkpoint.js'
 import {
   decodeCanonical,
   encode,
@@ -52,7 +53,7 @@ import { decodeClaim, encodeClaim } from '../../proto/names/claim.js'
 import { decodeOrder, encodeOrder } from '../../proto/orders/order.js'
 import * as wire from '../../proto/wire.js'
 import type { EncodedCertificate, MessageOf, PeerMessage, PolkaMessage } from '../messages.js'
-import { rangesToWire, readRanges } from './ranges.js'
+import { checkpointRangesToWire, rangesToWire, readCheckpointRanges, readRanges } from './ranges.js'
 
 /**
  * A message as it travels: a complete peer message, or one of the parts that together make a large `closing` message.
@@ -126,6 +127,16 @@ function toWire(message: WireMessage): wire.PeerMessage.$Properties {
       const { after = null, before = null, known } = message
       return { wantOrders: { after, before, known: [...known] } }
     }
+    case 'checkpoint':
+      return { checkpoint: encodeCheckpoint(message.checkpoint) }
+    case 'checkpoint-proposal':
+      return { checkpointProposal: encodeCheckpoint(message.checkpoint) }
+    case 'checkpoint-vote':
+      return { checkpointVote: encodeCheckpoint(message.checkpoint) }
+    case 'want-checkpoint-ranges':
+      return { wantCheckpointRanges: checkpointRangesToWire(message) }
+    case 'checkpoint-ranges':
+      return { checkpointRanges: checkpointRangesToWire(message) }
     case 'standing':
       return { standing: { epoch: message.epoch, settled: message.settled } }
     case 'status-report': {
@@ -231,6 +242,26 @@ const readers: Record<Body, (one: wire.PeerMessage) => WireMessage> = {
     notice: decodeApprovalNotice(expectBodyPresent(approvalNotice)),
   }),
   order: ({ order }) => ({ kind: 'order', order: decodeOrder(expectBodyPresent(order)) }),
+  checkpoint: ({ checkpoint }) => ({
+    kind: 'checkpoint',
+    checkpoint: decodeCheckpoint(expectBodyPresent(checkpoint)),
+  }),
+  checkpointProposal: ({ checkpointProposal }) => ({
+    kind: 'checkpoint-proposal',
+    checkpoint: decodeCheckpoint(expectBodyPresent(checkpointProposal)),
+  }),
+  checkpointVote: ({ checkpointVote }) => ({
+    kind: 'checkpoint-vote',
+    checkpoint: decodeCheckpoint(expectBodyPresent(checkpointVote)),
+  }),
+  wantCheckpointRanges: ({ wantCheckpointRanges }) => ({
+    kind: 'want-checkpoint-ranges',
+    ...readCheckpointRanges(wantCheckpointRanges),
+  }),
+  checkpointRanges: ({ checkpointRanges }) => ({
+    kind: 'checkpoint-ranges',
+    ...readCheckpointRanges(checkpointRanges),
+  }),
   ordersDigest: ({ ordersDigest }) => ({
     kind: 'orders-digest',
     count: ordersDigest?.count ?? 0,

@@ -35,6 +35,29 @@ export function readRanges(message: wire.Ranges.$Properties | null | undefined):
   return { ranges: ranges.map(readRange) }
 }
 
+interface CheckpointRanges {
+  readonly namesRoot: Uint8Array
+  readonly ranges: RangeMessage
+}
+
+export function checkpointRangesToWire({
+  namesRoot,
+  ranges,
+}: CheckpointRanges): wire.CheckpointRanges.$Properties {
+  return { namesRoot, ranges: rangesToWire(ranges) }
+}
+
+/** @throws RefusedError `malformed` */
+export function readCheckpointRanges(
+  message: wire.CheckpointRanges.$Properties | null | undefined,
+): CheckpointRanges {
+  const { namesRoot, ranges } = expectPresent(message, 'Checkpoint ranges')
+  return {
+    namesRoot: expectLength(namesRoot ?? new Uint8Array(), hashBytes, 'Names root'),
+    ranges: readRanges(ranges),
+  }
+}
+
 function readRange(range: wire.SlotRange.$Properties): SlotRange {
   const prefix = range.prefix ?? ''
   if (prefix.length > prefixDigitsMax || !/^[0-9a-f]*$/.test(prefix)) {

@@ -24,6 +24,8 @@ export const topics = [
   'vouchers',
   'proposals',
   'orders',
+  // Like `status`, this topic only announces that the node accepts messages by stream.
+  'checkpoints',
 ] as const
 
 /**
@@ -48,6 +50,11 @@ const topicOfKind: Readonly<Record<PeerMessage['kind'], Topic | undefined>> = {
   order: 'orders',
   'orders-digest': undefined,
   'want-orders': undefined,
+  checkpoint: undefined,
+  'checkpoint-proposal': undefined,
+  'checkpoint-vote': undefined,
+  'want-checkpoint-ranges': undefined,
+  'checkpoint-ranges': undefined,
   standing: undefined,
   'status-report': undefined,
   'want-claim': undefined,
@@ -78,4 +85,9 @@ export const requiredSubscriptions: Readonly<Partial<Record<PeerMessage['kind'],
   order: 'orders',
   'orders-digest': 'orders',
   'want-orders': 'orders',
+  checkpoint: 'checkpoints',
+  'checkpoint-proposal': 'checkpoints',
+  'checkpoint-vote': 'checkpoints',
+  'want-checkpoint-ranges': 'checkpoints',
+  'checkpoint-ranges': 'checkpoints',
 }

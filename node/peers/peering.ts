@@ -2,6 +2,11 @@
  * Connects this node to other nodes: opens the libp2p overlay, gives it the nodes to dial, and routes incoming messages
  * to their handlers. The consensus driver exists before the overlay is open, and reaches no peer until then.
  */
+
+import {
+  type CheckpointService,
+  isAboutCheckpoints,
+} from '../../cluster/checkpoints/checkpoint-service.js'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { isAboutOrders, type OrderService } from '../../cluster/orders/order-service.js'
 import type {
@@ -130,6 +135,7 @@ export interface PeeringDeps {
   readonly ownMixnet: Pick<MixnetService, 'take' | 'connected'>
   readonly proposals: Pick<ProposalExchange, 'receive' | 'connected'>
   readonly orders: Pick<OrderService, 'receive' | 'connected'>
+  readonly checkpoints: Pick<CheckpointService, 'receive' | 'connected'>
   readonly recovery: { readonly receiveNotice: NonNullable<OverlayOptions['onRecoveryNotice']> }
   readonly heartbeat: Pick<PresenceHeartbeat, 'greet'>
   readonly relay: Pick<Relay, 'takeFromNode' | 'connected'>
@@ -165,6 +171,7 @@ export async function openOverlayWithHandlers(deps: PeeringDeps): Promise<void> 
       if (message.kind === 'status-report') return deps.reports.record(from, message)
       if (message.kind === 'quality') return verdictOf(deps.quality.take(message.report))
       if (message.kind === 'nym-nodes') return verdictOf(deps.ownMixnet.take(message.list))
+      if (isAboutCheckpoints(message)) return deps.checkpoints.receive(from, message)
       if (isAboutOrders(message)) return deps.orders.receive(from, message)
       if (message.kind === 'approval-notice')
         return verdictOf(deps.proposals.receive(message.notice))
@@ -189,6 +196,7 @@ export async function openOverlayWithHandlers(deps: PeeringDeps): Promise<void> 
     deps.ownMixnet.connected()
     deps.proposals.connected(peer)
     deps.orders.connected(peer)
+    deps.checkpoints.connected(peer)
   }
 }
 

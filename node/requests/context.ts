@@ -1,6 +1,7 @@
 /** The types and helpers that all request handlers share. */
 
 import type { SenderTag } from '../../client/mixnet/transport.js'
+import type { CheckpointService } from '../../cluster/checkpoints/checkpoint-service.js'
 import type { OrderBook } from '../../cluster/orders/order-book.js'
 import type { NameLookupResult, StoredCertificate } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -42,6 +43,7 @@ export interface HandlerDeps {
     certificateAt(name: string, sequence: number): StoredCertificate | undefined
   }
   readonly orders: Pick<OrderBook, 'isSuspended' | 'assertNotSuspended' | 'appliedTo' | 'labelOf'>
+  readonly checkpoints: Pick<CheckpointService, 'newest'>
   readonly ages: Pick<NameAges, 'isOwnedSince'>
   /** Returns what the consensus driver knows about a name. */
   readonly look: (name: string) => NameLookupResult

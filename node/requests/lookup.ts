@@ -2,13 +2,14 @@
  * Handles Lookup, which returns the certificate of a name, and of up to three further names. See
  * docs/protocol/requests.md, "Names".
  *
- * Limits: each further name counts as a request, and the response includes as many as fit into one reply packet.
+ * Limits: each further name counts as a request, and the response includes as many as fit into its reply packets.
  *
  * Refusals: `not-ready`, and `unknown-name` from a mirror.
  */
 
+import type { ServedCheckpoint } from '../../cluster/checkpoints/checkpoint-service.js'
 import { RefusedError } from '../../proto/errors.js'
-import { replyPacketBytes } from '../../proto/limits.js'
+import { provenLookupPackets, replyPacketBytes } from '../../proto/limits.js'
 import { signAbsence } from '../../proto/names/absence.js'
 import {
   encodeResponse,
@@ -20,26 +21,32 @@ import type { Handler, HandlerDeps } from './context.js'
 import { unsettledRetryMs } from './limits.js'
 
 /**
- * Answers the first name, and as many of the further ones, in order, as fit into the same reply packet. The request's
- * second reply block is reserved for retransmitting a lost response. The list ends before the first name that would be
- * refused. The client asks for the rest again, and then learns of the refusal.
+ * Answers the first name, and as many of the further ones, in order, as fit into the same reply packet, or into two if
+ * they come with proofs. The request's last reply block is reserved for retransmitting a lost packet. The list ends before
+ * the first name that would be refused. The client asks for the rest again, and then learns of the refusal.
  */
 export const answerLookup: Handler<'lookup'> = (deps, { requestId }, request) => {
-  const { name, more = [], withOrders } = request
+  const { name, more = [], withProofs } = request
+  const served = withProofs ? deps.checkpoints.newest : undefined
   const lookUp = (one: string): LookupOutcome => {
-    const outcome = lookUpName(deps, requestId, one)
-    if (!withOrders || outcome.outcome !== 'found') return outcome
+    const outcome = lookUpName(deps, requestId, one, served)
+    if (!(request.withOrders || withProofs) || outcome.outcome !== 'found') return outcome
     return { ...outcome, order: deps.orders.appliedTo(one)?.proof() }
   }
-  const first = lookUp(name)
-  let body: ResponseBody = { kind: 'lookup', ...first }
+  const first = {
+    kind: 'lookup',
+    ...lookUp(name),
+    ...(served && { checkpoint: served.encoded }),
+  } as const
+  const bytesMax = replyPacketBytes * (served ? provenLookupPackets : 1)
+  let body: ResponseBody = first
   const answered: LookupOutcome[] = []
   for (const further of more) {
     const outcome = undefinedIfRefused(() => lookUp(further))
     if (outcome === undefined) break
     answered.push(outcome)
-    const longer: ResponseBody = { kind: 'lookup', ...first, more: [...answered] }
-    if (encodeResponse({ requestId, body: longer }).length > replyPacketBytes) break
+    const longer: ResponseBody = { ...first, more: [...answered] }
+    if (encodeResponse({ requestId, body: longer }).length > bytesMax) break
     body = longer
   }
   return body
@@ -56,28 +63,33 @@ function undefinedIfRefused<T>(work: () => T): T | undefined {
 
 /**
  * Looks up one name. If it has no certificate, a member signs an absence, which proves nothing about the other members.
- * A member signs none before it knows all names of the previous epoch. A mirror never does, because anyone can run one.
+ * A member signs none before it knows all names of the previous epoch. Anyone can run a mirror, so a mirror
+ * signs one only together with a proof against a checkpoint.
  * @throws RefusedError `not-ready`, and `unknown-name` from a mirror
  */
 function lookUpName(
   { federation, look }: HandlerDeps,
   requestId: Uint8Array,
   name: string,
+  served: ServedCheckpoint | undefined,
 ): LookupOutcome {
   const known = look(name)
   switch (known.kind) {
     case 'certificate': {
       const { certificate, settled, epoch } = known
-      return { outcome: 'found', certificate, epoch, settled }
+      const proof = served?.prove(name, certificate.registration.sequence)
+      return { outcome: 'found', certificate, epoch, settled, ...(proof && { proof }) }
     }
     case 'pending':
       return { outcome: 'pending', id: known.value, epoch: known.epoch }
     case 'absent': {
       const { id: federationId, nodeKey } = federation
-      if (ownMemberEntry(federation) === undefined) throw unknownToMirrorError(name)
+      const proof = served?.prove(name, undefined)
+      if (proof === undefined && ownMemberEntry(federation) === undefined)
+        throw unknownToMirrorError(name)
       const content = { federationId, epoch: known.epoch, name, requestId }
       const absence = signAbsence({ ...content, nodeKey: nodeKey.publicKey }, nodeKey)
-      return { outcome: 'absent', absence }
+      return { outcome: 'absent', absence, ...(proof && { proof }) }
     }
     case 'unsettled':
       throw new RefusedError(

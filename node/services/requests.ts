@@ -55,7 +55,7 @@ export function buildOwnMixnet(
 /** Builds the request handlers, and the mixnet addresses at which requests arrive. */
 export function buildRequestHandling(
   shared: SharedContext,
-  names: ConsensusServices & Pick<HandlerDeps, 'invitations' | 'polls' | 'orders'>,
+  names: ConsensusServices & Pick<HandlerDeps, 'invitations' | 'polls' | 'orders' | 'checkpoints'>,
   messaging: MessagingServices,
   nymNodes: () => readonly MeasuredNode[],
 ) {
@@ -140,8 +140,9 @@ function createFrameHandler(
     invitations,
     polls,
     orders,
+    checkpoints,
     ages,
-  }: ConsensusServices & Pick<HandlerDeps, 'invitations' | 'polls' | 'orders'>,
+  }: ConsensusServices & Pick<HandlerDeps, 'invitations' | 'polls' | 'orders' | 'checkpoints'>,
   { routes, messages, shelf, rings, nymchat }: MessagingServices,
   { undecided, entrance }: Pick<HandlerDeps, 'undecided'> & { entrance: () => MixnetEndpoint },
 ): FrameHandler {
@@ -157,6 +158,7 @@ function createFrameHandler(
     invitations,
     polls,
     orders,
+    checkpoints,
     onFault,
     get entrance() {
       return entrance()

@@ -2,6 +2,7 @@
  * An in-memory binary tree with the count and digest of every range of slots. Ranges are read and hashed only on
  * demand.
  */
+import type { SlotTable } from '../../cluster/checkpoints/frozen-set.js'
 import { emptySummary, type RangeSummary } from '../../cluster/rules/range-set.js'
 import { hashBytes } from '../../proto/limits.js'
 import { StoreFault } from './fault.js'
@@ -99,6 +100,24 @@ export class DigestTree {
     return { count, digest: Uint8Array.from(this.#storedDigestView(node)) }
   }
 
+  /** Copies the levels of the tree down to `bitsMax`, but none below the ranges stored on disk, which may be unread. */
+  copyTopLevels(bitsMax: number): Pick<SlotTable, 'bits' | 'summaryOf'> {
+    const bits = Math.min(bitsMax, storedBits)
+    const nodes = 2 * 2 ** bits
+    this.#recomputeDigestIfNeeded(1)
+    const counts = this.#counts.slice(0, nodes)
+    const digests = new Uint8Array(this.#digests.subarray(0, nodes * hashBytes))
+    return {
+      bits,
+      summaryOf(node) {
+        const count = counts[node] ?? 0
+        return count === 0
+          ? emptySummary
+          : { count, digest: digests.slice(node * hashBytes, (node + 1) * hashBytes) }
+      },
+    }
+  }
+
   #storedDigestView(node: number): Buffer {
     return this.#digests.subarray(node * hashBytes, (node + 1) * hashBytes)
   }
@@ -106,7 +125,7 @@ export class DigestTree {
   #recomputeDigestIfNeeded(node: number): void {
     if (this.#states[node] === known) return
     if (node >= 2 ** this.#bucketBits) {
-      const { count, digest } = this.#readBucket(...this.#firstAndLastSlotOfBucket(node))
+      const { count, digest } = this.#readBucket(...firstAndLastSlotOf(node, this.#bucketBits))
       this.#counts[node] = count
       this.#digests.set(digest, node * hashBytes)
     } else {
@@ -126,16 +145,6 @@ export class DigestTree {
         this.#digests.set(this.#storedDigestView(ofLeft > 0 ? left : left + 1), node * hashBytes)
     }
     this.#states[node] = known
-  }
-
-  /** Returns the first and the last slot that a bucket can contain. */
-  #firstAndLastSlotOfBucket(bucket: number): [Uint8Array, Uint8Array] {
-    const width = 2 ** (24 - this.#bucketBits)
-    const first = (bucket - 2 ** this.#bucketBits) * width
-    const [from, to] = [Buffer.alloc(hashBytes), Buffer.alloc(hashBytes, 0xff)]
-    from.writeUIntBE(first, 0, 3)
-    to.writeUIntBE(first + width - 1, 0, 3)
-    return [from, to]
   }
 
   /** Encodes the non-empty ranges with this first byte as a row for the database. */
@@ -210,4 +219,14 @@ export class DigestTree {
       }
     }
   }
+}
+
+/** Returns the first and the last slot that a node can contain, if it lies `bits` levels below the root. */
+export function firstAndLastSlotOf(node: number, bits: number): [Uint8Array, Uint8Array] {
+  const width = 2 ** (24 - bits)
+  const first = (node - 2 ** bits) * width
+  const [from, to] = [Buffer.alloc(hashBytes), Buffer.alloc(hashBytes, 0xff)]
+  from.writeUIntBE(first, 0, 3)
+  to.writeUIntBE(first + width - 1, 0, 3)
+  return [from, to]
 }

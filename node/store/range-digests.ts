@@ -14,11 +14,18 @@
  * read once.
  */
 import type Database from 'better-sqlite3'
+import { type SlotTable, tableBitsFor } from '../../cluster/checkpoints/frozen-set.js'
 import type { RangePrefix, RangeSet } from '../../cluster/rules/range-set.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { hashBytes } from '../../proto/limits.js'
-import { DigestTree, rangesPerRow, storedBits, storedCount } from './digest-tree.js'
-import { StoreFault } from './fault.js'
+import {
+  DigestTree,
+  firstAndLastSlotOf,
+  rangesPerRow,
+  storedBits,
+  storedCount,
+} from './digest-tree.js'
+import { StoreFault, withStoreFault } from './fault.js'
 import { hasTable } from './migrations.js'
 import { countAndDigestOfSlots, splitSlotPairs } from './range-hashes.js'
 
@@ -43,6 +50,8 @@ export interface RangeDigests extends RangeSet {
   add(slots: readonly Uint8Array[]): void
   /** Hashes the stale ranges of up to `firstBytesMax` first bytes, and returns whether everything is up to date. */
   advance(firstBytesMax: number): boolean
+  /** Returns the certified slots as they are now. It copies the tree, and reads buckets from the database on demand. */
+  snapshot(): SlotTable
   /**
    * Saves the digests of the buckets in a transaction of its own, so that the next start reads no names. Skipping this
    * loses nothing.
@@ -65,6 +74,14 @@ export function openRangeDigests(
       'SELECT hex(slot) || hex(id) FROM certificates WHERE slot BETWEEN ? AND ? ORDER BY slot',
     )
     .pluck()
+  // Certificates are never deleted, so those of a snapshot are the rows up to the last one that it had.
+  const pairsUpToRow = database
+    .prepare<[Uint8Array, Uint8Array, number], string>(
+      `SELECT hex(slot) || hex(id) FROM certificates INDEXED BY certificates_by_slot
+       WHERE slot BETWEEN ? AND ? AND rowid <= ? ORDER BY slot`,
+    )
+    .pluck()
+  const lastRow = database.prepare<[], number | null>('SELECT max(rowid) FROM certificates').pluck()
   const stored = hasTable(database, 'range_digests') ? prepareDigestStatements(database) : undefined
   const tree = new DigestTree(bucketNamesMax, (from, to) =>
     countAndDigestOfSlots(certifiedSlotsBetween(from, to)),
@@ -146,6 +163,16 @@ export function openRangeDigests(
       }
       tree.countAndDigestOf(1)
       return true
+    },
+    snapshot() {
+      const levels = tree.copyTopLevels(tableBitsFor(count))
+      const rowMax = lastRow.get() ?? 0
+      const pairsOf = (bucket: number) =>
+        withStoreFault('Certified slots cannot be read', () => {
+          const rows = pairsUpToRow.all(...firstAndLastSlotOf(bucket, levels.bits), rowMax)
+          return splitSlotPairs(Buffer.from(rows.join(''), 'hex'))
+        })
+      return { ...levels, pairsOf, summarise: countAndDigestOfSlots }
     },
     leave() {
       if (stored === undefined || !tree.isSplit || changedSinceStart.size === 0) return

@@ -1,6 +1,8 @@
 /** The node's database of names: manifests, certificates, and the consensus state that a member must never forget. */
 import type Database from 'better-sqlite3'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
+import type { SlotTable } from '../../cluster/checkpoints/frozen-set.js'
+import type { CheckpointStore } from '../../cluster/checkpoints/own-sets.js'
 import type { EncodedCertificate } from '../../cluster/messages.js'
 import type {
   BatchNumber,
@@ -50,7 +52,7 @@ export interface StoreOptions {
 }
 
 /** The database of names. Every method may throw a StoreFault, after which the store must not be used. */
-export interface NameStore extends MemberStore {
+export interface NameStore extends MemberStore, CheckpointStore {
   /** Returns whether a registration with this id is certified, under any name. It scans all certificates. */
   hasCertified(registrationId: Uint8Array): boolean
   /** Returns the ids of all certified registrations of a name. */
@@ -242,6 +244,10 @@ class SqliteStore implements NameStore {
       summary: (prefix) => withStoreFault(what, () => ranges().summary(prefix)),
       pairs: (prefix) => withStoreFault(what, () => ranges().pairs(prefix)),
     }
+  }
+
+  snapshot(): SlotTable {
+    return withStoreFault('Digests cannot be computed', () => this.#ranges.snapshot())
   }
 
   certifiedIdOfSlot(slot: Uint8Array): Uint8Array | undefined {

@@ -69,6 +69,13 @@ export function describeMessage(message: PeerMessage): string {
       return `digest of ${message.count} orders`
     case 'want-orders':
       return `want orders except ${message.known.length}`
+    case 'checkpoint':
+    case 'checkpoint-proposal':
+    case 'checkpoint-vote':
+      return `${message.kind} of ${shortId(message.checkpoint.namesRoot)} at ${message.checkpoint.timeMs}`
+    case 'want-checkpoint-ranges':
+    case 'checkpoint-ranges':
+      return `${message.kind} of ${shortId(message.namesRoot)}`
     case 'voucher': {
       const { nodeKey, number, registrationId } = message.voucher
       return `voucher ${number} of ${shortId(nodeKey)} for ${shortId(registrationId)}`

@@ -1,0 +1,55 @@
+/** Snapshots of this node's certified slots and of its orders about names. */
+import { equalBytes } from '../../proto/basics/bytes.js'
+import { orderLeafOf } from '../../proto/checkpoints/name-proof.js'
+import type { OrderBook } from '../orders/order-book.js'
+import type { MemberStore } from '../ports.js'
+import { FrozenSet, type SlotTable } from './frozen-set.js'
+import { orderSetsKept } from './settings.js'
+
+export interface CheckpointStore extends Pick<MemberStore, 'rangeSet' | 'certifiedIdOfSlot'> {
+  /** Returns the certified slots as they are now. Later commits do not change the table. */
+  snapshot(): SlotTable
+}
+
+export interface OwnSetsDeps {
+  readonly store: CheckpointStore
+  readonly orders: Pick<OrderBook, 'digest' | 'appliedToNames'>
+}
+
+export class OwnSets {
+  readonly #deps: OwnSetsDeps
+  #names: FrozenSet | undefined
+  #orders: { readonly bookDigest: Uint8Array; readonly set: FrozenSet } | undefined
+  /** The recent sets of orders, newest first. */
+  #orderSets: readonly FrozenSet[] = []
+
+  constructor(deps: OwnSetsDeps) {
+    this.#deps = deps
+  }
+
+  /** Returns the certified slots. They are never deleted, so the last snapshot is valid while their number is the same. */
+  names(): FrozenSet {
+    const { store } = this.#deps
+    if (this.#names?.count !== store.rangeSet().count) this.#names = new FrozenSet(store.snapshot())
+    return this.#names
+  }
+
+  /** Returns the orders that apply to names now. */
+  orders(): FrozenSet {
+    const { orders } = this.#deps
+    if (this.#orders && equalBytes(this.#orders.bookDigest, orders.digest)) return this.#orders.set
+    const set = FrozenSet.of(
+      orders
+        .appliedToNames()
+        .map(({ name, order }) => orderLeafOf(order.federationId, name, order)),
+    )
+    this.#orders = { bookDigest: orders.digest, set }
+    this.#orderSets = [set, ...this.#orderSets].slice(0, orderSetsKept)
+    return set
+  }
+
+  /** Returns the current or a recent set of orders with this digest, if there is one. */
+  ordersWithRoot(root: Uint8Array): FrozenSet | undefined {
+    return [this.orders(), ...this.#orderSets].find((set) => equalBytes(set.root, root))
+  }
+}
