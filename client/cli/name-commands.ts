@@ -13,13 +13,11 @@ import { exclusiveAccessError, runLocallyOrRemotely } from '../rpc/connection/lo
 import type { HomeCalls } from '../rpc/home-calls.js'
 import type { ResultOf } from '../rpc/server/methods.js'
 import { formatRecoveryStatus } from '../tui/text/federation-recovery.js'
-import { formatSuspension } from '../tui/text/suspension-lines.js'
 import { formatLabelValueTable } from '../tui/text/table.js'
 import type { CommandContext } from './command-context.js'
 import { confirmRetirement } from './confirm-retirement.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { formatNodeTable, missingMemberLines } from './format-nodes.js'
-import { formatQuorumAgreement } from './format-quorum.js'
 import { formatCertificateTable } from './format-results.js'
 import { withHomeCalls } from './home-calls.js'
 import { fetchInvite, parseInviteUrl } from './invite-site.js'
@@ -30,6 +28,7 @@ import {
 } from './inviter.js'
 import { siteTimeoutMsMax } from './limits.js'
 import { withConnectedClient } from './open-home.js'
+import { printLookupResult } from './print-lookup.js'
 import { publicNameNotice } from './public-name-notice.js'
 import { addHomeOption } from './suggested-commands.js'
 
@@ -225,61 +224,6 @@ export function lookUpAndPrintName(
     context.feedback.done()
     return printLookupResult(context, found, { ms, connectMs: roundToTenth(calls.connectMs) })
   })
-}
-
-function printLookupResult(
-  context: CommandContext,
-  { nameFault, ...found }: ResultOf<'lookup'>,
-  times: { readonly ms: number; readonly connectMs: number },
-): ExitCode {
-  const { status, name, quorum } = found
-  const data = { ok: status === 'held', ...found, ...times }
-  if (status === 'pending') {
-    const quorumLines = quorum
-      ? formatLabelValueTable([['members', formatQuorumAgreement(quorum)]])
-      : []
-    context.print(data, [
-      `'${name}' is being registered right now. Try again in a moment.`,
-      ...quorumLines,
-    ])
-    return exitCodes.timeout
-  }
-  if (status === 'absent') {
-    context.print(data, formatNameNotRegistered(found))
-    if (nameFault !== undefined) {
-      context.feedback.show(`Nobody can register this name in this federation: ${nameFault}`)
-    }
-    return exitCodes.notFound
-  }
-  const lines = formatCertificateTable(found, quorum)
-  if (found.suspension) {
-    lines.push(`'${name}' is suspended by the operators ${formatSuspension(found.suspension)}.`)
-  }
-  const isUndecided = found.pinned === 'conflict' || found.pinned === 'recovery-pending'
-  if (isUndecided) {
-    const warning = `Warning: this is the registration that this device knew before the federation's recovery. Review it: rookery federation show ${name}`
-    context.feedback.show(addHomeOption(warning, context.options.typedHome))
-  } else if (!found.settled) {
-    context.feedback.show('Warning: no node is up to date. This registration may be outdated.')
-  }
-  if (status === 'held') context.print(data, lines)
-  else context.print(data, [...lines, `'${name}' is retired. Nobody has it now.`])
-  if (isUndecided) return exitCodes.undecided
-  return status === 'held' ? exitCodes.ok : exitCodes.notFound
-}
-
-type Absent = Extract<ResultOf<'lookup'>, { readonly status: 'absent' }>
-
-function formatNameNotRegistered({ name, epoch, quorum }: Omit<Absent, 'nameFault'>): string[] {
-  if (quorum !== undefined) {
-    const line = `'${name}' is not registered. Each of these members has signed this, and the signatures are valid.`
-    return [line, ...formatLabelValueTable([['members', formatQuorumAgreement(quorum)]])]
-  }
-  const line = `'${name}' is not registered. The node has signed this for epoch ${epoch}, and the signature is valid.`
-  return [
-    line,
-    'A single node could hide a name. To ask a majority of the members, add --assurance quorum.',
-  ]
 }
 
 /** Lists the nodes whose presence is known, and the members for which there is no presence. */
