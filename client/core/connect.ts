@@ -19,6 +19,8 @@ import { ClientError } from './errors.js'
 import type { ClientEvent, Tell } from './events.js'
 import { createKeyedMutex } from './keyed-mutex.js'
 import type { ClaimWishes, NameChangeResult, ServiceWishes } from './names/change-name.js'
+import type { Freshness } from './names/freshness.js'
+import { FreshnessTracker } from './names/freshness-tracker.js'
 import type { FriendInvites } from './names/invite-friends.js'
 import { KnownSuspensions } from './names/known-suspensions.js'
 import { type Assurance, type LookupResult, lookup, normalizeName } from './names/lookup.js'
@@ -77,7 +79,7 @@ export interface ConnectOptions {
   readonly timeoutMs?: number
   /** The time that one node gets to respond before the client tries the next one, in milliseconds. */
   readonly nodeShareMs?: number
-  /** The default assurance of lookups: `one` unless set. */
+  /** The default assurance of lookups, including those for messages: `one` unless set. */
   readonly assurance?: Assurance
   readonly onEvent?: (event: ClientEvent) => void
   /** Aborts the initial connection, up to the first node's response. */
@@ -95,7 +97,8 @@ export interface CallOptions {
 /** The options of a lookup: how many nodes it asks, and how long it may take. */
 export interface LookupOptions extends CallOptions {
   /**
-   * `one` asks a single node. `quorum` asks a quorum of the federation's members, and reports each member's response.
+   * `one` asks a single node, and others only if it cannot prove that its answer is fresh. `quorum` asks a quorum of the
+   * federation's members, and reports each member's response.
    */
   readonly assurance?: Assurance
 }
@@ -114,6 +117,8 @@ export interface Client {
   readonly address: string
   /** The current state of the connection to the mixnet gateway. */
   readonly connection: TransportState
+  /** Whether the latest lookup was confirmed to be up to date. Undefined before the first one. */
+  readonly freshness: Freshness | undefined
   lookup(name: string, options?: LookupOptions): Promise<LookupResult>
   register(name: string, options?: CallOptions & ClaimWishes): Promise<NameChangeResult>
   update(name: string, options: CallOptions & ServiceWishes): Promise<NameChangeResult>
@@ -201,6 +206,8 @@ export async function connect(options: ConnectOptions): Promise<Client> {
     const parts = {
       ...shared,
       suspensions,
+      freshness: await FreshnessTracker.load(shared),
+      assurance,
       federation,
       keys,
       closed,
@@ -230,7 +237,7 @@ export async function connect(options: ConnectOptions): Promise<Client> {
       // If saving fails, the next run detects the unresponsive nodes again.
       await federation.saveUnresponsiveNodes().catch(() => {})
     }
-    return createClient(context, { exchange, until, assurance, close })
+    return createClient(context, { exchange, until, close })
   } catch (error) {
     await exchange.close()
     throw error
@@ -263,14 +270,13 @@ function readInvite(invite: string | FederationInvite): FederationInvite {
 interface ClientDeps {
   readonly exchange: RequestExchange
   readonly until: (call?: CallOptions) => Deadline
-  readonly assurance: Assurance
   readonly close: () => Promise<void>
 }
 
 /** Most runs change no name, so the chat page fetches this code only when it is needed. */
 const loadNameChanges = () => import('./names/change-name.js')
 
-function createClient(context: Context, { exchange, until, assurance, close }: ClientDeps): Client {
+function createClient(context: Context, { exchange, until, close }: ClientDeps): Client {
   const { federation } = context
   // Changes to one name run one at a time. Two concurrent registrations by the same owner would compete with each
   // other.
@@ -286,14 +292,13 @@ function createClient(context: Context, { exchange, until, assurance, close }: C
     get connection() {
       return exchange.state
     },
+    get freshness() {
+      return context.freshness.current
+    },
     lookup: async (text, call = {}) => {
-      const lookupName =
-        (call.assurance ?? assurance) === 'quorum'
-          ? (await import('./federation-recovery/pins.js')).lookupWithQuorumKeepingPins
-          : lookup
       const name = normalizeName(text)
       const deadline = until(call)
-      return context.about(name, deadline, (about) => lookupName(about, name, deadline))
+      return context.about(name, deadline, (about) => lookup(about, name, deadline, call.assurance))
     },
     register: async (text, call = {}) => {
       const name = normalizeName(text)

@@ -3,6 +3,8 @@ import type { Deadline } from './deadlines.js'
 import type { ClientError } from './errors.js'
 import type { Tell } from './events.js'
 import type { PinReason } from './federation-recovery/types.js'
+import type { Assurance } from './names/freshness.js'
+import type { FreshnessTracker } from './names/freshness-tracker.js'
 import type { KnownSuspensions } from './names/known-suspensions.js'
 import type { RecentClaims } from './names/recent-claims.js'
 import type { Federation } from './nodes/federation.js'
@@ -24,6 +26,9 @@ export interface Context {
   readonly tell: Tell
   readonly recentClaims: RecentClaims
   readonly suspensions: KnownSuspensions
+  readonly freshness: FreshnessTracker
+  /** The assurance of every lookup that does not choose its own. */
+  readonly assurance: Assurance
   /** This client's mixnet address. All lanes share it, so a request that contained it would link them. */
   readonly address: string
   /**

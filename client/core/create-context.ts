@@ -28,7 +28,16 @@ export type OpenLane = (
 export interface ContextDeps
   extends Pick<
     Context,
-    'federation' | 'keys' | 'memory' | 'clock' | 'random' | 'tell' | 'closed' | 'suspensions'
+    | 'federation'
+    | 'keys'
+    | 'memory'
+    | 'clock'
+    | 'random'
+    | 'tell'
+    | 'closed'
+    | 'suspensions'
+    | 'freshness'
+    | 'assurance'
   > {
   /** The exchange of the main lane. `unasked` has the listeners for its unsolicited messages. */
   readonly exchange: RequestExchange
@@ -81,6 +90,8 @@ export function createContext(deps: ContextDeps): OpenContext {
     tell,
     recentClaims: new RecentClaims(clock),
     suspensions: deps.suspensions,
+    freshness: deps.freshness,
+    assurance: deps.assurance,
     async about(name, deadline, work) {
       if (await isOwnName(context, name)) return work(context)
       return context.apart(name, deadline, work)

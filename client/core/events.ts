@@ -4,6 +4,7 @@ import type { Certificate } from '../../proto/names/certificate.js'
 import type { Verified } from '../../proto/signatures/signatures.js'
 import type { ClientError } from './errors.js'
 import type { FederationRecoveryEvent } from './federation-recovery/types.js'
+import type { Freshness } from './names/freshness.js'
 import type { Holder } from './names/quorum-view.js'
 import type { Suspension } from './names/suspension.js'
 
@@ -45,6 +46,8 @@ export type ClientEvent =
       readonly name: string
       readonly suspension: Suspension | undefined
     }
+  /** The state or the cause of `Client.freshness` has changed. The first lookup also emits this event. */
+  | { readonly kind: 'freshness-changed'; readonly freshness: Freshness }
   | { readonly kind: 'working'; readonly tried: number; readonly expected: number }
   | { readonly kind: 'stage'; readonly stage: Stage }
   /** A node pushed the certificate of a decided registration, and this client has verified it. */

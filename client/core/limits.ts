@@ -60,6 +60,26 @@ export const quorumSilentRoundsMax = 2
 /** The maximum number of attempts to submit a registration while the node refuses the challenge. */
 export const registrationChallengeAttemptsMax = 3
 
+// Freshness
+
+/** The number of verified checkpoints that are kept. Different nodes may serve consecutive ones at the same time. */
+export const verifiedCheckpointsMax = 4
+
+/** The number of other nodes that are asked for a fresh answer. Asking more would cost as much as asking a quorum. */
+export const fallbackNodesMax = 2
+
+/** How long a failed step of the fallback is skipped, so that an outage does not delay every message. */
+export const fallbackPauseMs = 2 * 60_000
+
+/** How often a client that has never seen a checkpoint asks the members for one. */
+export const checkpointSearchIntervalMs = 24 * 3_600_000
+
+/** The time of the last confirmed answer is saved at most this often, so that lookups rarely write to disk. */
+export const confirmedTimeResaveMs = 10 * 60_000
+
+/** For this long, a node that could not prove its answer is tried after the others. */
+export const demoteAfterOutdatedMs = 10 * 60_000
+
 // Nodes
 
 /**

@@ -7,6 +7,7 @@ import type { Registration } from '../../proto/names/registration.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { createHpkeOpener, type Opener } from './hpke.js'
+import type { CheckpointMemory, CheckpointRecord } from './names/checkpoint-memory.js'
 import type {
   KeptInvitation,
   KeyEntry,
@@ -37,12 +38,13 @@ export function createInMemoryKeys(random: RandomBytes = systemRandom): Keys {
   }
 }
 
-export function createInMemoryStore(): Memory {
+export function createInMemoryStore(): Memory & CheckpointMemory {
   let manifests: readonly CertifiedManifest[] = []
   let nodes: readonly Presence[] = []
   const certificates = new Map<string, Certificate>()
   const drafts = new Map<string, Registration>()
   let orders: readonly StoredNameOrder[] = []
+  let checkpoints: CheckpointRecord | undefined
   let invitation: KeptInvitation | undefined
   return {
     loadManifests: async () => manifests,
@@ -69,6 +71,10 @@ export function createInMemoryStore(): Memory {
     loadNameOrders: async () => orders,
     saveNameOrders: async (stored) => {
       orders = stored
+    },
+    loadCheckpointRecord: async () => checkpoints,
+    saveCheckpointRecord: async (record) => {
+      checkpoints = record
     },
     loadDraft: async (name) => drafts.get(name),
     saveDraft: async (draft) => {

@@ -12,6 +12,7 @@ import {
   decodeSignedRegistration,
   encodeSignedRegistration,
 } from '../../proto/names/registration.js'
+import type { CheckpointMemory } from '../core/names/checkpoint-memory.js'
 import type { KeptInvitation, Memory } from '../core/ports.js'
 import type { HomeDatabase } from './database.js'
 import { HomeError } from './errors.js'
@@ -22,9 +23,10 @@ interface Row {
 
 const silencesKey = 'silences'
 const nameOrdersKey = 'name orders'
+const checkpointsKey = 'checkpoints'
 const invitationKey = 'invitation'
 
-export function createSqliteClientStore(database: HomeDatabase): Memory {
+export function createSqliteClientStore(database: HomeDatabase): Memory & CheckpointMemory {
   const contents = (sql: string, ...parameters: readonly string[]) =>
     database
       .prepare<string[], Row>(sql)
@@ -107,6 +109,10 @@ export function createSqliteClientStore(database: HomeDatabase): Memory {
     loadNameOrders: async () => JSON.parse(setting(nameOrdersKey) ?? '[]'),
     async saveNameOrders(orders) {
       saveSetting(nameOrdersKey, JSON.stringify(orders))
+    },
+    loadCheckpointRecord: async () => JSON.parse(setting(checkpointsKey) ?? '{}'),
+    async saveCheckpointRecord(record) {
+      saveSetting(checkpointsKey, JSON.stringify(record))
     },
     async loadDraft(name) {
       const [bytes] = contents('SELECT content FROM drafts WHERE name = ?', name)

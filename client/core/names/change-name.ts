@@ -359,7 +359,8 @@ function nameStateOf(
   { address: node }: IntroducedNode,
 ): NameState {
   const { name } = certificate.registration
-  const base = { name, node, quorum: undefined, formerHolder: undefined, settled: true }
+  const freshness = { state: 'unconfirmed', cause: 'outdated', sinceMs: undefined } as const
+  const base = { name, node, quorum: undefined, formerHolder: undefined, settled: true, freshness }
   return { ...base, ...lookupFieldsOf(certificate) }
 }
 

@@ -29,11 +29,16 @@ interface WaitingLookup {
   onOver: () => void
 }
 
+/** What a lookup asks for besides the certificate. Older nodes refuse these fields. */
+export interface LookupExtras {
+  readonly withOrders?: boolean | undefined
+  readonly withProofs?: boolean | undefined
+}
+
 /** The lookups for one node. */
 interface NodeQueue {
   readonly address: string
-  /** Whether the requests ask for the names' suspensions, which older nodes refuse. */
-  readonly withOrders: boolean
+  readonly extras: LookupExtras
   /** The calls that are not part of a request yet. */
   waiting: WaitingLookup[]
   requestsInFlight: number
@@ -60,9 +65,10 @@ export class LookupBatcher {
     address: string,
     name: string,
     deadline: Deadline,
-    { withOrders = false } = {},
+    { withOrders, withProofs }: LookupExtras = {},
   ): Promise<NodeResponse> {
-    const queue = this.#queueFor({ address, withOrders })
+    const extras = { ...(withOrders && { withOrders }), ...(withProofs && { withProofs }) }
+    const queue = this.#queueFor(address, extras)
     const { promise, ...settlers } = withSettlers<NodeResponse>()
     // Avoids an unhandled rejection if the caller has stopped waiting.
     promise.catch(() => {})
@@ -89,13 +95,13 @@ export class LookupBatcher {
     }
   }
 
-  #queueFor({ address, withOrders }: Pick<NodeQueue, 'address' | 'withOrders'>): NodeQueue {
-    const key = `${address} ${withOrders}`
+  #queueFor(address: string, extras: LookupExtras): NodeQueue {
+    const key = `${address} ${Object.keys(extras)}`
     const known = this.#queues.get(key)
     if (known !== undefined) return known
     const queue: NodeQueue = {
       address,
-      withOrders,
+      extras,
       waiting: [],
       requestsInFlight: 0,
       cancelTimer: undefined,
@@ -145,8 +151,12 @@ export class LookupBatcher {
     lookups: readonly WaitingLookup[],
   ) {
     const [name = '', ...more] = names
-    const orders = queue.withOrders && { withOrders: true }
-    const body = { kind: 'lookup', name, ...(more.length > 0 && { more }), ...orders } as const
+    const body = {
+      kind: 'lookup',
+      name,
+      ...(more.length > 0 && { more }),
+      ...queue.extras,
+    } as const
     const answered = await this.#exchange.ask(queue.address, body, batchDeadline(lookups))
     if (isBatchUnsupported(answered.body, names)) queue.namesMax = 1
     const responses = splitResponseByName(names, answered, queue)
@@ -203,7 +213,7 @@ function splitResponseByName(
   const { requestId, body } = answered
   if (isBatchUnsupported(body, names)) return new Map()
   if (body.kind !== 'lookup') return new Map(names.slice(0, 1).map((name) => [name, answered]))
-  const { more = [], ...first } = body
+  const { more = [], checkpoint, ...first } = body
   const outcomes: readonly LookupOutcome[] = [first, ...more]
   if (outcomes.length > names.length) {
     const reason = `it gives ${outcomes.length} outcomes to a lookup of ${names.length}.`
@@ -212,7 +222,7 @@ function splitResponseByName(
   return new Map(
     outcomes.flatMap((outcome, i) => {
       const name = names[i]
-      const alone: ResponseBody = { ...outcome, kind: 'lookup' }
+      const alone: ResponseBody = { ...outcome, kind: 'lookup', ...(checkpoint && { checkpoint }) }
       return name === undefined ? [] : [[name, { requestId, body: alone }] as const]
     }),
   )

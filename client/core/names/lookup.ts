@@ -1,4 +1,7 @@
-/** Looks up the owner of a name at a single node. See docs/protocol/names.md, "Certificates". */
+/**
+ * Looks up the owner of a name, normally at a single node. See docs/protocol/names.md, "Certificates", and
+ * docs/protocol/checkpoints.md, "Clients".
+ */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
@@ -13,27 +16,22 @@ import { ClientError, shortAddress } from '../errors.js'
 import type { PinReason } from '../federation-recovery/types.js'
 import { fingerprintOf } from '../fingerprint.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
-import { isRefusedFor } from '../requests/failures.js'
-import type { NameOrder } from './known-suspensions.js'
-import { rememberOrderFromNode, verifyNameOrder } from './name-orders.js'
+import { fetchVerifiedLookup } from './fetch-lookup.js'
+import type { Assurance } from './freshness.js'
+import type { Evidence } from './lookup-proofs.js'
+import { rememberOrderFromNode } from './name-orders.js'
 import { hasPrivateKey } from './own-keys.js'
 import type { Holder, QuorumView } from './quorum-view.js'
 import type { Suspension } from './suspension.js'
 import { assertNotOlder } from './verify-responses.js'
 
-/**
- * How many nodes a lookup asks. With `one`, the node cannot forge a registration, but could withhold one. With
- * `quorum`, the lookup asks as many members as it takes to decide a name, so no registration can be withheld.
- */
-export type Assurance = (typeof assurances)[number]
-/** The values of the option `assurance` of a lookup. */
-export const assurances = ['one', 'quorum'] as const
+export { type Assurance, assurances } from './freshness.js'
 
-interface LookupResultBase {
+interface LookupResultBase extends Evidence {
   readonly name: string
   /** The mixnet address of a node that gave this result. */
   readonly node: string
-  /** The response of each member, if the lookup had the assurance `quorum`. */
+  /** The response of each member, if the lookup has asked a quorum. */
   readonly quorum: QuorumView | undefined
 }
 
@@ -85,10 +83,55 @@ export function normalizeName(text: string): string {
 }
 
 /**
- * Looks up a name at one node after another, until one responds. A certificate from a node that has not settled in its
- * epoch is returned only if no other node gives a better response.
+ * Looks up a name. One request suffices if the node proves that its answer is fresh. Otherwise the lookup falls back to
+ * other nodes, and the result's `freshness` says whether that has helped.
  */
 export async function lookup(
+  context: Context,
+  name: string,
+  deadline: Deadline,
+  assurance: Assurance = context.assurance,
+): Promise<LookupResult> {
+  const lookupName =
+    assurance === 'quorum'
+      ? (await import('../federation-recovery/pins.js')).lookupWithQuorumKeepingPins
+      : lookupWithFallback
+  const found = await lookupName(context, name, deadline)
+  // Undecided names and federation recoveries have notices of their own.
+  const isSpecial = found.status === 'pending' || 'pinned' in found
+  if (!isSpecial) await context.freshness.report(found.freshness)
+  return found
+}
+
+async function lookupWithFallback(
+  context: Context,
+  name: string,
+  deadline: Deadline,
+): Promise<LookupResult> {
+  const { freshness, memory } = context
+  const isNewName = (await memory.loadCertificate(name)) === undefined
+  const first = await lookupAtFirstNode(context, name, deadline).catch((error: unknown) => {
+    if (error instanceof ClientError && error.code === 'outdated') return error
+    throw error
+  })
+  if (!(first instanceof ClientError)) {
+    if (isFinal(first) || !(freshness.expectsCheckpoints || freshness.isSearchDue)) return first
+  }
+  const { confirmLookup } = await import('./lookup-fallback.js')
+  return confirmLookup(context, { name, first, isNewName }, deadline)
+}
+
+/** Whether asking further nodes cannot improve a result. */
+export function isFinal(found: LookupResult): boolean {
+  const isPinned = 'pinned' in found && found.pinned !== 'unconfirmed'
+  return isPinned || found.freshness.state === 'confirmed'
+}
+
+/**
+ * Looks up a name at one node after another, until one responds. In a federation without checkpoints, a certificate from
+ * a node that has not settled in its epoch is returned only if no other node gives a better response.
+ */
+async function lookupAtFirstNode(
   context: Context,
   name: string,
   deadline: Deadline,
@@ -99,13 +142,13 @@ export async function lookup(
     const isSuspended = context.suspensions.of(name) !== undefined
     const federation = isSuspended ? context.federation.inRandomOrder() : context.federation
     return await federation.withNodeFailover(deadline, async (node, nodeDeadline) => {
-      const found = await lookupAtNodeRejectingStale(
-        context,
-        node,
-        name,
-        federation.quickRequestDeadline(nodeDeadline),
-      )
-      if (!isFromUnsettledNode(found)) return withFormerHolder(found, unsettled)
+      const share = federation.quickRequestDeadline(nodeDeadline)
+      const found = await lookupAtNodeRejectingStale(context, node, name, share, {
+        withProofs: true,
+      })
+      // The fallback also asks other nodes, but limits the time that they may take.
+      const hasFallback = context.freshness.expectsCheckpoints && !('pinned' in found)
+      if (hasFallback || !isFromUnsettledNode(found)) return withFormerHolder(found, unsettled)
       // This certificate is at least as new as an earlier one, or `lookupAtNodeRejectingStale` would have thrown `outdated`.
       unsettled = withFormerHolder(found, unsettled)
       throw nodeNotUpToDateError(found)
@@ -138,62 +181,10 @@ function nodeNotUpToDateError({ name, node }: FoundName): ClientError {
   return new ClientError('unsettled', message, { node })
 }
 
-/** One node's verified response about a name, before it is compared with stored certificates. */
-export type NodeLookupResponse =
-  | {
-      readonly kind: 'certificate'
-      readonly certificate: Verified<Certificate>
-      /** Whether the node has settled in the newest epoch that this client knows. */
-      readonly settled: boolean
-      /** The node's newest order about the name, if it has one. */
-      readonly order?: NameOrder | undefined
-    }
-  | { readonly kind: 'absence'; readonly absence: Verified<SignedNameAbsence> }
-  | { readonly kind: 'pending'; readonly id: Uint8Array; readonly epoch: number }
-
-/**
- * Sends a lookup to one node and verifies the response. If the response names an unknown later epoch, fetches that
- * epoch's manifest.
- * @throws ClientError `outdated` for an absence from an earlier epoch, `refused` for an absence signed by a mirror,
- *   `misbehaviour`, and the errors of node requests
- */
-export async function fetchVerifiedLookup(
-  context: Context,
-  { address: node, presence, supportsOrders }: IntroducedNode,
-  name: string,
-  deadline: Deadline,
-): Promise<NodeLookupResponse> {
-  const { federation } = context
-  await federation.answers.assertSameRecoveries(node, deadline)
-  const ask = (withOrders: boolean) =>
-    federation.ask(node, { kind: 'lookup', name, withOrders }, deadline)
-  const { requestId, body } = await ask(supportsOrders).catch((error: unknown) => {
-    // The node may have returned to an older version since its Hello.
-    if (supportsOrders && isRefusedFor(error, 'malformed')) return ask(false)
-    throw error
-  })
-  if (body.outcome === 'absent') {
-    const question = { name, requestId, nodeKey: presence.nodeKey, node }
-    const absence = await federation.answers.verifyAbsence(question, body.absence, deadline)
-    return { kind: 'absence', absence }
-  }
-  const { epoch } = body
-  await federation.answers.fetchManifestsUpToEpoch(epoch, node, deadline)
-  if (body.outcome === 'pending') return { kind: 'pending', id: body.id, epoch }
-  const certificate = await federation.answers.openCertificate(
-    name,
-    body.certificate,
-    node,
-    deadline,
-  )
-  const settled = body.settled && epoch === federation.newest.epoch
-  const order = body.order && verifyNameOrder(context, name, body.order, node)
-  return { kind: 'certificate', certificate, settled, order }
-}
-
 /**
  * Looks up a name at one node, and rejects a response that is older than a certificate that this client has already
  * verified. Around a federation recovery, the result may be that certificate, unless `allowsPin` is false.
+ * Without `withProofs` the result is unconfirmed, which suffices where the node or the members check the next request.
  * @throws ClientError `outdated`, `federation-recovery`
  */
 export async function lookupAtNodeRejectingStale(
@@ -201,17 +192,17 @@ export async function lookupAtNodeRejectingStale(
   introduced: IntroducedNode,
   name: string,
   deadline: Deadline,
-  { allowsPin = true } = {},
+  { allowsPin = true, withProofs = false } = {},
 ): Promise<LookupResult> {
   try {
-    return await lookupAtNodeAndStore(context, introduced, name, deadline)
+    return await lookupAtNodeAndStore(context, introduced, name, deadline, { withProofs })
   } catch (error) {
     if (!(error instanceof ClientError && error.details.recovery)) throw error
     const node = introduced.address
     const reason = await context.pinReason(context, { name, node, error, allowsPin }, deadline)
     const pinned = await context.memory.loadCertificate(name)
     if (reason && pinned) return pinnedResult(pinned, node, reason)
-    return lookupAtNodeAndStore(context, introduced, name, deadline)
+    return lookupAtNodeAndStore(context, introduced, name, deadline, { withProofs })
   }
 }
 
@@ -226,6 +217,7 @@ export function pinnedResult(certificate: Certificate, node: string, pinned: Pin
     quorum: undefined,
     formerHolder: undefined,
     settled: false,
+    freshness: { state: 'unconfirmed', cause: 'outdated', sinceMs: undefined },
     pinned,
   }
 }
@@ -250,9 +242,10 @@ async function lookupAtNodeAndStore(
   introduced: IntroducedNode,
   name: string,
   deadline: Deadline,
+  options: { readonly withProofs: boolean },
 ): Promise<LookupResult> {
-  const statement = await fetchVerifiedLookup(context, introduced, name, deadline)
-  const answered = { name, node: introduced.address, quorum: undefined }
+  const statement = await fetchVerifiedLookup(context, introduced, name, deadline, options)
+  const answered = { name, node: introduced.address, quorum: undefined, ...statement.evidence }
   if (statement.kind === 'pending') return { ...answered, status: 'pending', id: statement.id }
   if (statement.kind === 'absence') {
     await assertNoStoredCertificate(context, name, answered.node)
@@ -260,16 +253,19 @@ async function lookupAtNodeAndStore(
   }
   const { certificate, settled } = statement
   const formerHolder = await storeNewestCertificate(context, certificate, answered.node)
-  await rememberOrderFromNode(
-    context,
-    statement.order,
-    introduced,
-    deadline,
-    async (other, share) => {
-      const second = await fetchVerifiedLookup(context, other, name, share)
-      return second.kind === 'certificate' ? second.order : undefined
-    },
-  )
+  // A fresh proof shows that the order has not been replaced, so no second node is needed.
+  if (answered.proof) await context.suspensions.remember([statement.order])
+  else
+    await rememberOrderFromNode(
+      context,
+      statement.order,
+      introduced,
+      deadline,
+      async (other, share) => {
+        const second = await fetchVerifiedLookup(context, other, name, share)
+        return second.kind === 'certificate' ? second.order : undefined
+      },
+    )
   const suspension = context.suspensions.of(name)
   const suspended = suspension && { suspension }
   return { ...answered, ...lookupFieldsOf(certificate), formerHolder, settled, ...suspended }

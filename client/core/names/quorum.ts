@@ -24,14 +24,8 @@ import { ClientError } from '../errors.js'
 import { quorumSilentRoundsMax } from '../limits.js'
 import { discoverMemberAddresses, learnPresencesFromNode } from '../nodes/discover-members.js'
 import { askUntilEnough } from './ask-until-enough.js'
-import {
-  fetchVerifiedLookup,
-  holderOf,
-  type LookupResult,
-  lookupFieldsOf,
-  type NodeLookupResponse,
-  storeNewestCertificate,
-} from './lookup.js'
+import { fetchVerifiedLookup, type NodeLookupResponse } from './fetch-lookup.js'
+import { holderOf, type LookupResult, lookupFieldsOf, storeNewestCertificate } from './lookup.js'
 import {
   countsTowardsQuorum,
   createQuorumView,
@@ -58,6 +52,8 @@ interface MemberResponse {
 interface QuorumLookup {
   readonly name: string
   readonly manifest: Manifest
+  /** When the lookup began, in milliseconds since 1970. */
+  readonly atMs: number
   /** The responses of the members asked so far, by member index. */
   readonly opinions: Map<number, MemberResponse>
 }
@@ -74,7 +70,7 @@ export async function lookupWithQuorum(
 ): Promise<LookupResult> {
   for (;;) {
     const manifest = context.federation.newest
-    const inquiry = { name, manifest, opinions: new Map() }
+    const inquiry = { name, manifest, atMs: context.clock.nowMs(), opinions: new Map() }
     const found = await lookupInEpoch(context, inquiry, deadline)
     if (found !== undefined) return found
   }
@@ -235,6 +231,7 @@ async function resultIfQuorum(
   const quorum = summariseResponses(inquiry, await context.memory.loadCertificate(name))
   const best = highestCertificate(inquiry)
   if (quorum.agreeing < quorum.needed) return undefined
+  const freshness = { state: 'confirmed', by: 'quorum', atMs: inquiry.atMs } as const
   if (best !== undefined) {
     const { node, certificate } = best
     try {
@@ -245,7 +242,7 @@ async function resultIfQuorum(
       )
       const suspension = context.suspensions.of(name)
       const fields = { ...lookupFieldsOf(certificate), ...(suspension && { suspension }) }
-      return { name, node, quorum, ...fields, formerHolder, settled: true }
+      return { name, node, quorum, ...fields, formerHolder, settled: true, freshness }
     } catch (error) {
       // A concurrent call has just verified a newer certificate, so these members lag behind.
       if (error instanceof ClientError && error.code === 'outdated') return undefined
@@ -254,7 +251,7 @@ async function resultIfQuorum(
   }
   for (const { statement, node = '' } of inquiry.opinions.values()) {
     if (statement?.kind !== 'absence') continue
-    return { name, node, quorum, status: 'absent', absence: statement.absence }
+    return { name, node, quorum, status: 'absent', absence: statement.absence, freshness }
   }
   return undefined
 }
@@ -322,7 +319,13 @@ async function finishWithoutQuorum(context: Context, inquiry: QuorumLookup): Pro
   )
   const [pending] = voting
   if (pending !== undefined && quorum.agreeing + voting.length >= quorum.needed) {
-    return { name, quorum, status: 'pending', ...pending }
+    return {
+      name,
+      quorum,
+      status: 'pending',
+      ...pending,
+      freshness: context.freshness.unconfirmed(),
+    }
   }
   const best = highestCertificate(inquiry)
   const isCurrent = best !== undefined && !hasLowerSequence(best.certificate, stored)

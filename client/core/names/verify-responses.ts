@@ -19,9 +19,9 @@ import type { SignatureVerifier, Verified } from '../../../proto/signatures/sign
 import { ClientError, misbehaviour, shortAddress } from '../errors.js'
 
 /** Runs a check from `proto`, and converts its RefusedError into a `misbehaviour` error that names the node. */
-function blameNodeOnFailure<T>(
+export function blameNodeOnFailure<T>(
   node: string,
-  statement: 'manifest' | 'presence' | 'absence',
+  statement: 'manifest' | 'presence' | 'absence' | 'checkpoint' | 'proof',
   check: () => T,
 ): T {
   try {
@@ -145,18 +145,20 @@ export interface AbsenceRequest {
   /** The key of the node that was asked, from its presence. */
   readonly nodeKey: Uint8Array
   readonly node: string
+  /** The epoch of the fresh checkpoint against which the node has proved the absence, if it has. */
+  readonly provenEpoch?: number | undefined
 }
 
 /**
  * Verifies an absence, the signed statement that a name is not registered. It must be signed by the node that was
- * asked, for this request, in the newest epoch. Only members can confirm that a name is free: a mirror that says so is
- * not lying, but anyone can run a mirror.
+ * asked, for this request, in the newest epoch. Without a fresh proof, only members can confirm that a name is free: a
+ * mirror that says so is not lying, but anyone can run a mirror.
  * @returns Undefined if the absence is from an unknown later epoch. The caller then fetches the manifests and tries
  *   again.
  * @throws ClientError `misbehaviour` (absence), `outdated`, `refused` (not a member)
  */
 export function verifyAbsenceFor(
-  { name, requestId, nodeKey, node }: AbsenceRequest,
+  { name, requestId, nodeKey, node, provenEpoch }: AbsenceRequest,
   absence: SignedNameAbsence,
   chain: ManifestChain,
   signatures: SignatureVerifier,
@@ -172,7 +174,7 @@ export function verifyAbsenceFor(
     const message = `The node says that '${name}' is free, but only for epoch ${absence.epoch}.`
     throw new ClientError('outdated', message, { node })
   }
-  if (!isMemberInEpoch(nodeKey, chain, epoch)) {
+  if (provenEpoch !== epoch && !isMemberInEpoch(nodeKey, chain, epoch)) {
     const message = `Node ${shortAddress(node)} is not a member in epoch ${epoch}. Only members can confirm that '${name}' is free.`
     throw new ClientError('refused', message, { node })
   }

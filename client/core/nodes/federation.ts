@@ -213,6 +213,18 @@ export class Federation {
     return address !== undefined && this.#knowledge.introduced.has(address) ? address : undefined
   }
 
+  /** Returns what the node at an address has last said about itself in this run. */
+  introductionOf(address: string): IntroducedNode | undefined {
+    return this.#knowledge.introduced.get(address)
+  }
+
+  /** Prefers a node that has proved its answer to one that could not. */
+  async preferFreshNode(fresh: string, outdated: string): Promise<void> {
+    this.#nodes.markOutdated(outdated)
+    // The main lane must not follow another lane, or the node could link the two.
+    if (!this.#isSeparate) await this.#nodes.moveToFrontAndSave(fresh)
+  }
+
   /** Whether a request to this node has gone unanswered within the last minute. */
   timedOutInLastMinute(nodeKey: Uint8Array): boolean {
     const address = this.addressOf(nodeKey)
@@ -419,9 +431,7 @@ export class Federation {
 
   #requestOnce(address: string, request: RequestBody, deadline: Deadline): Promise<NodeResponse> {
     if (request.kind === 'lookup')
-      return this.#lookups.ask(address, request.name, deadline, {
-        withOrders: !!request.withOrders,
-      })
+      return this.#lookups.ask(address, request.name, deadline, request)
     return this.#options.exchange.ask(address, request, deadline)
   }
 }

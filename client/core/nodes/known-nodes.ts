@@ -6,7 +6,12 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Manifest } from '../../../proto/members/manifest.js'
 import type { Presence, Role } from '../../../proto/members/presence.js'
 import type { ClientError } from '../errors.js'
-import { demoteAfterSilenceMs, knownNodesResaveIntervalMs, skipAfterSilenceMs } from '../limits.js'
+import {
+  demoteAfterOutdatedMs,
+  demoteAfterSilenceMs,
+  knownNodesResaveIntervalMs,
+  skipAfterSilenceMs,
+} from '../limits.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { shuffled } from '../shuffled.js'
 import { mergePresences } from './merge-presences.js'
@@ -28,6 +33,8 @@ export class KnownNodes {
   readonly #silentAtMs = new Map<string, number>()
   /** True if the timeouts have changed since they were last saved. */
   #areSilencesUnsaved = false
+  /** When each node last failed to prove an answer that another node could prove, by the monotonic clock. */
+  readonly #outdatedAtMs = new Map<string, number>()
   #presences: readonly Presence[]
   #preferred: string | undefined
   readonly #distrusted = new Map<string, ClientError>()
@@ -62,7 +69,7 @@ export class KnownNodes {
 
   /**
    * The addresses in the order in which they are tried: the node that succeeded last, discovered members, and the
-   * invite's nodes. Those that recently timed out move to the end of that group. Mirrors come last, since anyone can
+   * invite's nodes. Those that were outdated or timed out move to the end of that group. Mirrors come last, since anyone can
    * run any number of them.
    */
   get addresses(): readonly string[] {
@@ -94,8 +101,16 @@ export class KnownNodes {
   }
 
   #sortUnresponsiveLast(addresses: readonly string[]): readonly string[] {
-    const wasSilent = (address: string) => this.timedOutInLastHour(address)
-    return [...addresses.filter((one) => !wasSilent(one)), ...addresses.filter(wasSilent)]
+    const sinceMs = this.#ports.clock.elapsedMs() - demoteAfterOutdatedMs
+    const rank = (address: string) =>
+      this.timedOutInLastHour(address)
+        ? 2
+        : Number((this.#outdatedAtMs.get(address) ?? sinceMs) > sinceMs)
+    return addresses.toSorted((a, b) => rank(a) - rank(b))
+  }
+
+  markOutdated(address: string): void {
+    this.#outdatedAtMs.set(address, this.#ports.clock.elapsedMs())
   }
 
   /** Whether a request to this node has gone unanswered within the last minute. */

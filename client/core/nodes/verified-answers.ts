@@ -15,6 +15,7 @@ import type { SignedNameAbsence } from '../../../proto/names/absence.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import {
   blobStoreVersion,
+  checkpointsVersion,
   contactTokensVersion,
   helloVersions,
   keySharesVersion,
@@ -74,6 +75,8 @@ export interface IntroducedNode {
   readonly acceptsTokensInLogin: boolean
   /** Whether the node returns suspensions with lookups, and serves the labels of members. */
   readonly supportsOrders: boolean
+  /** Whether a lookup can ask the node for a checkpoint and for proofs. */
+  readonly supportsCheckpoints: boolean
   /** The name that this node announces for reports of abuse. One node's word is not enough: see report-recipient.ts. */
   readonly reportsTo?: string | undefined
 }
@@ -257,6 +260,21 @@ export class VerifiedAnswers {
     if (divergence) throw (await loadRecoveryRules()).divergenceError(divergence, node)
   }
 
+  /**
+   * Checks whether signatures of an epoch have failed because the node has installed a recovery since its Hello, which
+   * replaces our manifest of that epoch.
+   * @throws ClientError as `assertSameRecoveries`
+   */
+  async assertNoNewRecovery(epoch: number, node: string, deadline: Deadline): Promise<void> {
+    if (epoch > 0) await this.hello(node, deadline).catch(() => {})
+    await this.assertSameRecoveries(node, deadline)
+  }
+
+  /** Makes the next operation at a node begin with a new Hello. */
+  forgetIntroduction(address: string): void {
+    this.#knowledge.introduced.delete(address)
+  }
+
   /** Stores and uses a chain whose recovery the user has accepted. Every node then needs a new introduction. */
   async adoptRecoveredChain(chain: ManifestChain): Promise<void> {
     const knowledge = this.#knowledge
@@ -296,6 +314,7 @@ export class VerifiedAnswers {
       hasKeyShares: version >= keySharesVersion,
       acceptsTokensInLogin: version >= quickLoginVersion,
       supportsOrders: version >= ordersVersion,
+      supportsCheckpoints: version >= checkpointsVersion,
       reportsTo,
     }
     this.#knowledge.nodes.markResponsive(address)
@@ -376,9 +395,7 @@ export class VerifiedAnswers {
     try {
       verified = verify()
     } catch (error) {
-      // Since its Hello, the node may have installed a recovery that replaces our manifest of this epoch.
-      if (certificate.epoch > 0) await this.hello(node, deadline).catch(() => {})
-      await this.assertSameRecoveries(node, deadline)
+      await this.assertNoNewRecovery(certificate.epoch, node, deadline)
       throw error
     }
     verified ??= await this.#retryWithNewManifests(verify, node, deadline)

@@ -18,6 +18,7 @@ import {
   decodeSignedRegistration,
   encodeSignedRegistration,
 } from '../../../proto/names/registration.js'
+import type { CheckpointMemory, CheckpointRecord } from '../../core/names/checkpoint-memory.js'
 import type { Memory, StoredNameOrder } from '../../core/ports.js'
 import { portableCipher } from '../../store/portable-sealing.js'
 import { createKeyStore, type SealedKeyEntry } from '../homes/key-store.js'
@@ -130,7 +131,7 @@ interface StoredInvitation {
   readonly shown: readonly Uint8Array[]
 }
 
-function createDirectoryStore(database: PageDatabase): Memory {
+function createDirectoryStore(database: PageDatabase): Memory & CheckpointMemory {
   const load = async <Content>(name: string) =>
     (await readMetadataValue(database, name)) as Content | undefined
   const save = (name: string, content: unknown) =>
@@ -182,6 +183,8 @@ function createDirectoryStore(database: PageDatabase): Memory {
       ),
     loadNameOrders: async () => (await load<StoredNameOrder[]>('name orders')) ?? [],
     saveNameOrders: (orders) => save('name orders', orders),
+    loadCheckpointRecord: () => load<CheckpointRecord>('checkpoints'),
+    saveCheckpointRecord: (record) => save('checkpoints', record),
     async loadDraft(name) {
       const bytes = await load<Uint8Array>(`draft ${name}`)
       return bytes && decodeSignedRegistration(bytes)
