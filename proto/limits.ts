@@ -107,6 +107,8 @@ export const checkpointBytesMax = 4_608
 export const slotPathMax = 255
 /** Fits two slot proofs whose paths have the greatest length. */
 export const nameProofBytesMax = 34_816
+/** The time to verify a chain grows with the square of its length. This is a new epoch every day for eleven years. */
+export const proofFileManifestsMax = 4_096
 /** A checkpoint is fresh if its time differs from the reader's own clock by at most this much. */
 export const checkpointFreshMs = 10 * 60_000
 /** A node adds further names to an answer with proofs as long as that fits into this many reply packets. */

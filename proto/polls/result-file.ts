@@ -9,16 +9,14 @@ import { hasBit, packIndicesIntoBitSet } from '../basics/bits.js'
 import { bytesToHex, compareBytes, equalBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
 import { membersMax } from '../limits.js'
+import { areRecoveriesTrusted, verifyChainFromFile } from '../members/chain-from-file.js'
 import {
   type CertifiedManifest,
   decodeCertifiedManifest,
   encodeCertifiedManifest,
   type Manifest,
-  type ManifestChain,
   newestManifestOf,
-  verifyGenesisAndStartChain,
 } from '../members/manifest.js'
-import { extendChainTrustingRecovery, recoverySignersOf } from '../members/recovery.js'
 import type { SignatureVerifier } from '../signatures/signatures.js'
 import {
   type Ballot,
@@ -176,8 +174,12 @@ export function verifyPollResult(
   recoveryId?: Uint8Array,
 ): Manifest {
   const { manifests, file, lists } = result
-  const chain = verifyManifestChain(manifests, signatures)
-  expectTrustedRecoveries(chain, recoveryId)
+  const chain = verifyChainFromFile(manifests, signatures)
+  if (!areRecoveriesTrusted(chain, recoveryId)) {
+    throw malformedError(
+      'This poll was held by a successor of the federation. To count it, give an invite that names that successor.',
+    )
+  }
   const { manifest } = newestManifestOf(chain)
   verifyPollFile(file, manifest, signatures)
   for (const list of lists) {
@@ -186,34 +188,6 @@ export function verifyPollResult(
     throw new RefusedError('bad-signature', message)
   }
   return manifest
-}
-
-function verifyManifestChain(
-  manifests: readonly CertifiedManifest[],
-  signatures: SignatureVerifier,
-): ManifestChain {
-  const [genesis, ...others] = manifests
-  if (genesis === undefined) throw malformedError('The manifests are missing.')
-  const first = verifyGenesisAndStartChain(genesis, genesis.manifest.federationId, signatures)
-  return others.reduce((chain, next) => extendChainTrustingRecovery(chain, next, signatures), first)
-}
-
-/**
- * Checks that each recovery of a chain is signed by a quorum, or is bound by the one that the reader trusts. Anyone
- * could otherwise append members of their own, and forge a result with the id of a real federation.
- */
-function expectTrustedRecoveries(chain: ManifestChain, recoveryId: Uint8Array | undefined): void {
-  const trustedEpoch = chain.findIndex(
-    ({ recovery }) => recovery && recoveryId && equalBytes(recovery.id, recoveryId),
-  )
-  for (const [epoch, { recovery }] of chain.entries()) {
-    const before = chain[epoch - 1]?.manifest
-    if (recovery === undefined || before === undefined || epoch <= trustedEpoch) continue
-    if (recoverySignersOf(recovery, before).support === 'quorum') continue
-    throw malformedError(
-      'This poll was held by a successor of the federation. To count it, give an invite that names that successor.',
-    )
-  }
 }
 
 export function isBallotListSigned(

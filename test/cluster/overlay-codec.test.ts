@@ -42,7 +42,7 @@ const frameOf = (...said: readonly WireMessage[]) =>
 
 t.test('every message kind survives a round trip', async (t) => {
   const kinds = new Set(Object.values(messages).map(({ kind }) => kind))
-  t.equal(kinds.size, 29, 'there is a sample of every kind')
+  t.equal(kinds.size, 34, 'there is a sample of every kind')
   for (const [name, message] of Object.entries(messages)) {
     const bytes = encodePeerMessage(message)
     const again = decodePeerMessage(bytes)

@@ -16,6 +16,7 @@ import { signQualityReport } from '../../proto/members/quality-report.js'
 import { type Certificate, encodeCertificate } from '../../proto/names/certificate.js'
 import type { Claim } from '../../proto/names/claim.js'
 import {
+  checkpoint,
   codecs,
   cover,
   evidences,
@@ -91,6 +92,8 @@ const notice = signApprovalNotice(
   first.node,
 )
 const order = testOrder(federation, [{ kind: 'suspend', name: 'alice', reason: 'spam' }])
+const signedByOne = { ...checkpoint, signatures: checkpoint.signatures.slice(1, 2) }
+const { namesRoot } = checkpoint
 const prefix = bytesToHex(slot).slice(0, 3)
 
 export const messages: Record<string, WireMessage> = {
@@ -122,6 +125,19 @@ export const messages: Record<string, WireMessage> = {
   order: { kind: 'order', order },
   'orders-digest': { kind: 'orders-digest', count: 1, digest: labelBytes('digest') },
   'want-orders': { kind: 'want-orders', after: undefined, before: value, known: [order.id] },
+  checkpoint: { kind: 'checkpoint', checkpoint },
+  'checkpoint-proposal': { kind: 'checkpoint-proposal', checkpoint: signedByOne },
+  'checkpoint-vote': { kind: 'checkpoint-vote', checkpoint: signedByOne },
+  'want-checkpoint-ranges': {
+    kind: 'want-checkpoint-ranges',
+    namesRoot,
+    ranges: { ranges: [{ kind: 'summary', prefix: '', count: 6, digest: value }] },
+  },
+  'checkpoint-ranges': {
+    kind: 'checkpoint-ranges',
+    namesRoot,
+    ranges: { ranges: [{ kind: 'pairs', prefix: '', pairs: [{ slot, id: value }] }] },
+  },
   standing: { kind: 'standing', epoch: 0, settled: false },
   'standing of a later epoch': { kind: 'standing', epoch: 7, settled: true },
   'status-report': { kind: 'status-report', epoch: 2, voting: 'no-key', names: 7 },

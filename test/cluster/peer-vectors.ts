@@ -48,7 +48,7 @@ export const refusedFrames: Record<string, Uint8Array> = {
     standing,
   ),
   'a message of no kind': frameOf(new Uint8Array()),
-  'a message of a kind that nobody knows': frameOf(Uint8Array.of(0xfa, 1, 0)),
+  'a message of a kind that nobody knows': frameOf(Uint8Array.of(0xfa, 0x7f, 0)),
   'a message of two kinds': frameOf(
     concatBytes(encodePeerMessage({ kind: 'want-certificate', slot: hash }), standing),
   ),
@@ -106,6 +106,11 @@ export const refusedFrames: Record<string, Uint8Array> = {
       ],
     },
   }),
+  'an empty checkpoint': message({ checkpoint: new Uint8Array() }),
+  'checkpoint ranges without a digest': message({
+    wantCheckpointRanges: { ranges: { ranges: [{ prefix: '', pairs: {} }] } },
+  }),
+  'no checkpoint ranges': message({ checkpointRanges: { namesRoot: hash } }),
 }
 
 function encodedClosing(): Uint8Array {

@@ -1,4 +1,6 @@
 import t from 'tap'
+import { decodeCheckpoint, encodeCheckpoint } from '../../proto/checkpoints/checkpoint.js'
+import { decodeNameProof, encodeNameProof } from '../../proto/checkpoints/name-proof.js'
 import {
   encodeCloseContentPart,
   encodeEpochClose,
@@ -285,6 +287,36 @@ t.test('the largest value of each type fits its size limit, and the limit is tig
   t.ok(
     decodeRequest(encodeRequest({ id: labelBytes('id', limits.requestIdBytes), body: openPoll })),
   )
+})
+
+t.test('the largest checkpoint and name proof fit their limits, and a response', async (t) => {
+  const checkpoint = encodeCheckpoint({
+    epoch: uint32Max,
+    timeMs: limits.timeMsMax,
+    namesRoot: hash,
+    ordersRoot: hash,
+    signatures: many(limits.membersMax, (member) => ({ member, signature })),
+  })
+  within(t, 'checkpoint', checkpoint, limits.checkpointBytesMax)
+  t.equal(decodeCheckpoint(checkpoint).signatures.length, limits.membersMax)
+  // The paths are longest if the neighbours differ in the first bit, and both have a sibling at every further one.
+  const proofWithPaths = (length: number) => {
+    const neighbour = { slot: hash, id: hash, path: many(length, () => hash) }
+    return { before: neighbour, after: neighbour, path: [] }
+  }
+  const longest = proofWithPaths(limits.slotPathMax)
+  const proof = encodeNameProof({ nextSlot: longest, order: longest })
+  within(t, 'name proof', proof, limits.nameProofBytesMax)
+  t.strictSame(decodeNameProof(proof).order, longest)
+  const tooLong = { nextSlot: proofWithPaths(limits.slotPathMax + 1), order: undefined }
+  t.throws(() => decodeNameProof(encodeNameProof(tooLong)), /a path has a wrong length/)
+  const order = new Uint8Array(limits.orderProofBytesMax)
+  const found = { outcome: 'found', certificate, epoch: uint32Max, settled: true } as const
+  const response = encodeResponse({
+    requestId: labelBytes('id', limits.requestIdBytes),
+    body: { kind: 'lookup', ...found, order, checkpoint, proof },
+  })
+  t.ok(response.length <= limits.responseBytesMax, `${response.length} bytes`)
 })
 
 function largeManifest(): Uint8Array {

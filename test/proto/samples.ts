@@ -3,6 +3,8 @@
  */
 
 import { compareBytes } from '../../proto/basics/bytes.js'
+import { decodeCheckpoint, encodeCheckpoint } from '../../proto/checkpoints/checkpoint.js'
+import { decodeNameProof, encodeNameProof } from '../../proto/checkpoints/name-proof.js'
 import {
   type CloseContentPart,
   decodeCloseContentPart,
@@ -96,6 +98,7 @@ import {
 import { testOrder } from '../support/orders.js'
 import { testBallot, testPoll } from '../support/polls.js'
 import { recoverFederation } from '../support/recovered-federation.js'
+import { sampleCheckpoint } from './checkpoint-samples.js'
 
 const four = testFederation(4, undefined, 'four')
 const { federationId, members } = four
@@ -268,6 +271,11 @@ const order = testOrder(four, [
   { kind: 'lift', name: 'bob' },
   { kind: 'label', nodeKey: labelBytes('node'), label: 'Library', contact: 'ops@example.org' },
 ])
+const { checkpoint, prove } = sampleCheckpoint(
+  four,
+  [alice, ...['bob', 'carol', 'dave', 'erin'].map((name) => claimName(four, name))],
+  { alice: order, bob: order },
+)
 
 export const requests: Record<string, RequestBody> = {
   hello: { kind: 'hello', versions: [1], knownEpoch: undefined },
@@ -349,6 +357,7 @@ export const requests: Record<string, RequestBody> = {
   lookup: { kind: 'lookup', name: 'alice' },
   'lookup of several': { kind: 'lookup', name: 'alice', more: ['bob', 'carol', 'dave'] },
   'lookup with orders': { kind: 'lookup', name: 'alice', withOrders: true },
+  'lookup with proofs': { kind: 'lookup', name: 'alice', withProofs: true },
   labels: { kind: 'labels', after: labelBytes('node') },
   login: { kind: 'login', ...proofOfDevice, signature: signed.login },
   logout: { kind: 'logout', ...proofOfDevice, signature: signed.logout },
@@ -458,6 +467,26 @@ export const responses: Record<string, ResponseBody> = {
     epoch: 0,
     settled: true,
     order: encodeOrderProof(order, 0),
+  },
+  'outcomes with proofs': {
+    kind: 'lookup',
+    outcome: 'found',
+    certificate,
+    epoch: 0,
+    settled: true,
+    order: encodeOrderProof(order, 0),
+    checkpoint: encodeCheckpoint(checkpoint),
+    proof: prove('alice', 0),
+    more: [
+      { outcome: 'absent', absence, proof: prove('zoe', undefined) },
+      { outcome: 'pending', id: alice.id, epoch: 0 },
+    ],
+  },
+  'checkpoint without a proof': {
+    kind: 'lookup',
+    outcome: 'absent',
+    absence,
+    checkpoint: encodeCheckpoint(checkpoint),
   },
   labels: { kind: 'labels', labels: [encodeOrderProof(order, 2)], more: true },
   login: { kind: 'login', waiting: 3, sessionSeconds: 86_400 },
@@ -604,6 +633,11 @@ export const codecs: Record<string, Codec> = {
     recovery: recoverFederation(four, { nodeKeys: [0, 1, 2], votingKeys: [0, 1] }).entry,
   }),
   order: codec(decodeOrder, encodeOrder, { order }),
+  checkpoint: codec(decodeCheckpoint, encodeCheckpoint, { checkpoint }),
+  nameProof: codec(decodeNameProof, encodeNameProof, {
+    registered: decodeNameProof(prove('alice', 0)),
+    absent: decodeNameProof(prove('zoe', undefined)),
+  }),
   voucher: codec(decodeVoucher, encodeVoucher, { voucher }),
   closing: codec(decodeEpochClose, encodeEpochClose, { closing, empty: emptyClosing }),
   closingPart: codec(decodeCloseContentPart, encodeCloseContentPart, { cover }),
@@ -640,4 +674,5 @@ function isPushed({ kind }: ResponseBody): boolean {
 
 export const federation = four
 export const laterFederation = later
+export { checkpoint }
 export const sampleVotes = { batch, proofs, vote }
