@@ -27,6 +27,7 @@ import { createRateLimitReport } from './requests/rate-limit-report.js'
 import { runReportingFault, type ServiceOptions } from './services/context.js'
 import { finalRepliesTimeoutMs } from './settings.js'
 import { ShutdownSequence, settlesWithin } from './shutdown.js'
+import type { CheckpointWatch } from './status/checkpoint-status.js'
 import { createOperatorHandlers, listAllProposals } from './status/operator-handlers.js'
 import {
   checkNodeHealth,
@@ -36,6 +37,7 @@ import {
   ownStatusReport,
   type StatusDeps,
 } from './status/status.js'
+import { watchCheckpoints } from './status/watch-checkpoints.js'
 import { startNamesRootUpdates } from './store/names-root-updates.js'
 import { openNameStore } from './store/store.js'
 
@@ -124,6 +126,7 @@ async function buildAndStartServices(
     ...data,
     ...parts,
     recovery,
+    checkpointWatch: watchCheckpoints(parts, options),
     life: lifecycle,
     clock,
     faultInjection: steppedClock !== undefined,
@@ -156,7 +159,7 @@ async function buildAndStartServices(
   await connectToPeers(options, data, parts, heartbeat, recovery)
 
   shutdown.add(() => addresses.close())
-  shutdown.add(startMaintenance(options, data, parts, stopNodeOnFault))
+  shutdown.add(startMaintenance(options, data, looked, stopNodeOnFault))
   shutdown.add(async () => {
     lifecycle.state = 'stopping'
     heartbeat.publish()
@@ -238,13 +241,21 @@ function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void
 function startMaintenance(
   { settings, loggers, clock }: NodeOptions,
   { store }: NodeStores,
-  { frameHandler, routes, push, addresses, memberAddresses }: NodeDeps,
+  {
+    frameHandler,
+    routes,
+    push,
+    addresses,
+    memberAddresses,
+    checkpointWatch,
+  }: NodeDeps & { readonly checkpointWatch: CheckpointWatch },
   stopNodeOnFault: (fault: unknown) => void,
 ): () => void {
   const floods = createRateLimitReport(frameHandler.counts, loggers.door)
   const sweeper = setInterval(() => {
     pruneSessionsAndWarnExpiring(routes, push, clock())
     floods.tell()
+    checkpointWatch.record()
     for (const { requestLoop } of addresses.all) requestLoop.trafficInLast24Hours()
     runReportingFault(() => {
       addresses.runPeriodicMaintenance()

@@ -223,13 +223,17 @@ export class Libp2pOverlay implements OpenOverlay {
   }
 
   send(to: NodeId, message: PeerMessage): void {
-    const required = requiredSubscriptions[message.kind]
-    if (required !== undefined && !this.#isSubscribed(required, to)) return
+    if (!this.understands(to, message.kind)) return
     if (message.kind === 'want-cover') {
       this.#table.get(to)?.joiner.ask(message.epoch, message.member)
     }
     for (const outbound of this.#splitIntoOutboundMessages(message))
       this.#streams.send(to, outbound)
+  }
+
+  understands(peer: NodeId, kind: PeerMessage['kind']): boolean {
+    const required = requiredSubscriptions[kind]
+    return required === undefined || this.#isSubscribed(required, peer)
   }
 
   /**

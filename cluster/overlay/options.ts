@@ -121,6 +121,8 @@ export interface OpenOverlay extends Overlay {
   requestPush(to: NodeId, number: Uint8Array): Promise<boolean>
   /** Sends a notice to nodes that have not installed the recovery, without a delivery guarantee. */
   sendRecoveryNotice?(notice: RecoveryNotice, to: readonly KnownNode[]): void
+  /** Returns whether a connected peer's version understands this kind of message. Without this method, all peers do. */
+  understands?(peer: NodeId, kind: PeerMessage['kind']): boolean
   /** The addresses at which this node can be dialled, with their /p2p/ suffix. */
   readonly multiaddrs: readonly string[]
   readonly stats: () => OverlayStats

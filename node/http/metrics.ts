@@ -86,6 +86,14 @@ const metrics: Readonly<Record<string, MetricDefinition>> = {
     help: 'Whether a quorum of members has the same names',
     measure: ({ synced }) => Number(synced),
   },
+  rookery_checkpoint_age_seconds: {
+    help: 'Age of the newest checkpoint, which clients accept up to 600; missing while there is none',
+    measure: ({ checkpoint }) => checkpoint.ageSeconds ?? undefined,
+  },
+  rookery_checkpoint_overdue: {
+    help: 'Whether the node should have a newer checkpoint; 0 just after a start, and until a quorum has upgraded',
+    measure: ({ checkpoint: { state } }) => Number(state === 'late' || state === 'stale'),
+  },
   rookery_member_agrees: {
     help: 'Whether another member has the same names',
     label: 'member',

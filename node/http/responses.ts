@@ -60,6 +60,7 @@ export function statusResponse({
     quorumReason,
     pendingRecovery: status.pendingRecovery?.fingerprint,
     membersVoting,
+    checkpoint: status.checkpoint,
     warnings,
   }
 }

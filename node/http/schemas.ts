@@ -70,6 +70,17 @@ export const Status = registerNamedObjectSchema('Status', 'Status of the node', 
     text('Fingerprint of a recovery that this node has yet to install'),
   ),
   membersVoting: count('Number of members that are known to be able to vote'),
+  checkpoint: Type.Object(
+    {
+      state: Type.Enum(['fresh', 'late', 'stale', 'waiting', 'inactive'], {
+        description: 'Late and stale come with a warning; waiting and inactive with a note',
+      }),
+      time: orNull(time('Nothing that was decided by then is missing')),
+      ageSeconds: orNull(count('Usually 30 to 90; clients accept up to 600')),
+      note: Type.Optional(text('Explanation of a state that needs no warning')),
+    },
+    { description: 'Newest checkpoint, with which the node proves that its answers are fresh' },
+  ),
   warnings: Type.Array(Type.String(), { description: 'Problems that the operator should fix' }),
 })
 

@@ -35,12 +35,14 @@ import type { FrameCounts, FrameHandler } from '../requests/handle-frame.js'
 import { mixnetOutageGraceMs } from '../settings.js'
 import type { NameStore } from '../store/store.js'
 import { programVersion } from '../version.js'
+import type { CheckpointStatus, CheckpointWatch } from './checkpoint-status.js'
 import { describeEpochChange } from './epoch-report.js'
 import { assessHealth, type Health } from './health.js'
 import { type PeerStatus, peerStatuses } from './peer-status.js'
 import { assessQuorum, ownVotingState, type QuorumAssessment } from './quorum.js'
 import { summariseStatus } from './summary.js'
 import { buildWarnings, type MixnetOutage } from './warnings.js'
+import { assessCheckpoint } from './watch-checkpoints.js'
 
 /** The state of the mixnet connection through which clients reach the node. */
 export interface ReachabilityStatus {
@@ -98,6 +100,8 @@ export interface NodeStatus {
   readonly divergingRange: string | null
   /** The number of certificates that this node is known to be missing. */
   readonly lag: number
+  /** The newest checkpoint, with which this node proves that its answers are fresh. */
+  readonly checkpoint: CheckpointStatus
   /** The progress of the change to a new epoch, as text. Undefined once the node has settled. */
   readonly epochChange: string | undefined
   /** The node keys of this epoch's members against which there is evidence of misbehaviour. */
@@ -201,6 +205,7 @@ export interface StatusDeps extends OrderStatusDeps {
   readonly reports: Pick<PeerReports, 'of'>
   readonly votingKeys: VotingKeys
   readonly recovery: Pick<RecoveryWatch, 'pending'>
+  readonly checkpointWatch: Pick<CheckpointWatch, 'assess'>
   readonly faultInjection: boolean
   readonly life: NodeLifecycle
   readonly clock: () => number
@@ -223,6 +228,12 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
   const polls = deps.polls.counts(deps.clock())
   const orders = collectOrderStatus(deps)
   const { pending: pendingRecovery } = deps.recovery
+  const { warning: checkpointWarning, ...checkpoint } = assessCheckpoint(
+    deps.checkpointWatch,
+    deps,
+    peers,
+    assessment,
+  )
   const installed = newestRecoveryOf(federation.chain)?.recovery
   return {
     summary: summariseStatus({
@@ -233,6 +244,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
       quorum: assessment,
       lag: driverStatus.lag,
       epochChange: change,
+      checkpoint: checkpoint.state,
     }),
     state,
     version: programVersion,
@@ -253,13 +265,18 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     synced: driverStatus.synced,
     divergingRange: driverStatus.divergingRange ?? null,
     lag: driverStatus.lag,
+    checkpoint,
     epochChange: change,
     exposed: exposed.map((i) => bytesToHex(members[i]?.nodeKey ?? new Uint8Array())),
     contradicted,
     evidence: store.evidence().length,
     multiaddrs: late.opened?.multiaddrs ?? [],
     peers,
-    warnings: [...collectWarnings(deps, peers, assessment, ownMixnet), ...orderWarnings(deps)],
+    warnings: [
+      ...collectWarnings(deps, peers, assessment, ownMixnet),
+      ...orderWarnings(deps),
+      ...(checkpointWarning === undefined ? [] : [checkpointWarning]),
+    ],
     mixnetAddress: lifecycle.mixnetAddress,
     mixnet: reachability.state,
     mixnetReason: reachability.reason,

@@ -1,6 +1,7 @@
 /** Summarises a node's status in one sentence, which is the first thing that its operator reads. */
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import type { NodeState } from '../../proto/members/presence.js'
+import type { CheckpointState } from './checkpoint-status.js'
 import type { Health } from './health.js'
 import type { PeerStatus } from './peer-status.js'
 import type { QuorumAssessment } from './quorum.js'
@@ -13,6 +14,7 @@ export interface SummaryInput {
   /** The number of certificates that this node is known to be missing. */
   readonly lag: number
   readonly epochChange: string | undefined
+  readonly checkpoint: CheckpointState
   readonly pendingRecovery?: 'approved' | 'announced' | undefined
 }
 
@@ -36,6 +38,9 @@ export function summariseStatus(input: SummaryInput): string {
         : `: ${countWithNoun(lag, 'registration is', 'registrations are')} missing here`
     return `The node is catching up${missing}.`
   }
+  if (input.checkpoint === 'stale')
+    return 'The node has no fresh checkpoint, so clients cannot confirm its answers.'
+  if (input.checkpoint === 'late') return 'The node is running, but its next checkpoint is overdue.'
   const { agreeing, others } = countAgreeingMembers(peers)
   if (others === 0) return 'The node is running.'
   const doubt = quorum.canVote === 'unknown' ? ' It is unknown whether a quorum can vote.' : ''

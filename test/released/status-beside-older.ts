@@ -24,6 +24,7 @@ export async function checkStatusBesideOlderMembers(
   matches(t, status, {
     quorumCanVote: 'unknown',
     peers: [{ voting: 'yes' }, { voting: 'unknown' }, { voting: 'unknown' }],
+    checkpoint: { state: 'inactive', ageSeconds: null, note: /upgraded: 2 of 4, and 3 are needed/ },
     warnings: [],
   })
 

@@ -18,7 +18,27 @@ tests:
       - { series: 'rookery_member_can_vote{instance="a", member="a"}', values: "1x40" }
       - { series: 'rookery_member_can_vote{instance="a", member="c"}', values: "0x40" }
       - { series: 'rookery_recovery_pending{instance="a"}', values: "0x4 1x30" }
+      - { series: 'rookery_checkpoint_age_seconds{instance="a"}', values: "60+60x30" }
+      - { series: 'rookery_checkpoint_overdue{instance="a"}', values: "0x4 1x30" }
+      - { series: 'rookery_checkpoint_overdue{instance="restarted"}', values: "0 0 1x30" }
+      - { series: 'rookery_checkpoint_overdue{instance="not-upgraded"}', values: "0x30" }
     alert_rule_test:
+      - { eval_time: 6m, alertname: RookeryCheckpointOld }
+      - eval_time: 7m
+        alertname: RookeryCheckpointOld
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: a }
+            exp_annotations:
+              summary: The newest checkpoint of a is 8m 0s old
+              description: From 10 minutes on, clients cannot confirm its answers. `rookery-node status` names the likely cause.
+      - { eval_time: 3m, alertname: RookeryNoCheckpoint }
+      - eval_time: 20m
+        alertname: RookeryNoCheckpoint
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: restarted }
+            exp_annotations:
+              summary: restarted has no checkpoint
+              description: Clients cannot confirm its answers. `rookery-node status` names the likely cause.
       - { eval_time: 3m, alertname: RookeryRecoveryPending }
       - eval_time: 6m
         alertname: RookeryRecoveryPending

@@ -50,6 +50,20 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has not had the same names as a quorum for 15 minutes"
           description: Check which members it reaches. If it differs from all others, the fault is at this node.
+      - alert: RookeryCheckpointOld
+        expr: rookery_checkpoint_age_seconds and rookery_checkpoint_overdue == 1
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "The newest checkpoint of {{ $labels.instance }} is {{ $value | humanizeDuration }} old"
+          description: From 10 minutes on, clients cannot confirm its answers. `rookery-node status` names the likely cause.
+      - alert: RookeryNoCheckpoint
+        expr: rookery_checkpoint_overdue == 1 unless rookery_checkpoint_age_seconds
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} has no checkpoint"
+          description: Clients cannot confirm its answers. `rookery-node status` names the likely cause.
       - alert: RookeryMemberSilent
         expr: rookery_member_agrees unless on (instance, member) rookery_member_silence_seconds
         for: 5m

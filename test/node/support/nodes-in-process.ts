@@ -39,6 +39,7 @@ interface StartOptions {
   readonly nymApi?: ListenAddress
   readonly push?: NodeOptions['push']
   readonly settings?: Partial<NodeSettings>
+  readonly elapsedMs?: () => number
 }
 
 export interface TestNodeCluster {
@@ -79,6 +80,7 @@ export function foundTestNodeCluster(
         http: chosen.http,
         nymApi: chosen.nymApi,
         push: chosen.push,
+        ...(chosen.elapsedMs && { elapsedMs: chosen.elapsedMs }),
       }
       const { faultInjection = false } = chosen
       const overlay = { open: wire.open, listen: [`/ip4/127.0.0.1/tcp/1`], faultInjection }

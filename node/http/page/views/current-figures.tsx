@@ -1,7 +1,7 @@
 /** The dashboard section that shows the current figures. */
-import { figures, mixnet, status } from '../node-data.js'
+import { figures, mixnet, type Status, status } from '../node-data.js'
 import { perSecondRateOverLastSpan } from '../rates.js'
-import { formatNumber, shortKey } from './format.js'
+import { formatAgo, formatNumber, shortKey } from './format.js'
 
 const minuteMs = 60_000
 const requestRateSpanMs = 5_000
@@ -23,6 +23,7 @@ export function CurrentFigures() {
             now === undefined || now.quorumCanVote === 'yes' ? undefined : `${now.quorum} needed`
           }
         />
+        <CheckpointFigure checkpoint={now?.checkpoint} />
         <LabelledFigure name="Names" value={formatNumber(last?.names)} />
         <LabelledFigure
           name="Registrations per minute"
@@ -58,7 +59,30 @@ export function CurrentFigures() {
           }
         />
       </dl>
+      {now?.checkpoint.note !== undefined && <p class="quiet">{now.checkpoint.note}</p>}
     </section>
+  )
+}
+
+const checkpointProblems: Partial<Record<Status['checkpoint']['state'], string>> = {
+  late: 'the next is overdue',
+  stale: 'answers are unconfirmed',
+}
+
+function CheckpointFigure({
+  checkpoint,
+}: {
+  readonly checkpoint: Status['checkpoint'] | undefined
+}) {
+  if (checkpoint === undefined) return <LabelledFigure name="Newest checkpoint" value="–" />
+  const { state, ageSeconds } = checkpoint
+  const none = state === 'stale' ? 'none' : 'none yet'
+  return (
+    <LabelledFigure
+      name="Newest checkpoint"
+      value={ageSeconds === null ? none : formatAgo(ageSeconds * 1_000)}
+      more={checkpointProblems[state]}
+    />
   )
 }
 

@@ -60,9 +60,13 @@ export function Dashboard() {
   )
 }
 
-/** Shows the node's condition. It is green only if the node is healthy and a quorum is known to be able to vote. */
+/**
+ * Shows the node's condition. It is green only if the node is healthy, no checkpoint is overdue, and a quorum is known to
+ * be able to vote.
+ */
 function Summary({ now }: { readonly now: Status }) {
-  const isFit = now.healthy && now.pendingRecovery === undefined
+  const isOverdue = now.checkpoint.state === 'late' || now.checkpoint.state === 'stale'
+  const isFit = now.healthy && !isOverdue && now.pendingRecovery === undefined
   const { mark, style } = summaryStyles[isFit ? now.quorumCanVote : 'no']
   const { quorumReason, warnings } = now
   return (
