@@ -1,9 +1,11 @@
 import Database from 'better-sqlite3'
 import t, { type Test } from 'tap'
+import { FrozenSet } from '../../cluster/checkpoints/frozen-set.js'
 import { rangeSetOf } from '../../cluster/rules/range-set.js'
 import { hasTable, migrateToLatestSchema } from '../../node/store/migrations.js'
 import { openRangeDigests, type RangeDigests } from '../../node/store/range-digests.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import { openSlotProof } from '../../proto/checkpoints/slot-proof.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { pairs, pairWithPrefix } from '../cluster/certified-pairs.js'
 
@@ -147,4 +149,49 @@ t.test('a store whose buckets were never split gets no new table', async (t) => 
   add(digests, pairs(100, 'few'))
   digests.leave()
   t.notOk(hasTable(database, 'bucket_digests'))
+})
+
+t.test('a snapshot keeps its pairs, digests and proofs while names are added', async (t) => {
+  const { database, add } = newDatabase(t)
+  const all: CertifiedSlot[] = []
+  const absent = pairs(20, 'absent')
+  const check = (snapshot: FrozenSet, count: number, label: string) => {
+    const expected = rangeSetOf(all.slice(0, count))
+    const prefixes = ['', 'a', 'ab', 'abc', 'abcd', 'abcd7']
+    const asked = [...absent, ...all.filter((_, i) => i % 37 === 0)]
+    const ids = new Map(
+      expected.pairs('').map(({ slot, id }) => [bytesToHex(slot), bytesToHex(id)]),
+    )
+    const provenId = ({ slot }: CertifiedSlot) => {
+      const id = openSlotProof(snapshot.prove(slot), expected.summary('').digest, slot)
+      return id && bytesToHex(id)
+    }
+    t.strictSame(
+      [prefixes.map((one) => snapshot.summary(one)), snapshot.pairs('abcd'), asked.map(provenId)],
+      [
+        prefixes.map((one) => expected.summary(one)),
+        expected.pairs('abcd'),
+        asked.map(({ slot }) => ids.get(bytesToHex(slot))),
+      ],
+      label,
+    )
+  }
+
+  for (const [run, end] of ['crash', 'stop', 'crash', 'stop'].entries()) {
+    // Buckets are split at 656 and 1,311 names, and the digests are written to disk after every 1,000.
+    const { digests } = counted(database, 0.01)
+    const taken: { snapshot: FrozenSet; count: number }[] = []
+    for (let step = 0; step < 3; step++) {
+      taken.push({ snapshot: new FrozenSet(digests.snapshot()), count: all.length })
+      const crowded = Array.from({ length: 20 }, (_, i) =>
+        pairWithPrefix('abcd', `${run} ${step} ${i}`),
+      )
+      const more = [...crowded, ...pairs(130, `${run} ${step}`)]
+      add(digests, more)
+      all.push(...more)
+    }
+    digests.advance(256)
+    for (const { snapshot, count } of taken) check(snapshot, count, `run ${run}, ${count} names`)
+    if (end === 'stop') digests.leave()
+  }
 })
