@@ -91,6 +91,14 @@ export async function timed<Value>(work: Promise<Value>): Promise<{ value: Value
   return { value, ms: performance.now() - started }
 }
 
+/** Calls a function, and returns its value and the processor time that this process has used meanwhile. */
+export function processorMsOf<Value>(work: () => Value): { value: Value; ms: number } {
+  const before = process.cpuUsage()
+  const value = work()
+  const { user, system } = process.cpuUsage(before)
+  return { value, ms: (user + system) / 1_000 }
+}
+
 /**
  * Runs `count` jobs, `concurrency` at a time.
  * @returns the jobs per second, and the duration of each job in ms
