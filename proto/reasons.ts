@@ -43,6 +43,7 @@ export const reasonTemplates = {
     'You cannot remove the device that you are using. Remove it from another device.',
   'name-retired': "'{name}' was retired on {date}. It can be registered again in {wait}.",
   'name-being-registered': "'{name}' is being registered right now. Try again in a moment.",
+  'name-unconfirmed': "No node can confirm the current keys of '{name}'. Try again later.",
 
   // Files and pictures
   'file-not-on-device': 'This file is no longer on this device. Send it in a new message.',

@@ -74,6 +74,9 @@ export const fallbackPauseMs = 2 * 60_000
 /** How often a client that has never seen a checkpoint asks the members for one. */
 export const checkpointSearchIntervalMs = 24 * 3_600_000
 
+/** How long a client waits before it asks again if too few members have answered. */
+export const checkpointSearchPauseMs = 15 * 60_000
+
 /** The time of the last confirmed answer is saved at most this often, so that lookups rarely write to disk. */
 export const confirmedTimeResaveMs = 10 * 60_000
 

@@ -4,6 +4,7 @@
  * `openMessenger`".
  */
 
+import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { RingPlace } from '../../proto/requests/push.js'
 import type { SignatureVerifier, Signer } from '../../proto/signatures/signatures.js'
 import { remainingMs, resultWithinTimeout } from '../core/deadlines.js'
@@ -478,6 +479,8 @@ async function createMessengerDeps(
   const nameCache = new NameCache({
     mail,
     clock,
+    wasUnlisted: (contact, key) =>
+      transactions.find('contacts', contact)?.unlistedAtMs?.[bytesToHex(key)] !== undefined,
     onAnswer: (addressee) => handleLookupResult(deps, addressee),
   })
   const engine = await createDeviceMlsEngine({

@@ -12,7 +12,7 @@ import {
   decodeSignedRegistration,
   encodeSignedRegistration,
 } from '../../proto/names/registration.js'
-import type { CheckpointMemory } from '../core/names/checkpoint-memory.js'
+import type { CheckpointMemory, CheckpointRecord } from '../core/names/checkpoint-memory.js'
 import type { KeptInvitation, Memory } from '../core/ports.js'
 import type { HomeDatabase } from './database.js'
 import { HomeError } from './errors.js'
@@ -110,7 +110,7 @@ export function createSqliteClientStore(database: HomeDatabase): Memory & Checkp
     async saveNameOrders(orders) {
       saveSetting(nameOrdersKey, JSON.stringify(orders))
     },
-    loadCheckpointRecord: async () => JSON.parse(setting(checkpointsKey) ?? '{}'),
+    loadCheckpointRecord: async () => parseCheckpointRecord(setting(checkpointsKey)),
     async saveCheckpointRecord(record) {
       saveSetting(checkpointsKey, JSON.stringify(record))
     },
@@ -139,6 +139,20 @@ function parseNodeNoAnswerTimes(text = '{}'): Record<string, number> {
     return Object.fromEntries(
       entries.flatMap(([address, atMs]) => (typeof atMs === 'number' ? [[address, atMs]] : [])),
     )
+  } catch {
+    return {}
+  }
+}
+
+/** Parses what the client knows about checkpoints. It can learn that again, so malformed data counts as empty. */
+function parseCheckpointRecord(text = '{}'): CheckpointRecord {
+  try {
+    const { hasSeenCheckpoint, searchedAtMs, confirmedAtMs } = JSON.parse(text)
+    return {
+      ...(hasSeenCheckpoint === true && { hasSeenCheckpoint }),
+      ...(typeof searchedAtMs === 'number' && { searchedAtMs }),
+      ...(typeof confirmedAtMs === 'number' && { confirmedAtMs }),
+    }
   } catch {
     return {}
   }

@@ -165,6 +165,8 @@ t.test('stored client data is loaded as it was saved', async (t) => {
   await first.memory.saveSilences?.({ d: 5 })
   const orders = [{ name: 'eve', epoch: 0, issuedAtMs: 5, id: 'ab', reason: 'spam' }] as const
   await first.memory.saveNameOrders?.(orders)
+  const record = { hasSeenCheckpoint: true, confirmedAtMs: 7 }
+  await first.memory.saveCheckpointRecord?.(record)
   const update = { sequence: 1, previous: registration.id, action: 'update' } as const
   const newer = federation.certify(claim(federation, 'alice', update))
   await first.memory.saveCertificate(certificate)
@@ -179,8 +181,10 @@ t.test('stored client data is loaded as it was saved', async (t) => {
   const { memory } = again
   t.strictSame(await memory.loadSilences?.(), { d: 5 })
   t.strictSame(await memory.loadNameOrders?.(), orders)
+  t.strictSame(await memory.loadCheckpointRecord?.(), record)
   for (const damaged of ['{', '5', '{"d":"5"}']) {
-    again.saveSettings({ silences: damaged })
+    again.saveSettings({ silences: damaged, checkpoints: damaged })
+    t.strictSame(await memory.loadCheckpointRecord?.(), {}, damaged)
     t.strictSame(await memory.loadSilences?.(), {}, damaged)
   }
   t.strictSame(

@@ -1,6 +1,11 @@
 /** Remembers what a client knows about checkpoints, and how fresh its latest lookups were. All lanes share it. */
 import type { Tell } from '../events.js'
-import { checkpointSearchIntervalMs, confirmedTimeResaveMs, fallbackPauseMs } from '../limits.js'
+import {
+  checkpointSearchIntervalMs,
+  checkpointSearchPauseMs,
+  confirmedTimeResaveMs,
+  fallbackPauseMs,
+} from '../limits.js'
 import type { Clock, Memory } from '../ports.js'
 import type { CheckpointMemory, CheckpointRecord } from './checkpoint-memory.js'
 import type { Freshness, UnconfirmedFreshness } from './freshness.js'
@@ -73,7 +78,8 @@ export class FreshnessTracker {
 
   hasFailedRecently(step: FallbackStep): boolean {
     const atMs = this.#failedAtMs.get(step)
-    return atMs !== undefined && this.#ports.clock.elapsedMs() - atMs < fallbackPauseMs
+    const pauseMs = step === 'search' ? checkpointSearchPauseMs : fallbackPauseMs
+    return atMs !== undefined && this.#ports.clock.elapsedMs() - atMs < pauseMs
   }
 
   /** Records the freshness of a finished lookup, and emits `freshness-changed` if its state or cause is new. */

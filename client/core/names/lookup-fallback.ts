@@ -20,7 +20,7 @@ import { countsTowardsQuorum, type QuorumView } from './quorum-view.js'
 
 export interface UnconfirmedLookup {
   readonly name: string
-  /** The first answer, or the error `outdated` if every answer was older than the stored certificate. */
+  /** The first answer, or the error `outdated` if it was older than the stored certificate. */
   readonly first: LookupResult | ClientError
   /** Whether the client had no certificate of the name before this lookup. */
   readonly isNewName: boolean
@@ -49,7 +49,7 @@ export async function confirmLookup(
     return first
   }
   const answers = hasFailed ? [] : [first]
-  if (!hasFailed) await askOtherNodes(context, first, answers, deadline)
+  await askOtherNodes(context, name, node, answers, deadline)
   if (!answers.some(isFinal)) await askQuorum(context, name, answers, deadline)
   const found = answers.find(isFinal) ?? (await bestUnconfirmed(context, name, node, answers))
   if (found === undefined) throw first
@@ -66,7 +66,8 @@ function stepDeadline({ federation }: Context, deadline: Deadline): Deadline {
 /** Asks other nodes until one has a fresh answer, and appends their answers. */
 async function askOtherNodes(
   context: Context,
-  { name, node, status }: LookupResult,
+  name: string,
+  node: string,
   answers: LookupResult[],
   deadline: Deadline,
 ): Promise<void> {
@@ -93,7 +94,8 @@ async function askOtherNodes(
   const fresh = answers.find((one) => one.proof)
   if (fresh) await federation.preferFreshNode(fresh.node, node)
   // A name that is being decided says nothing about the lookups of other names.
-  else if (status !== 'pending') freshness.recordFailure('other-nodes')
+  else if (!answers.some(({ status }) => status === 'pending'))
+    freshness.recordFailure('other-nodes')
 }
 
 /** Asks a quorum, unless that is bound to fail, and appends its answer. */

@@ -109,16 +109,18 @@ async function lookupWithFallback(
   deadline: Deadline,
 ): Promise<LookupResult> {
   const { freshness, memory } = context
-  const isNewName = (await memory.loadCertificate(name)) === undefined
-  const first = await lookupAtFirstNode(context, name, deadline).catch((error: unknown) => {
-    if (error instanceof ClientError && error.code === 'outdated') return error
-    throw error
-  })
+  const stored = await memory.loadCertificate(name)
+  const first = await lookupAtFirstNode(context, name, stored, deadline).catch(returnIfOutdated)
   if (!(first instanceof ClientError)) {
     if (isFinal(first) || !(freshness.expectsCheckpoints || freshness.isSearchDue)) return first
   }
   const { confirmLookup } = await import('./lookup-fallback.js')
-  return confirmLookup(context, { name, first, isNewName }, deadline)
+  return confirmLookup(context, { name, first, isNewName: stored === undefined }, deadline)
+}
+
+function returnIfOutdated(error: unknown): ClientError {
+  if (error instanceof ClientError && error.code === 'outdated') return error
+  throw error
 }
 
 /** Whether asking further nodes cannot improve a result. */
@@ -130,12 +132,14 @@ export function isFinal(found: LookupResult): boolean {
 /**
  * Looks up a name at one node after another, until one responds. In a federation without checkpoints, a certificate from
  * a node that has not settled in its epoch is returned only if no other node gives a better response.
+ * @returns The error `outdated` if the response is older than the stored certificate, and the fallback can use that one.
  */
 async function lookupAtFirstNode(
   context: Context,
   name: string,
+  stored: Certificate | undefined,
   deadline: Deadline,
-): Promise<LookupResult> {
+): Promise<LookupResult | ClientError> {
   let unsettled: FoundName | undefined
   try {
     // A client prefers one node, which could keep a name suspended by withholding the lift.
@@ -145,9 +149,15 @@ async function lookupAtFirstNode(
       const share = federation.quickRequestDeadline(nodeDeadline)
       const found = await lookupAtNodeRejectingStale(context, node, name, share, {
         withProofs: true,
-      })
+      }).catch(returnIfOutdated)
       // The fallback also asks other nodes, but limits the time that they may take.
-      const hasFallback = context.freshness.expectsCheckpoints && !('pinned' in found)
+      const { expectsCheckpoints } = context.freshness
+      if (found instanceof ClientError) {
+        const hasStored = stored && stored.epoch >= firstValidEpochOf(federation.chain)
+        if (expectsCheckpoints && hasStored && !unsettled) return found
+        throw found
+      }
+      const hasFallback = expectsCheckpoints && !('pinned' in found)
       if (hasFallback || !isFromUnsettledNode(found)) return withFormerHolder(found, unsettled)
       // This certificate is at least as new as an earlier one, or `lookupAtNodeRejectingStale` would have thrown `outdated`.
       unsettled = withFormerHolder(found, unsettled)

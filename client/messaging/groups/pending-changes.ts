@@ -136,7 +136,9 @@ export function syncGroupsWithRegistration(
   }
   for (const group of joinedUnreplacedGroups(transaction)) {
     const leaves = memberDevicesOf(group, contact.key)
-    const gone = leaves.filter((key) => !hasKey(contact.devices, key))
+    // A device that was never seen in a registration may be newer than an unconfirmed one.
+    const spared = deps.nameCache.isUnconfirmed(contact.key) ? (group.unchecked ?? []) : []
+    const gone = leaves.filter((key) => !hasKey(contact.devices, key) && !hasKey(spared, key))
     const delayMs = ownTurnIndex(group, contact.key, gone) * deps.timings.turnMs
     for (const deviceKey of gone) {
       if (hasKey([deps.engine.deviceKey], deviceKey)) continue

@@ -283,7 +283,7 @@ async function joinAndVerifyInviter(
         // The stored devices of a contact are trusted, because its registration is refreshed periodically.
         if (hasKey(contact.devices, deviceKey)) return false
       }
-      return !nameCache.isDeviceListed(name, deviceKey)
+      return !nameCache.isDeviceKnown(name, deviceKey)
     }
     return { ...joined, unchecked: members.filter(isUnchecked).map(({ deviceKey }) => deviceKey) }
   } catch (error) {

@@ -48,6 +48,8 @@ export interface CachedLookup {
   readonly addressee: RecipientInfo | undefined
   /** The time since a node gave this answer. */
   readonly ageMs: number
+  /** True if a later registration may be missing from this answer, although the federation can normally rule that out. */
+  readonly isUnconfirmed?: boolean | undefined
 }
 
 /** An envelope to be sent, with its addressing. Every attempt sends the same bytes. */

@@ -10,15 +10,18 @@ import type { CachedLookup, Mail, RecipientInfo } from './mail.js'
 import { isLaterRegistration, positionOf, recoveryEpochOf } from './registration-order.js'
 import { cachedRecipientsMax, recipientCacheMaxAgeMs, suspendedCacheMaxAgeMs } from './timings.js'
 
+interface StoredAnswer {
+  readonly addressee?: RecipientInfo
+  readonly atMs: number
+  readonly isUnconfirmed?: boolean
+}
+
 /**
  * Caches the results of the name lookups in this run. It is the only such cache, so that no name is looked up twice.
  */
 export class LookupCache {
   readonly #clock: Pick<Clock, 'elapsedMs'>
-  readonly #answers = new Map<
-    string,
-    { readonly addressee?: RecipientInfo; readonly atMs: number }
-  >()
+  readonly #answers = new Map<string, StoredAnswer>()
 
   constructor(clock: Pick<Clock, 'elapsedMs'>) {
     this.#clock = clock
@@ -28,19 +31,21 @@ export class LookupCache {
   get(name: string): CachedLookup | undefined {
     const answer = this.#answers.get(name)
     if (answer === undefined) return undefined
-    return { addressee: answer.addressee, ageMs: this.#clock.elapsedMs() - answer.atMs }
+    const { addressee, atMs, isUnconfirmed } = answer
+    const ageMs = this.#clock.elapsedMs() - atMs
+    return { addressee, ageMs, ...(isUnconfirmed && { isUnconfirmed }) }
   }
 
   /**
    * Caches a lookup result, and returns the newest known one. That stays the same object until there is a later
    * registration.
    */
-  cacheAndGetNewest(recipient: RecipientInfo): RecipientInfo {
+  cacheAndGetNewest(recipient: RecipientInfo, { isUnconfirmed = false } = {}): RecipientInfo {
     const earlier = this.#answers.get(recipient.name)?.addressee
     // Concurrent lookups can finish out of order: client/core only refuses results older than what it had verified when
     // each began.
     const newest = earlier && !isLaterRegistration(recipient, earlier) ? earlier : recipient
-    this.#set(recipient.name, { addressee: newest, atMs: this.#clock.elapsedMs() })
+    this.#set(recipient.name, { addressee: newest, atMs: this.#clock.elapsedMs(), isUnconfirmed })
     return newest
   }
 
@@ -48,7 +53,7 @@ export class LookupCache {
     this.#set(name, { atMs: this.#clock.elapsedMs() })
   }
 
-  #set(name: string, answer: { readonly addressee?: RecipientInfo; readonly atMs: number }): void {
+  #set(name: string, answer: StoredAnswer): void {
     this.#answers.delete(name)
     this.#answers.set(name, answer)
     const [oldest] = this.#answers.keys()
@@ -60,7 +65,7 @@ export class LookupCache {
 export interface RecipientDirectory {
   /**
    * Returns the recipient from a result of the last few minutes (one, if it is suspended), or else looks the name up.
-   * @throws ClientError `unknown-name`, `pending`, and the errors of `lookup`
+   * @throws ClientError `unknown-name`, `pending`, `outdated` for an unconfirmed absence, and the errors of `lookup`
    */
   find(name: string, deadline: Deadline): Promise<RecipientInfo>
   /**
@@ -88,19 +93,30 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
     if (found.status === 'pending') {
       throw new ClientError('pending', `'${name}' is being registered right now.`)
     }
+    const { freshness } = found
+    // Older federations can confirm nothing, and pins have rules of their own.
+    const isUnconfirmed =
+      freshness.state === 'unconfirmed' && freshness.cause !== 'unsupported' && !('pinned' in found)
+    // Callers give up messages and group members for `unknown-name`, but try again after this error.
+    if (found.status === 'absent' && isUnconfirmed) {
+      throw new ClientError('outdated', { code: 'name-unconfirmed', name })
+    }
     if (found.status !== 'held') {
       names.cacheAsUnregistered(name)
       throw new ClientError('unknown-name', { code: 'name-not-registered', name })
     }
-    return cacheRegistration(found)
+    return cacheRegistration(found, { isUnconfirmed })
   }
 
-  function cacheRegistration(found: Pick<FoundName, 'certificate' | 'pinned'>): RecipientInfo {
+  function cacheRegistration(
+    found: Pick<FoundName, 'certificate' | 'pinned'>,
+    { isUnconfirmed = false } = {},
+  ): RecipientInfo {
     const { registration } = found.certificate
     const recoveryEpoch = recoveryEpochOf(found, context.federation.chain)
     const { name, sequence, issuedAtMs, ownerKey, homeNodes } = registration
     const devices = keysAllowedToLogIn(registration)
-    return names.cacheAndGetNewest({
+    const recipient = {
       name,
       ...positionOf({ sequence, recoveryEpoch }),
       issuedAtMs,
@@ -108,7 +124,8 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
       devices,
       homeNodes,
       registration,
-    })
+    }
+    return names.cacheAndGetNewest(recipient, { isUnconfirmed })
   }
 
   return {

@@ -25,9 +25,17 @@ export class LookupNeeded extends Error {
   }
 }
 
+/**
+ * Thrown when a transaction would reject a device because of an unconfirmed answer. The device may be newer than that
+ * answer, so the transaction is tried again later.
+ */
+export class ConfirmationNeeded extends LookupNeeded {}
+
 export interface NameCacheDeps {
   readonly mail: Pick<Mail, 'addressee' | 'remembered'>
   readonly clock: Clock
+  /** Whether a registration that this device has seen has removed the device. */
+  readonly wasUnlisted: (name: string, deviceKey: Uint8Array) => boolean
   /** Called with each lookup result, before any other code acts on it. */
   readonly onAnswer: (addressee: RecipientInfo) => Promise<void>
 }
@@ -64,9 +72,25 @@ export class NameCache {
 
   /**
    * Whether the newest registration lists the device.
-   * @throws LookupNeeded
+   * @throws LookupNeeded, also if only an unconfirmed answer says that it does not
    */
   isDeviceListed(name: string, deviceKey: Uint8Array): boolean {
+    if (this.isDeviceKnown(name, deviceKey)) return true
+    if (this.isUnconfirmed(name) && !this.#deps.wasUnlisted(name, deviceKey))
+      throw new ConfirmationNeeded(name)
+    return false
+  }
+
+  /** Whether the name's cached registration may be outdated, so that nothing may be removed for not being in it. */
+  isUnconfirmed(name: string): boolean {
+    return this.#deps.mail.remembered(name)?.isUnconfirmed === true
+  }
+
+  /**
+   * Like `isDeviceListed`, but accepts an unconfirmed answer. It is for callers that check the device again later.
+   * @throws LookupNeeded
+   */
+  isDeviceKnown(name: string, deviceKey: Uint8Array): boolean {
     const addressee = this.cachedRegistrationOf(name)
     if (addressee?.devices.some((device) => equalBytes(device, deviceKey))) return true
     const askedMs = this.#freshLookupAtMs.get(name) ?? Number.NEGATIVE_INFINITY

@@ -6,7 +6,7 @@ import type { RecipientLookupOptions } from '../mail/mail.js'
 import type { Transaction } from '../store/transactions.js'
 import { stepLookupsMax } from './limits.js'
 import { type MessengerDeps, newRequestDeadline } from './messenger-deps.js'
-import { LookupNeeded } from './name-cache.js'
+import { ConfirmationNeeded, LookupNeeded } from './name-cache.js'
 
 /**
  * Runs a transaction that may need registrations. When it needs an unknown one, the name is looked up and the
@@ -22,6 +22,8 @@ export async function stepWithLookups<Result>(
     try {
       return await deps.transactions.step(work)
     } catch (error) {
+      if (error instanceof ConfirmationNeeded)
+        throw new ClientError('outdated', { code: 'name-unconfirmed', name: error.asked })
       if (!(error instanceof LookupNeeded) || lookups >= stepLookupsMax) throw error
       await lookUpIfRegistered(deps, error.asked, deadline, { isFresh: error.isFresh })
     }

@@ -31,6 +31,7 @@ function rig() {
       remembered: (name) => remembered.get(name),
     },
     clock,
+    wasUnlisted: () => false,
     onAnswer: async ({ sequence }) => {
       place.followed.push(sequence)
     },

@@ -100,6 +100,8 @@ export class PostOffice {
   readonly words = new Map<string, readonly ContactToken[]>()
   /** Names that are flooded with envelopes that match their contact token. */
   readonly flooded = new Set<string>()
+  /** An outdated registration that lookups return as unconfirmed, by the name of the user who asks. */
+  readonly unconfirmed = new Map<string, RecipientInfo>()
   readonly #names = new Map<string, RecipientInfo>()
   readonly #lookups = new Map<string, number>()
   readonly #packages = new Map<string, Published[]>()
@@ -185,6 +187,9 @@ export class PostOffice {
       addressee: (name) => {
         this.#lookups.set(name, this.lookups(name) + 1)
         return asked(() => this.#names.get(name)).then((addressee) => {
+          const outdated = this.unconfirmed.get(address.split('-')[0] ?? '')
+          if (outdated?.name === name)
+            return remembered.cacheAndGetNewest(outdated, { isUnconfirmed: true })
           if (addressee !== undefined) return remembered.cacheAndGetNewest(addressee)
           remembered.cacheAsUnregistered(name)
           return this.registered(name)

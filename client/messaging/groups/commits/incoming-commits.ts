@@ -74,7 +74,7 @@ export async function applyCommit(
   for (const { name } of received.added) pinOwnerKeyIfNewContact(deps, transaction, name)
   const isConfirmed = before.isConfirmed || received.committer.name !== deps.name
   const unlisted = received.added.filter(
-    ({ name, deviceKey }) => !deps.nameCache.isDeviceListed(name, deviceKey),
+    ({ name, deviceKey }) => !deps.nameCache.isDeviceKnown(name, deviceKey),
   )
   const unchecked = [...(before.unchecked ?? []), ...unlisted.map(({ deviceKey }) => deviceKey)]
   const after = saveMlsStateAndRow(transaction, withVerifiedRoles(deps, before, received), {

@@ -203,9 +203,10 @@ async function mustRecreateGroup(
           isFresh: true,
         },
       )
-      return !hasKey(homeNodes, group.sequencer)
+      return !hasKey(homeNodes, group.sequencer) && !nameCache.isUnconfirmed(group.creator)
     } catch (failure) {
-      if (isUnknownName(failure)) return true
+      // A mirror's refusal to answer is not an absence.
+      if (failure instanceof ClientError && failure.code === 'unknown-name') return true
       throw failure
     }
   }

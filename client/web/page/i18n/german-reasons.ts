@@ -45,6 +45,8 @@ export const germanReasons: ReasonTranslations = {
   'device-in-use': () =>
     'Das Gerät, das du gerade benutzt, kannst du nur von einem anderen aus entfernen.',
   'name-retired': ({ name }) => `Der Name ${name} wurde aufgegeben und ist noch gesperrt.`,
+  'name-unconfirmed': ({ name }) =>
+    `Kein Knoten kann die aktuellen Schlüssel von ${name} bestätigen. Versuche es später noch einmal.`,
   'name-being-registered': ({ name }) =>
     `Der Name ${name} wird gerade registriert. Versuche es gleich noch einmal.`,
 
