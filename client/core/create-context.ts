@@ -127,6 +127,8 @@ export function createContext(deps: ContextDeps): OpenContext {
         openAnother &&
         (async (name, deadline) => {
           const unasked = createPushListeners()
+          // The main lane's listeners verify and store a certificate that is pushed for this name.
+          unasked.unasked.add((body) => body.kind === 'decided' && deps.unasked.onUnasked(body))
           const laneExchange = await openAnother(unasked, deadline)
           onlineLanes.add(laneExchange)
           return {
