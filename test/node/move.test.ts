@@ -332,6 +332,8 @@ t.test(
     await passing(clock, () => node.address !== old)
     t.ok(clock() - lostMs >= 3_600_000, 'it is patient')
     t.not(readFileSync(node.paths.mixnetAddress, 'utf8'), before)
+    // An hour has passed on the clock but not for the timers, so the node may have yet to sign its next checkpoint.
+    await until(() => node.status().checkpoint.state === 'fresh', 'it has a checkpoint')
     matches(t, node.status(), {
       mixnet: 'connected',
       warnings: [/new mixnet address since .*: the network is interrupted\. Publish/],
