@@ -2,7 +2,7 @@
  * An immutable set of slots with the digests of cluster/rules/range-set.ts. It answers range requests and builds slot
  * proofs. A derived set shares its table with the original, and stores only the ranges that differ.
  */
-import { compareBytes, equalBytes } from '../../proto/basics/bytes.js'
+import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
 import type { Neighbour, SlotProof } from '../../proto/checkpoints/slot-proof.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { innerNodeHash } from '../../proto/decisions/merkle.js'
@@ -17,6 +17,7 @@ import {
   type RangeSummary,
   rangeSetOf,
 } from '../rules/range-set.js'
+import type { Hex } from '../rules/slot.js'
 
 /**
  * The digests of a set that no longer changes, as a complete binary tree. Node 1 is the root, and the children of node
@@ -107,20 +108,24 @@ export class FrozenSet implements RangeSet {
     const next = new FrozenSet(this.#table)
     for (const [node, summary] of this.#summaries) next.#summaries.set(node, summary)
     for (const [bucket, pairs] of this.#buckets) next.#buckets.set(bucket, pairs)
-    let changed = new Set<number>()
-    const replace = (slot: Uint8Array, replacement: readonly CertifiedSlot[]) => {
+    // Each bucket is sorted only once, because a lying peer can put thousands of differences into the same one.
+    const edited = new Map<number, Map<Hex, CertifiedSlot>>()
+    const bucketWith = (slot: Uint8Array) => {
       const bucket = this.#bucketOf(slot)
-      const others = next.#pairsOf(bucket).filter((pair) => !equalBytes(pair.slot, slot))
-      next.#buckets.set(
-        bucket,
-        [...others, ...replacement].sort((a, b) => compareBytes(a.slot, b.slot)),
-      )
-      changed.add(bucket)
+      const pairs =
+        edited.get(bucket) ??
+        new Map(this.#pairsOf(bucket).map((pair) => [bytesToHex(pair.slot), pair]))
+      edited.set(bucket, pairs)
+      return pairs
     }
-    for (const { slot } of removed) replace(slot, [])
-    for (const pair of added) replace(pair.slot, [pair])
-    for (const bucket of changed)
-      next.#summaries.set(bucket, this.#table.summarise(next.#pairsOf(bucket)))
+    for (const { slot } of removed) bucketWith(slot).delete(bytesToHex(slot))
+    for (const pair of added) bucketWith(pair.slot).set(bytesToHex(pair.slot), pair)
+    for (const [bucket, pairs] of edited) {
+      const sorted = [...pairs.values()].sort((a, b) => compareBytes(a.slot, b.slot))
+      next.#buckets.set(bucket, sorted)
+      next.#summaries.set(bucket, this.#table.summarise(sorted))
+    }
+    let changed = new Set(edited.keys())
     for (let depth = this.#table.bits; depth > 0; depth--) {
       changed = new Set([...changed].map((node) => node >> 1))
       for (const node of changed) {

@@ -42,6 +42,19 @@ t.test('a set has the same ranges as the range set of its pairs, also after chan
   }
 })
 
+t.test('many changes in one bucket do not take quadratic work', async (t) => {
+  let reads = 0
+  const added = pairs(1_000, 'crowded').map(({ slot, id }) => ({
+    id,
+    get slot() {
+      reads += 1
+      return slot
+    },
+  }))
+  t.equal(FrozenSet.of([]).withChanges({ added, removed: [] }).count, added.length)
+  t.ok(reads < 200 * added.length, `the slots were read ${reads} times`)
+})
+
 t.test('a proof shows for each slot whether a set has it', async (t) => {
   const absent = [
     ...pairs(100, 'absent'),
