@@ -1,6 +1,7 @@
 /** Checks the proposals of other members, and signs them. See docs/protocol/checkpoints.md, "Signing". */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { type Checkpoint, verifyCheckpoint } from '../../proto/checkpoints/checkpoint.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import type { MessageOf } from '../messages.js'
 import type { NodeId } from '../ports.js'
 import type { CheckpointContext } from './context.js'
@@ -26,7 +27,10 @@ export class CheckpointVoter {
   readonly #context: CheckpointContext
   /** The latest proposal of each member. */
   readonly #reviews = new Map<NodeId, Review>()
-  /** The members whose next proposal would come too soon. Each proposal costs a snapshot. */
+  /**
+   * The members whose next proposal would come too soon. A correct member proposes once in a rotation, and each may do so
+   * twice as often. A proposal costs a snapshot, and its checkpoint makes all nodes compare their sets.
+   */
   readonly #resting = new Set<NodeId>()
 
   constructor(context: CheckpointContext) {
@@ -45,7 +49,8 @@ export class CheckpointVoter {
     if (member === undefined || proposal.signatures[0]?.member !== member) return
     if (this.#resting.has(from) || proposal.timeMs <= newestTimeMs()) return
     this.#resting.add(from)
-    timers.after(settings.takeoverMs / 2, () => this.#resting.delete(from))
+    const { members } = newestManifestOf(driver.chain).manifest
+    timers.after((members.length * settings.takeoverMs) / 2, () => this.#resting.delete(from))
     verifyCheckpoint(proposal, driver.chain, signatures, 1)
     const review: Review = { proposal, ageMs: 0, isOver: false }
     this.#reviews.set(from, review)
@@ -78,13 +83,13 @@ export class CheckpointVoter {
 
   /** Signs the proposal if all conditions hold. Those that fail now may hold at the next check. */
   #check(from: NodeId, review: Review): void {
-    const { driver, overlay, own, timers, startSearch } = this.#context
+    const { driver, overlay, own, timers, startSearch, planted } = this.#context
     const { proposal } = review
     const state = driver.signingState()
     // A member that has closed its epoch, or has not settled, could vouch for an outdated set.
     if (state?.epoch !== proposal.epoch) return
     // Otherwise the member would vouch for slots that it has yet to precommit.
-    if (timers.now() <= proposal.timeMs) return
+    if (timers.now() <= proposal.timeMs && planted !== 'signs-early') return
     review.started ??= {
       unstored: state.unstoredSlots(),
       search: startSearch(from, own.names(), proposal.namesRoot),

@@ -17,7 +17,7 @@ export function genesisOf({
   members,
   quarantineMs,
   invitations,
-}: Scenario): CertifiedManifest {
+}: Pick<Scenario, 'seed' | 'members' | 'quarantineMs' | 'invitations'>): CertifiedManifest {
   const keys = Array.from({ length: members }, (_, index) => keyOfNode(index))
   const bytes = encodeManifest({
     epoch: 0,

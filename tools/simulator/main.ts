@@ -7,6 +7,9 @@ import { hideBin } from 'yargs/helpers'
 import { orderFaults } from '../../cluster/orders/planted-faults.js'
 import { isRecoveryFault, recoveryFaults } from '../../cluster/recovery/planted-faults.js'
 import { plantedFaults } from '../../cluster/rules/planted-faults.js'
+import { checkpointFaults, isCheckpointFault } from './checkpoints/checkpoint-faults.js'
+import { makeCheckpointScenario } from './checkpoints/checkpoint-scenario.js'
+import { playCheckpoints, runCheckpointSeeds } from './checkpoints/play-checkpoints.js'
 import { families, makeScenario, type ScenarioOptions } from './make-scenario.js'
 import { makeOrderScenario } from './orders/order-scenario.js'
 import { isOrderFault, playOrders, runOrderSeeds } from './orders/play-orders.js'
@@ -17,7 +20,7 @@ import { runPolls, shrinkFailingPollScenario } from './polls/run-polls.js'
 import { measureRegistrationCost } from './registration-cost.js'
 import { runSeeds } from './run-seeds.js'
 import { shrinkFailingScenario } from './shrink.js'
-import { createSummary, type VerdictStatistics } from './summary.js'
+import { createSummary } from './summary.js'
 import { playScenario } from './world.js'
 
 const progressMs = 5_000
@@ -32,11 +35,18 @@ const options = await yargs(hideBin(process.argv))
   .option('from', { type: 'number', default: 1, describe: 'First seed' })
   .option('members', { type: 'number', describe: 'Number of founding members (default: varies)' })
   .option('family', {
-    choices: [...families, 'names', 'polls', 'orders'] as const,
-    describe: 'Kind of worlds; "names" is the usual mix without polls and orders (default: varies)',
+    choices: [...families, 'names', 'polls', 'orders', 'checkpoints'] as const,
+    describe:
+      'Kind of worlds; "names" is the usual mix without polls, orders and checkpoints (default: varies)',
   })
   .option('plant', {
-    choices: [...plantedFaults, ...recoveryFaults, ...pollFaults, ...orderFaults],
+    choices: [
+      ...plantedFaults,
+      ...recoveryFaults,
+      ...pollFaults,
+      ...orderFaults,
+      ...checkpointFaults,
+    ],
     describe: 'Break a rule, to see whether the simulator finds it',
   })
   .option('trace', {
@@ -70,13 +80,15 @@ let progressPrintedAt = startedAt
 /** Whether only polls are simulated. They have their own worlds and rules. */
 const isPollsOnly = family === 'polls' || isPollFault(plant)
 const isOrdersOnly = family === 'orders' || isOrderFault(plant)
+const isCheckpointsOnly = family === 'checkpoints' || isCheckpointFault(plant)
 const isEveryFamily = family === undefined && plant === undefined
 if (options.growth) printCostByFederationSize()
 else {
   const isKept = [
-    isPollsOnly || isOrdersOnly || (await checkNameWorldsPass()),
+    isPollsOnly || isOrdersOnly || isCheckpointsOnly || (await checkNameWorldsPass()),
     !(isPollsOnly || isEveryFamily) || checkPollWorldsPass(),
     !(isOrdersOnly || isEveryFamily) || checkOrderWorldsPass(),
+    !(isCheckpointsOnly || isEveryFamily) || checkCheckpointWorldsPass(),
   ]
   process.exitCode = isKept.every(Boolean) ? 0 : 1
 }
@@ -107,9 +119,10 @@ function printCostByFederationSize(): void {
 async function checkNameWorldsPass(): Promise<boolean> {
   const scenarioOptions: ScenarioOptions = {
     members,
-    family: family === 'polls' || family === 'orders' || family === 'names' ? undefined : family,
+    family: families.find((one) => one === family),
   }
-  const planted = isPollFault(plant) || isOrderFault(plant) ? undefined : plant
+  const planted =
+    isPollFault(plant) || isOrderFault(plant) || isCheckpointFault(plant) ? undefined : plant
   const summary = createSummary()
   await runSeeds({
     from,
@@ -179,7 +192,36 @@ function checkOrderWorldsPass(): boolean {
   return failures.length === 0
 }
 
-function printProgress({ worlds, failures }: VerdictStatistics): void {
+/**
+ * Simulates the worlds of checkpoints.
+ * @returns whether all promises were kept
+ */
+function checkCheckpointWorldsPass(): boolean {
+  const planted = isCheckpointFault(plant) ? plant : undefined
+  const { failures, lines } = runCheckpointSeeds(from, seeds, {
+    members,
+    planted,
+    onProgress: printProgress,
+  })
+  for (const line of lines) console.log(line)
+  for (const { scenario, broken } of failures.slice(0, failuresShown)) {
+    printFailure({ seed: scenario.seed, family: 'checkpoints', members: scenario.members, broken })
+  }
+  if (trace && (isCheckpointsOnly || failures.length > 0)) {
+    const scenario = failures[0]?.scenario ?? makeCheckpointScenario(from, members)
+    printScenario(scenario, undefined)
+    playCheckpoints(scenario, { planted, trace: (line) => console.log(line) })
+  }
+  return failures.length === 0
+}
+
+function printProgress({
+  worlds,
+  failures,
+}: {
+  worlds: number
+  failures: readonly unknown[]
+}): void {
   if (performance.now() - progressPrintedAt < progressMs) return
   progressPrintedAt = performance.now()
   const rate = (worlds / (progressPrintedAt - startedAt)) * 1_000
@@ -199,7 +241,7 @@ function printFailure({ seed, family: failed, members: count, broken }: FailedSe
   const options = [
     `--seeds 1 --from ${seed}`,
     ...(members === undefined ? [] : [`--members ${members}`]),
-    ...(failed === 'polls' || failed === 'orders'
+    ...(['polls', 'orders', 'checkpoints'].includes(failed)
       ? [`--family ${failed}`]
       : family === undefined
         ? []

@@ -4,6 +4,8 @@ import { hideBin } from 'yargs/helpers'
 import { orderFaults } from '../../cluster/orders/planted-faults.js'
 import { isRecoveryFault, recoveryFaults } from '../../cluster/recovery/planted-faults.js'
 import { plantedFaults } from '../../cluster/rules/planted-faults.js'
+import { checkpointFaults } from './checkpoints/checkpoint-faults.js'
+import { findCheckpointFault } from './checkpoints/play-checkpoints.js'
 import { findOrderFault } from './orders/play-orders.js'
 import { pollFaults } from './polls/poll-faults.js'
 import { findPollFault } from './polls/run-polls.js'
@@ -36,6 +38,10 @@ for (const planted of pollFaults) {
 }
 for (const planted of orderFaults) {
   const found = findOrderFault(planted, from, seeds)
+  printResult(planted, found && { seed: found.scenario.seed, broken: found.broken })
+}
+for (const planted of checkpointFaults) {
+  const found = findCheckpointFault(planted, from, seeds)
   printResult(planted, found && { seed: found.scenario.seed, broken: found.broken })
 }
 process.exitCode = missed > 0 ? 1 : 0
