@@ -3,6 +3,8 @@ import t, { type Test } from 'tap'
 import { contextOf } from '../../client/core/connect.js'
 import { deadlineIn } from '../../client/core/deadlines.js'
 import { fallbackPauseMs } from '../../client/core/limits.js'
+// Simulated time would pass while the client loads this module on demand.
+import '../../client/core/names/lookup-fallback.js'
 import { createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { createRecipientDirectory } from '../../client/messaging/mail/recipient-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'

@@ -124,9 +124,12 @@ export async function postOffice(
       return owner
     },
     async enter() {
+      const memory = createInMemoryStore()
+      // These nodes have no checkpoints. The daily search for one would ask random members, which a test may have silenced.
+      await memory.saveCheckpointRecord?.({ searchedAtMs: clock.nowMs() })
       const client = await place.enter({
         clock,
-        memory: createInMemoryStore(),
+        memory,
         patience: retransmissionTimingDefault,
         nodeShareMs: 15_000,
       })
