@@ -1,6 +1,6 @@
 /** Builds, in order, the services between a node's store and its mixnet clients. start-node.ts starts and stops them. */
 import { createReplySender } from './addresses/reply-sender.js'
-import { endUnlistedSessions } from './mixnet/session-expiry.js'
+import { announceChangeAndEndUnlistedSessions } from './mixnet/session-expiry.js'
 import type { NodeStores } from './open-stores.js'
 import { startOrders } from './orders/start-orders.js'
 import { startCheckpoints } from './services/checkpoints.js'
@@ -37,7 +37,7 @@ export function buildServices(
     onFault,
   }
   const names = buildConsensus(shared, (certificate) => {
-    endUnlistedSessions(certificate, data.store, messaging.routes)
+    announceChangeAndEndUnlistedSessions(certificate, data.store, messaging, timers.now())
     messaging.messages.onCertified(certificate)
     messaging.rings.onCertified(certificate)
     runReportingFault(() => invitations.onCertified(certificate), onFault)

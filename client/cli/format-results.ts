@@ -8,10 +8,12 @@ import { formatQuorumAgreement } from './format-quorum.js'
 /**
  * Formats a certificate as a table.
  * @param quorumAnswers The answer of each member, if a quorum was asked.
+ * @param moreRows Further labels and values, which end the table.
  */
 export function formatCertificateTable(
   shown: Omit<ReturnType<typeof certificateToJson>, 'verified'>,
   quorumAnswers?: ReturnType<typeof quorumViewToJson>,
+  moreRows: readonly (readonly [label: string, value: string])[] = [],
 ): string[] {
   const { name, fingerprint, sequence, action, issuedAt, epoch } = shown
   const { votes, quorum, members } = shown.certifiedBy
@@ -26,5 +28,6 @@ export function formatCertificateTable(
     ['certified by', `${votes} of ${members} members (quorum ${quorum}), epoch ${epoch}`],
     ['verified', 'yes, on this computer'],
     ...(quorumAnswers ? [['newest', formatQuorumAgreement(quorumAnswers)] as const] : []),
+    ...moreRows,
   ])
 }

@@ -34,6 +34,7 @@ import { keyChangeWarningOf, urgentWarningOfEvent } from '../tui/text/format-mes
 import type { CommandContext } from './command-context.js'
 import { mergeMixnetConfiguration, savedMixnetConfigOf } from './mixnet.js'
 import { createInviteErrors, recordErrorForProblemReport } from './open-home.js'
+import { createNoticePrinter, type NoticePrinter } from './standing-notices.js'
 
 export interface HomeCallsOptions {
   /** The user's name to act as. If undefined, the home must have exactly one name. */
@@ -73,8 +74,12 @@ export async function withHomeCalls<T>(
       context,
       () => withLocalHome(context, asked, work),
       async (remote) => {
-        const calls = createRemoteCalls(context, remote, asked)
-        if (needs.uses !== 'home') await warnOfOtherTrafficMode(context, remote, asked)
+        const notices = createNoticePrinter(context, createWarningReporter(context.feedback, needs))
+        const calls = createRemoteCalls(context, remote, asked, notices)
+        if (needs.uses !== 'home') {
+          await warnOfOtherTrafficMode(context, remote, asked)
+          await notices.printStanding(calls)
+        }
         return work(calls)
       },
     )
@@ -172,6 +177,7 @@ function createRemoteCalls(
   { feedback, options: { timeoutMs } }: CommandContext,
   remote: RemoteCalls,
   needs: HomeCallsOptions,
+  notices: NoticePrinter,
 ): HomeCalls {
   const { isOnline, signal } = remote
   if (remote.nymchat !== undefined && needs.uses !== 'home') {
@@ -198,6 +204,7 @@ function createRemoteCalls(
       remote.follow(name, (event) => {
         const warning = warningOfHomeEvent(event)
         if (warning !== undefined) warn(warning)
+        notices.onHomeEvent(event)
         listener(event)
       }),
   }
@@ -225,6 +232,7 @@ function openLocalHome(context: CommandContext, needs: HomeCallsOptions): Promis
   const { isOfflineToo, isWriting = false, uses = 'messages', staysAs } = needs
   const count = createMessageCounter(context)
   const warn = createWarningReporter(feedback, needs)
+  const notices = createNoticePrinter(context, warn)
   return openForCommand({
     folder: options.home,
     passphrase,
@@ -259,6 +267,7 @@ function openLocalHome(context: CommandContext, needs: HomeCallsOptions): Promis
     }),
     onEvent(event) {
       count(event)
+      notices.onEvent(event)
       showEventFeedback(context, warn, event)
     },
   })
@@ -308,6 +317,7 @@ function showEventFeedback({ feedback }: CommandContext, warn: Warn, event: Rook
 
 /** Returns the warning that the user must see at once for this event, if there is one. */
 function warningOfHomeEvent({ kind, data }: HomeEvent): string | undefined {
-  if (kind === 'warning') return data.sentence
+  // The notice printer shows the warnings about own names.
+  if (kind === 'warning') return data.code === 'name-warning' ? undefined : data.sentence
   return kind === 'contact-changed' ? keyChangeWarningOf(data) : undefined
 }

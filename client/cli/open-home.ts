@@ -21,6 +21,7 @@ import { urgentWarningOfEvent } from '../tui/text/format-messages.js'
 import type { CommandContext } from './command-context.js'
 import { exitCodeOf, exitCodes } from './exit-codes.js'
 import { mergeMixnetConfiguration, savedMixnetConfigOf } from './mixnet.js'
+import { createNoticePrinter } from './standing-notices.js'
 
 /**
  * Opens the home without connecting, runs `work`, and closes the home.
@@ -49,6 +50,8 @@ function withOpenedHome<T>(
 ): Promise<T> {
   const { options, feedback, signal, passphrase } = running
   const { timeoutMs, receiptDelayMs } = options
+  const warn = (sentence: string) => feedback.show(`Warning: ${sentence}`)
+  const notices = createNoticePrinter(running, warn)
   const open = () =>
     openHomeForCommand({
       home: options.home,
@@ -59,9 +62,10 @@ function withOpenedHome<T>(
         timeoutMs,
         ...(receiptDelayMs !== undefined && { receiptDelayMs }),
         onEvent(event) {
+          notices.onEvent(event)
           const warning = urgentWarningOfEvent(event)
           if (warning === undefined) reportProgressToCaller(feedback, event)
-          else feedback.show(`Warning: ${warning}`)
+          else warn(warning)
         },
       },
       command: {

@@ -1,5 +1,6 @@
 /** Prints the result of `rookery lookup`. */
 import type { ResultOf } from '../rpc/server/methods.js'
+import { formatFreshness } from '../tui/text/notices.js'
 import { formatSuspension } from '../tui/text/suspension-lines.js'
 import { formatLabelValueTable } from '../tui/text/table.js'
 import type { CommandContext } from './command-context.js'
@@ -33,7 +34,7 @@ export function printLookupResult(
     }
     return exitCodes.notFound
   }
-  const lines = formatCertificateTable(found, quorum)
+  const lines = formatCertificateTable(found, quorum, freshnessRows(found))
   if (found.suspension) {
     lines.push(`'${name}' is suspended by the operators ${formatSuspension(found.suspension)}.`)
   }
@@ -52,14 +53,23 @@ export function printLookupResult(
 
 type Absent = Extract<ResultOf<'lookup'>, { readonly status: 'absent' }>
 
-function formatNameNotRegistered({ name, epoch, quorum }: Omit<Absent, 'nameFault'>): string[] {
+/** An older version that has the home open reports no freshness. */
+function freshnessRows({ freshness }: Partial<Pick<Absent, 'freshness'>>) {
+  return freshness ? [['up to date', formatFreshness(freshness)] as const] : []
+}
+
+function formatNameNotRegistered(found: Omit<Absent, 'nameFault'>): string[] {
+  const { name, epoch, quorum } = found
   if (quorum !== undefined) {
     const line = `'${name}' is not registered. Each of these members has signed this, and the signatures are valid.`
-    return [line, ...formatLabelValueTable([['members', formatQuorumAgreement(quorum)]])]
+    return [
+      line,
+      ...formatLabelValueTable([
+        ['members', formatQuorumAgreement(quorum)],
+        ...freshnessRows(found),
+      ]),
+    ]
   }
   const line = `'${name}' is not registered. The node has signed this for epoch ${epoch}, and the signature is valid.`
-  return [
-    line,
-    'A single node could hide a name. To ask a majority of the members, add --assurance quorum.',
-  ]
+  return [line, ...formatLabelValueTable(freshnessRows(found))]
 }

@@ -8,6 +8,7 @@ import type { SuspensionReason } from '../../proto/orders/entry.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import type { ClientTransport, TransportEvents } from '../mixnet/transport.js'
 import type { Opener } from './hpke.js'
+import type { CheckpointMemory } from './names/checkpoint-memory.js'
 
 /** Opens the transport into the mixnet (`carrier` in public names). The client closes it. */
 export type OpenCarrier = (events: TransportEvents) => Promise<ClientTransport>
@@ -56,6 +57,11 @@ export interface Keys {
   signer(publicKey: Uint8Array): Promise<Signer | undefined>
   /** Returns the HPKE decryption function for a public key, or undefined if the store does not have the private key. */
   opener(publicKey: Uint8Array): Promise<Opener | undefined>
+  /**
+   * Returns a raw private key, or undefined if the store does not have it. If a store omits this method, the other
+   * devices of a name cannot tell that a change came from this one, and warn about it.
+   */
+  privateKey?(publicKey: Uint8Array): Promise<Uint8Array | undefined>
   /** Lists the public keys and their labels, oldest first. Never prompts for a passphrase. */
   list(): Promise<readonly KeyEntry[]>
 }
@@ -64,7 +70,7 @@ export interface Keys {
  * The store for verified data that a client keeps between runs. Every `save…` method resolves when the data is durable.
  * The client verifies loaded data again where that matters, so that it does not trust damaged data.
  */
-export interface Memory {
+export interface Memory extends CheckpointMemory {
   /** Returns the stored manifests, genesis first, or an empty list if there are none yet. */
   loadManifests(): Promise<readonly CertifiedManifest[]>
   /** Replaces the stored manifests. After a federation recovery, the new chain can be shorter than the stored one. */

@@ -22,6 +22,12 @@ export type { ClientEvent } from '../core/events.js'
 export { fingerprintOf } from '../core/fingerprint.js'
 export type { ClaimWishes, ServiceWishes } from '../core/names/change-name.js'
 export type {
+  ConfirmedFreshness,
+  Freshness,
+  LookupProof,
+  UnconfirmedFreshness,
+} from '../core/names/freshness.js'
+export type {
   AbsentName,
   Assurance,
   FoundName,
@@ -90,6 +96,7 @@ export type * from './interface/federation-recovery.js'
 export type * from './interface/groups.js'
 export type * from './interface/home-nodes.js'
 export type * from './interface/messages.js'
+export type * from './interface/name-warnings.js'
 export type { CountOptions } from './polls/count-poll-file.js'
 export type * from './polls/passes.js'
 export type * from './polls/polls.js'

@@ -29,8 +29,10 @@ import { withMessengerWithin } from './messenger/call-limits.js'
 import { fetchAllWaiting } from './messenger/fetch-all.js'
 import type { YieldedMessage } from './messenger/incoming-queue.js'
 import { listNamesWithUsableKey } from './messenger/own-names.js'
+import { listNameWarnings, loadNameWarnings } from './own-names/watch-own-names.js'
 import { createPassesApi } from './polls/passes-api.js'
 import { createPollsApi } from './polls/polls-api.js'
+import { createConfirmationRetry } from './retry-confirmation.js'
 import type { Rookery } from './rookery.js'
 import { createTrafficApi } from './traffic.js'
 import { addArgumentValidation, withMessageValidation } from './validate-calls.js'
@@ -79,6 +81,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
   const homeNodeMaintenance = createHomeNodeMaintenance(activeName, deps)
   activeName.addBackgroundTask(companion)
   activeName.addBackgroundTask(homeNodeMaintenance)
+  activeName.addBackgroundTask(createConfirmationRetry(activeName, deps))
   const recoveries = async () =>
     (await import('./federation-recovery/recovery-api.js')).createRecoveryApi({
       activeName,
@@ -97,6 +100,9 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     },
     get suspension() {
       return client && contextOf(client).suspensions.of(activeName.name ?? '')
+    },
+    get freshness() {
+      return client?.freshness
     },
     async operators(call = {}) {
       return (await import('./home-nodes/operators.js')).findOperators(activeName, call)
@@ -172,6 +178,16 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     contacts: createContactsApi(messenger, readOnlyMessenger, { activeName, sender }),
     profiles: createProfilesApi(messenger, readOnlyMessenger),
     devices: createDevicesApi({ activeName, place: storage, federationId, tell: listeners.tell }),
+    nameWarnings: {
+      async list() {
+        activeName.assertOpen()
+        return listNameWarnings(storage)
+      },
+      async dismiss(id) {
+        activeName.assertOpen()
+        await (await loadNameWarnings()).dismissWarning(storage, id)
+      },
+    },
     homeNodes: createLazyHomeNodesApi(activeName, storage.keys),
     federationRecovery: {
       status: async () => (await recoveries()).status(),

@@ -2,6 +2,8 @@
  * The entry `rookery/home`: for programs in Node.js that manage a home folder themselves, as the commands do. Almost every
  * command loads this file, so large modules must stay behind `import()`.
  */
+import type { Client } from '../core/connect.js'
+import type { LookupResult } from '../core/names/lookup.js'
 import type {
   NymchatConnection,
   NymchatServer,
@@ -78,4 +80,12 @@ export async function withNymchatAccount<T>(
 ): Promise<T> {
   const { withOnlineAccount } = await import('./nymchat/online-account.js')
   return withOnlineAccount(server, account, connection, work)
+}
+
+/** Returns the text of a proof file that anybody can verify offline, or undefined if no checkpoint has confirmed the lookup. */
+export async function proofFileOf(
+  { manifests }: Pick<Client, 'manifests'>,
+  result: LookupResult,
+): Promise<string | undefined> {
+  return (await import('../core/names/proof-file.js')).formatProofFile(manifests, result)
 }

@@ -189,3 +189,15 @@ export const reportProblemsMax = 20
 /** The maximum number of code locations, and of causes, that are recorded for one problem. */
 export const problemLocationsMax = 4
 export const problemCausesMax = 4
+
+/**
+ * The most changes of the user's names that are kept for warnings. A thief of an owner key can make any number, and each
+ * takes up to 3 KB.
+ */
+export const nameChangesKeptMax = 8
+
+/**
+ * The mean pauses between lookups while keys cannot be confirmed. Such a lookup asks several nodes and then a quorum,
+ * and every client makes it while the federation is in trouble.
+ */
+export const confirmationRetryDelays = { firstMs: 40_000, longestMs: 300_000 } as const

@@ -7,6 +7,7 @@ import type { Verified } from '../../proto/signatures/signatures.js'
 import type { CallOptions, Client, LookupOptions } from '../core/connect.js'
 import type { ClientEvent } from '../core/events.js'
 import type { ClaimWishes } from '../core/names/change-name.js'
+import type { Freshness } from '../core/names/freshness.js'
 import type { Assurance, LookupResult } from '../core/names/lookup.js'
 import type { Suspension } from '../core/names/suspension.js'
 import type {
@@ -36,6 +37,7 @@ import type {
   SendOptions,
   SentMessage,
 } from './interface/messages.js'
+import type { NameWarningEvent, NameWarnings } from './interface/name-warnings.js'
 import type { Passes } from './polls/passes.js'
 import type { PollEvent, Polls } from './polls/polls.js'
 import type { ProblemReport } from './report/report.js'
@@ -76,7 +78,12 @@ export interface CommonOptions {
 /**
  * An event of an open Rookery. Use `kind` to tell events apart. client/core/events.ts describes the events about names.
  */
-export type RookeryEvent = ClientEvent | MessengerEvent | FileProgress | PollEvent
+export type RookeryEvent =
+  | ClientEvent
+  | MessengerEvent
+  | FileProgress
+  | PollEvent
+  | NameWarningEvent
 
 /** The result of `register` and `recover`: a name that belongs to the user. */
 export interface Registered {
@@ -149,7 +156,8 @@ export interface Rookery {
   register(name: string, options?: CallOptions & ClaimWishes): Promise<Registered>
   /**
    * Looks up the owner of a name. The result's `status` is `held` (registered), `retired`, `absent` or `pending`. This
-   * device verifies the answer, and does not take a node's word for it. The result has `suspension` if the operators
+   * device verifies the answer, and does not take a node's word for it. `freshness` says whether it is known to be
+   * up to date. The result has `suspension` if the operators
    * have suspended the name.
    * @throws ClientError `invalid-name`, `timeout`, `unreachable`, `no-quorum`
    */
@@ -268,6 +276,8 @@ export interface Rookery {
   readonly profiles: Profiles
   /** Lists, adds and removes the devices of the active name, and lets this home become a device of a name. */
   readonly devices: Devices
+  /** The warnings about changes of the user's names that none of their devices has made. */
+  readonly nameWarnings: NameWarnings
   /** Lists and changes the nodes that store messages for the active name. */
   readonly homeNodes: HomeNodes
   /** The user's decisions after the federation has lost its quorum and was recovered. */
@@ -373,6 +383,12 @@ export interface Rookery {
    * `suspension-changed` reports changes, and a running Rookery resumes by itself after a lift.
    */
   readonly suspension: Suspension | undefined
+  /**
+   * Whether the latest lookups were confirmed to be up to date, including those that messaging makes. Undefined while
+   * offline, and before the first lookup. The event `freshness-changed` reports changes. While keys are unconfirmed,
+   * chats go on, and a Rookery that is logged in tries again by itself.
+   */
+  readonly freshness: Freshness | undefined
   /**
    * Asks the nodes how to reach the operators, for example to ask about a suspension.
    * @throws ClientError `timeout`, `unreachable`

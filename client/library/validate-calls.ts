@@ -21,6 +21,7 @@ import type { FederationRecoveries } from './interface/federation-recovery.js'
 import type { Groups } from './interface/groups.js'
 import type { HomeNodes } from './interface/home-nodes.js'
 import type { IncomingMessage } from './interface/messages.js'
+import type { NameWarnings } from './interface/name-warnings.js'
 import { optionsSchemaOf } from './option-schemas.js'
 import type { Passes } from './polls/passes.js'
 import type { Polls } from './polls/polls.js'
@@ -156,6 +157,8 @@ const federationRecoveryMethods: MethodSchemas<FederationRecoveries> = {
   repeatChanges: { name: text, options: optionsSchemaOf('repeating') },
 }
 
+const nameWarningsMethods: MethodSchemas<NameWarnings> = { list: {}, dismiss: { id: text } }
+
 const pollsMethods: MethodSchemas<Polls> = {
   checkAge: { options: optionsSchemaOf('checkingAge') },
   create: { question: text, choices: listValidator(text), options: optionsSchemaOf('asking') },
@@ -211,6 +214,7 @@ const userActions = {
     'bring',
     'stopBringing',
   ] satisfies MethodNames<Devices>,
+  nameWarnings: [],
   homeNodes: ['list', 'add', 'remove', 'move'] satisfies MethodNames<HomeNodes>,
   federationRecovery: [
     'check',
@@ -226,6 +230,7 @@ const methodsByNamespace = {
   contacts: contactsMethods,
   profiles: profilesMethods,
   devices: devicesMethods,
+  nameWarnings: nameWarningsMethods,
   homeNodes: homeNodesMethods,
   federationRecovery: federationRecoveryMethods,
   polls: pollsMethods,

@@ -11,7 +11,7 @@ import type { Vault } from './vault.js'
 
 export interface HomeKeys extends Keys {
   /**
-   * Returns a raw private key, or undefined if the home does not have it. Use it only for backups.
+   * Returns a raw private key, or undefined if the home does not have it. Use it only for backups and device tags.
    * @throws HomeError `passphrase`, `damaged`
    */
   privateKey(publicKey: Uint8Array): Promise<Uint8Array | undefined>

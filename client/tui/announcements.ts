@@ -1,9 +1,11 @@
-/** Shows notices in the chat about join requests, a suspended peer, and messages in other conversations, and counts mentions. */
+/** Shows notices in the chat about join requests, a suspended peer, unconfirmed keys and messages in other conversations, and counts mentions. */
 
 import { displayTitleOf, isAllowedTo } from '../library/helpers.js'
 import { isMentionOf } from '../rpc/answers/message-data.js'
+import type { FreshnessData } from '../rpc/answers/notice-data.js'
 import type { ResultOf } from '../rpc/server/methods.js'
 import type { ChatItem } from './terminal/chat-port.js'
+import { formatFreshnessNotice } from './text/notices.js'
 import { formatSuspension, type SuspensionData } from './text/suspension-lines.js'
 
 type Message = ResultOf<'message'>
@@ -20,6 +22,8 @@ export interface AnnouncerHost {
 export interface Announcer {
   /** Notes whether a contact is blocked, and announces that the peer of a direct conversation was suspended or reinstated. */
   handleContact(contact: { name: string; isBlocked: boolean; suspension?: SuspensionData }): void
+  /** Shows a notice while keys cannot be confirmed, and removes it afterwards. */
+  handleFreshness(freshness: FreshnessData | undefined): void
   /** Announces each join request once, if the user may answer it. */
   announceJoinRequests(): void
   /** Handles a new message. One in another conversation gets a notice; in a muted one, only if it mentions the user. */
@@ -33,6 +37,7 @@ export function createAnnouncer(ownName: string, shownKey: string, host: Announc
   let isPeerSuspended = false
   let announcedJoinRequests: readonly string[] = []
   let mentionCount = 0
+  let freshnessNotice: ChatItem | undefined
   const blocked = new Set<string>()
   /** The notices about other conversations. Each has one for its new messages, and one for its latest mention. */
   const messageNotices = new Map<string, { readonly notice: ChatItem; readonly count: number }>()
@@ -53,6 +58,11 @@ export function createAnnouncer(ownName: string, shownKey: string, host: Announc
         host.showWarning(
           `${name} is suspended by the operators ${formatSuspension(suspension)}, and can neither send nor receive messages.`,
         )
+    },
+    handleFreshness(freshness) {
+      if (freshnessNotice !== undefined) host.removeNotice(freshnessNotice)
+      const noticeText = formatFreshnessNotice(freshness)
+      freshnessNotice = noticeText === undefined ? undefined : host.showNotice(noticeText)
     },
     announceJoinRequests() {
       const group = host.conversationOf(shownKey)

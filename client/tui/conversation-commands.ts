@@ -9,7 +9,8 @@ import type { SubmitResult } from './terminal/chat-port.js'
 import { parseLifetimeMs } from './text/lifetime.js'
 
 export const conversationHelp = `/mute, /unmute, /pin, /unpin, /archive, /delete-chat  for this conversation; /block, /unblock  a person
-/let-in NAME, /turn-away NAME  somebody who asks to join this group; /federation  review a recovery of the federation`
+/let-in NAME, /turn-away NAME  somebody who asks to join this group; /federation  review a recovery of the federation
+/dismiss-warnings  end the warnings about changes of your name`
 
 /**
  * The result of a command: a notice to show, or an instruction for the screen, such as to quit because the conversation
@@ -67,6 +68,13 @@ export function runConversationCommand(
       return 'Messages do not disappear for people with an older version of Rookery.'
     },
     '/federation': () => runFederationCommand({ ask }, rest),
+    async '/dismiss-warnings'() {
+      const { warnings } = await ask('nameWarnings.list', {})
+      for (const { id } of warnings) await ask('nameWarnings.dismiss', { id })
+      return warnings.length === 0
+        ? 'There are no warnings about your names.'
+        : 'The warnings about changes of your name will not be shown again.'
+    },
     async '/let-in'() {
       const params = joinRequestParams()
       await ask('groups.letIn', params)

@@ -125,6 +125,9 @@ class ConversationViewModel implements ConversationView {
     await this.loadOlderMessages()
     await this.#loadContacts()
     this.#announcer.announceJoinRequests()
+    // An older version that has the home open lacks this request.
+    const answer = await this.#calls.ask('freshness', {}).catch(() => undefined)
+    this.#announcer.handleFreshness(answer?.freshness)
   }
 
   async #loadContacts(): Promise<void> {
@@ -194,6 +197,7 @@ class ConversationViewModel implements ConversationView {
 
   #removeNotice(notice: ChatItem): void {
     this.#notices = this.#notices.filter((one) => one !== notice)
+    this.#emitChange()
   }
 
   async close(): Promise<void> {
@@ -227,6 +231,7 @@ class ConversationViewModel implements ConversationView {
 
   handleHomeEvent({ kind, data }: HomeEvent): void {
     if (kind === 'home-state') this.#showHomeStates(data.homes)
+    if (kind === 'freshness-changed') this.#announcer.handleFreshness(data)
     if (kind === 'contact-changed') this.#announcer.handleContact(data)
     if (kind === 'group-changed') {
       this.#conversations.set(data.key, data)

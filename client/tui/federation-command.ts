@@ -3,13 +3,16 @@ import { normalizeName } from '../library/helpers.js'
 import { UsageError } from '../rpc/failures.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import { formatConflict, formatRecoveryStatus } from './text/federation-recovery.js'
+import { dismissCommand } from './text/notices.js'
 
 const usage =
   'Use: /federation show [NAME], show --invite INVITE, accept FINGERPRINT, accept-name NAME or repeat NAME'
 
 /** Rewrites the commands that a warning suggests to those of the chat. */
 export function withChatCommands(warning: string): string {
-  return warning.replaceAll('rookery federation', '/federation')
+  return warning
+    .replaceAll('rookery federation', '/federation')
+    .replace(new RegExp(`${dismissCommand}.*(?=\\)$)`), '/dismiss-warnings')
 }
 
 /**

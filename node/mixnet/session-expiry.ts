@@ -10,17 +10,27 @@ import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { NameStore } from '../store/store.js'
 import type { ReplyRoutes } from './reply-routes.js'
 
-/** Ends the sessions of devices that a newly certified registration no longer lists. */
-export function endUnlistedSessions(
-  { registration }: Certificate,
+/**
+ * Pushes a newly certified change of a name to the devices that were logged in as it, so that they can warn their user,
+ * and ends the sessions of those that it no longer lists.
+ */
+export function announceChangeAndEndUnlistedSessions(
+  certificate: Certificate,
   store: Pick<NameStore, 'certificateAt'>,
-  routes: ReplyRoutes,
+  {
+    routes,
+    push,
+  }: { routes: ReplyRoutes; push: (senderTag: SenderTag, body: ResponseBody) => void },
+  nowMs: number,
 ): void {
+  const { registration } = certificate
   const { name, sequence, action } = registration
   if (action === 'claim') return
   const before = store.certificateAt(name, sequence - 1)?.certificate.registration
   const listed = action === 'retire' ? [] : keysAllowedToLogIn(registration).map(bytesToHex)
   for (const device of before === undefined ? [] : keysAllowedToLogIn(before)) {
+    const senderTag = routes.tagOf(name, device, nowMs)
+    if (senderTag !== undefined) push(senderTag, { kind: 'decided', certificate })
     if (!listed.includes(bytesToHex(device))) routes.endDeviceSession(name, device)
   }
 }

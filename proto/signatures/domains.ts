@@ -10,6 +10,7 @@ const domains = [
   'registration', // the owner's signature, and the id of a registration
   'nymchat', // the hash of a registration that a nymCHAT client signs as its nonce
   'nymchat-message', // the id of a message between nymCHAT users
+  'device-tag', // a device's MAC in the nonce of a registration, for another device of the name
   'admission', // proof of work
   'slot', // the slot of a name and sequence number
   'manifest-slot', // the slot of an epoch's manifest

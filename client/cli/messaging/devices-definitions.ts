@@ -92,6 +92,17 @@ export function defineDevicesCommand(
             ),
           ),
       )
+      .command(
+        'warnings',
+        'show changes of your names that none of your devices made',
+        (d) => d.option('dismiss', booleanFlagOption('end these warnings on this device')),
+        (o) =>
+          run(
+            import('./name-warnings.js').then((m) =>
+              m.showNameWarnings(running(o), { dismiss: o.dismiss === true }),
+            ),
+          ),
+      )
       .demandCommand(1, 'Missing command. Try: rookery devices list alice'),
   )
 }

@@ -1,10 +1,11 @@
-/** Handles the certificates that nodes push when a pending registration is decided. */
+/** Handles the certificates that nodes push when a pending registration is decided, or one of our names changes. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import type { SignatureVerifier } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
 import { storeNewestCertificate } from './lookup.js'
+import { isOwnName } from './own-keys.js'
 import { verifyCertificateFor } from './verify-responses.js'
 
 /**
@@ -27,7 +28,7 @@ export function followPushedCertificates(
 /**
  * Verifies a pushed certificate, since anyone who knows our address can push, and emits it if it is valid. Also stores
  * it if it decides the slot of our own draft: a node pushes only once, and the waiting call may be busy with another
- * node right now.
+ * node right now. A later registration of one of our names is stored too, so that the user can be warned at once.
  */
 async function handlePushedCertificate(
   certificate: Certificate,
@@ -35,7 +36,7 @@ async function handlePushedCertificate(
   signatures: SignatureVerifier,
 ): Promise<void> {
   const { federation, memory, tell } = context
-  const { name, slot } = certificate.registration
+  const { name, slot, sequence } = certificate.registration
   try {
     const verified = verifyCertificateFor(
       name,
@@ -47,7 +48,9 @@ async function handlePushedCertificate(
     if (verified === undefined) return
     tell({ kind: 'decided', certificate: verified })
     const draft = await memory.loadDraft(name)
-    if (draft && equalBytes(draft.slot, slot))
+    const known = await memory.loadCertificate(name)
+    const isLater = known !== undefined && known.registration.sequence < sequence
+    if ((draft && equalBytes(draft.slot, slot)) || (isLater && (await isOwnName(context, name))))
       await storeNewestCertificate(context, verified, 'unknown')
   } catch (error) {
     if (!(error instanceof ClientError)) throw error

@@ -13,6 +13,7 @@ import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { signingTimeMs } from '../nodes/clock-skew.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
+import { withDeviceTags } from './device-tags.js'
 import { createNonce, type HomeNodeMode, homeNodeModeOf } from './home-node-mode.js'
 import { holderOf } from './lookup.js'
 import type { Holder } from './quorum-view.js'
@@ -44,7 +45,7 @@ export async function signAndStoreDraft(
   const { epoch, policy } = federation.newest
   const previousMode =
     intent.previous && homeNodeModeOf(intent.previous.registration, federation.chain)
-  const content: RegistrationContent = {
+  const untagged: RegistrationContent = {
     federationId: federation.id,
     epoch,
     name: intent.name,
@@ -58,6 +59,7 @@ export async function signAndStoreDraft(
     issuedAtMs: signingTimeMs(clock, node),
     nonce: createNonce(intent.homeNodeMode ?? previousMode ?? 'automatic', random),
   }
+  const content = await withDeviceTags(context.keys, intent.previous?.registration, untagged)
   tell({ kind: 'stage', stage: 'working' })
   const counter = await solveProofOfWork(content, policy.admissionBits, context, deadline.signal)
   const draft = signRegistration(content, intent.owner, counter, intent.previousOwner)

@@ -8,6 +8,7 @@ import { asInvalidInput, ClientError } from '../../core/errors.js'
 import { createRookery } from '../create-rookery.js'
 import { createListeners } from '../listeners.js'
 import type { ActiveNameDeps } from '../messenger/active-name.js'
+import { watchOwnNames } from '../own-names/watch-own-names.js'
 import { recordProblem } from '../report/problems.js'
 import type { CommonOptions, Rookery } from '../rookery.js'
 import { givenOrStoredInvite, type InviteErrors } from './choose-invite.js'
@@ -56,7 +57,7 @@ export async function openInPlace({
       ...ways,
       invite,
       keys: storage.keys,
-      memory: storage.memory,
+      memory: await watchOwnNames(storage, listeners.tell, { mayUseKeys: true }),
       onEvent: listeners.tell,
       ...(signatures && { signatures }),
       ...(timeoutMs !== undefined && { timeoutMs }),

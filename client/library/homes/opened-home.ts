@@ -10,7 +10,7 @@ import type { CarrierConfiguration } from '../../mixnet/open-carrier.js'
 import type { TrafficControl } from '../../mixnet/traffic-modes.js'
 import { type Home, openHome } from '../../store/home.js'
 import type { PassphraseSource } from '../../store/sealed-keys.js'
-import { createListeners } from '../listeners.js'
+import { createListeners, type EventListenerSet } from '../listeners.js'
 import type { CommandOptions } from '../messenger/active-name.js'
 import type { ActiveNames } from '../messenger/active-names.js'
 import { loadNativeChecks } from '../polls/count-natively.js'
@@ -117,6 +117,8 @@ interface FederationConnection {
   readonly client: Client
   readonly trafficControl: TrafficControl | undefined
   readonly connectMs: number
+  /** The listeners for the events of the client, which all active names share. */
+  readonly clientListeners: EventListenerSet
 }
 
 /** Connects to the federation. Returns undefined if no node can be reached and the command may continue offline. */
@@ -145,12 +147,14 @@ async function connectHomeToFederation(
   onConnecting()
   try {
     const { connect } = await import('../../core/connect.js')
+    const { watchOwnNames } = await import('../own-names/watch-own-names.js')
+    const clientListeners = createListeners(onEvent)
     const client = await connect({
       invite: { ...parseInvite(invite), code: invitation },
       signal,
       keys: home.keys,
-      memory: home.memory,
-      onEvent: createListeners(onEvent).tell,
+      memory: await watchOwnNames(home, clientListeners.tell, { mayUseKeys: usesKeys }),
+      onEvent: clientListeners.tell,
       openCarrier,
       ...(timeoutMs !== undefined && { timeoutMs }),
       ...(assurance !== undefined && { assurance }),
@@ -164,7 +168,7 @@ async function connectHomeToFederation(
       await client.close()
       throw error
     }
-    return { client, trafficControl, connectMs }
+    return { client, trafficControl, connectMs, clientListeners }
   } catch (error) {
     recordProblem('connect', error)
     if (onOffline === undefined || !isUnreachableError(error)) throw error
@@ -175,7 +179,7 @@ async function connectHomeToFederation(
 
 function createOpenedHome(
   home: Home,
-  { client, trafficControl, connectMs }: Partial<FederationConnection> = {},
+  { client, trafficControl, connectMs, clientListeners }: Partial<FederationConnection> = {},
   { options, command }: CommandHomeOptions,
   closeHome: () => Promise<void>,
 ): OpenedHome {
@@ -190,6 +194,7 @@ function createOpenedHome(
     }
     const { createActiveNames } = await import('../messenger/active-names.js')
     return createActiveNames({
+      clientListeners,
       place: home,
       client,
       trafficControl,

@@ -2,7 +2,7 @@
 import { normalizeName } from '../../core/names/lookup.js'
 import { assembleRookeryObject } from '../create-rookery.js'
 import { withRecoveryEvents } from '../federation-recovery/follow-recovery.js'
-import { createListeners } from '../listeners.js'
+import { createListeners, type EventListenerSet } from '../listeners.js'
 import type { Rookery } from '../rookery.js'
 import type { ActiveNameDeps } from './active-name.js'
 import { listNamesWithUsableKey } from './own-names.js'
@@ -25,7 +25,32 @@ interface OpenActiveName {
   readonly names: string
 }
 
-export function createActiveNames(deps: Omit<ActiveNameDeps, 'listeners' | 'others'>): ActiveNames {
+export interface ActiveNamesDeps extends Omit<ActiveNameDeps, 'listeners' | 'others'> {
+  /** The listeners for the events of the shared client. Undefined when offline. */
+  readonly clientListeners?: EventListenerSet | undefined
+}
+
+/** The events of the shared client that concern every active name. */
+const sharedEventKinds: readonly string[] = ['name-warning', 'freshness-changed']
+
+/** Returns a set whose added listeners also receive those events. */
+function withSharedEvents(own: EventListenerSet, shared?: EventListenerSet): EventListenerSet {
+  return {
+    tell: own.tell,
+    add(listener) {
+      const removeOwn = own.add(listener)
+      const removeShared = shared?.add((event) => {
+        if (sharedEventKinds.includes(event.kind)) listener(event)
+      })
+      return () => {
+        removeOwn()
+        removeShared?.()
+      }
+    },
+  }
+}
+
+export function createActiveNames({ clientListeners, ...deps }: ActiveNamesDeps): ActiveNames {
   const { place: storage, options } = deps
   const opened = new Set<OpenActiveName>()
   const isFree = (name: string) => [...opened].every(({ rookery }) => rookery.name !== name)
@@ -37,7 +62,10 @@ export function createActiveNames(deps: Omit<ActiveNameDeps, 'listeners' | 'othe
         {
           ...deps,
           options: { ...options, name },
-          listeners: withRecoveryEvents(createListeners(options.onEvent), deps.client),
+          listeners: withRecoveryEvents(
+            withSharedEvents(createListeners(options.onEvent), clientListeners),
+            deps.client,
+          ),
           others: { isFree, onClosed: () => opened.delete(entry) },
         },
         names,

@@ -3,6 +3,7 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { showTime } from '../../../proto/basics/show-time.js'
 import { fingerprintOf, type ManifestChain, type QuorumView } from '../../library/helpers.js'
 import type { Certificate, LookupResult, Suspension, Verified } from '../../library/index.js'
+import { freshnessToJson } from './notice-data.js'
 
 export function quorumViewToJson({ epoch, needed, agreeing, members }: QuorumView) {
   return {
@@ -68,6 +69,7 @@ export function lookupResultToJson(found: LookupResult, chain: ManifestChain) {
   const asked = {
     assurance: quorum ? 'quorum' : 'one',
     quorum: quorum && quorumViewToJson(quorum),
+    freshness: freshnessToJson(found.freshness),
     node,
   }
   if (status === 'pending') {

@@ -13,6 +13,7 @@ import {
   joinRequestData,
   messageDataWithPosition,
 } from '../answers/message-data.js'
+import { freshnessToJson } from '../answers/notice-data.js'
 
 export type HomeEvent = NonNullable<ReturnType<typeof toHomeNotification>>
 
@@ -31,6 +32,7 @@ export const homeEventKinds: Readonly<Record<HomeEvent['kind'], true>> = {
   'file-progress': true,
   'history-progress': true,
   'poll-changed': true,
+  'freshness-changed': true,
   warning: true,
 }
 
@@ -74,9 +76,14 @@ export function toHomeNotification(
       const { kind, code, sentence, conversation } = event
       return { kind, data: { code, sentence, conversation } }
     }
+    case 'freshness-changed':
+      return { kind: event.kind, data: freshnessToJson(event.freshness) }
+    // These are warnings, because older commands ignore a notification that they do not know.
+    case 'name-warning':
     case 'federation-recovery':
     case 'name-conflict': {
-      const data = { code: event.kind, sentence: event.sentence, conversation: undefined }
+      const { sentence } = event.kind === 'name-warning' ? event.warning : event
+      const data = { code: event.kind, sentence, conversation: undefined }
       return { kind: 'warning' as const, data }
     }
     default:

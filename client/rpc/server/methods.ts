@@ -24,6 +24,7 @@ import { streamFileLazily } from './files.js'
 import { groupLinkRequests, groupRoleRequests } from './group-requests.js'
 import { messageRequests, wait } from './message-requests.js'
 import { nameRequests } from './name-requests.js'
+import { noticeRequests } from './notice-requests.js'
 import {
   optionalParameter,
   type Parameters,
@@ -64,6 +65,7 @@ export const requests = {
   ...pollRequests,
   ...trafficRequests,
   ...federationRecoveryRequests,
+  ...noticeRequests,
   whoami: defineMethod({}, async (_, { rookery, home }) => ({
     home: home.folder,
     name: rookery.name,

@@ -7,7 +7,7 @@ import {
   newestManifestOf,
   normalizeName,
 } from '../../library/helpers.js'
-import { fetchFederationNodes, fetchLabelsIfPossible } from '../../library/home.js'
+import { fetchFederationNodes, fetchLabelsIfPossible, proofFileOf } from '../../library/home.js'
 import type { CallOptions, Rookery } from '../../library/index.js'
 import { settledHomeData } from '../answers/json-results.js'
 import { certificateToJson, lookupResultToJson } from '../answers/name-data.js'
@@ -53,13 +53,18 @@ export const nameRequests = {
     registerRotateOrRetireName(rookery, 'retire', name, options),
   ),
   lookup: defineMethod(
-    { ...nameParameters, assurance: optionalParameter(enumParameter(assurances)) },
-    async ({ name, ...options }, { rookery }) => {
+    {
+      ...nameParameters,
+      assurance: optionalParameter(enumParameter(assurances)),
+      proof: optionalParameter(yesOrNo),
+    },
+    async ({ name, proof = false, ...options }, { rookery }) => {
       const found = await rookery.lookup(name, options)
       const { manifests } = requireClient(rookery)
       const { names } = newestManifestOf(manifests).manifest.policy
       const fault = found.status === 'absent' ? describeNameFault(found.name, names) : undefined
-      return { ...lookupResultToJson(found, manifests), nameFault: fault }
+      const proofFile = proof ? await proofFileOf({ manifests }, found) : undefined
+      return { ...lookupResultToJson(found, manifests), nameFault: fault, proofFile }
     },
   ),
   nodes: defineMethod(

@@ -9,6 +9,8 @@ import {
   ClientError,
   type ConnectionOptions,
   type FederationInvite,
+  type Freshness,
+  needsFreshnessNotice,
   openBrowserHome,
   type PageMixnet,
   type Rookery,
@@ -64,6 +66,10 @@ export class Account {
   readonly needsOtherHomeNodes = signal(false)
   /** Counts the events and decisions about a recovery of the federation. */
   readonly recoveryEvents = signal(0)
+  /** Counts the warnings about changes of the user's name, and their dismissals. */
+  readonly nameWarningEvents = signal(0)
+  /** Why and since when keys could not be confirmed, while the user should be told. */
+  readonly unconfirmed: Signal<Freshness | undefined> = signal(undefined)
   /** The suspension of the active name, if the operators have suspended it. */
   readonly suspension: Signal<Suspension | undefined> = signal(undefined)
   /** The Rookery that connected last. Unlike `waitForOnlineRookery`, it is set even if its messenger cannot start. */
@@ -136,6 +142,9 @@ export class Account {
         this.needsOtherHomeNodes.value = true
       if (event.kind === 'federation-recovery' || event.kind === 'name-conflict')
         this.recoveryEvents.value += 1
+      if (event.kind === 'name-warning') this.nameWarningEvents.value += 1
+      if (event.kind === 'freshness-changed')
+        this.unconfirmed.value = needsFreshnessNotice(event.freshness) ? event.freshness : undefined
       if (event.kind !== 'home-state') return
       const before = homeNodes
       homeNodes = event.homes.map(({ node }) => node).join()

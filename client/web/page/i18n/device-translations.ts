@@ -103,6 +103,22 @@ const english = {
     brought: (who: string) =>
       `Transferred from your other device. This device cannot check that ${who} wrote it.`,
   },
+  joining: {
+    title: 'Add this browser to your name',
+    name: 'Your name',
+    ask: 'Show the code',
+    text: (name: string) =>
+      `On the device where you claimed ${name}, open Settings > Devices and scan or enter this code. On the command line: rookery devices add CODE`,
+    code: 'Code of this browser',
+    waiting: 'Waiting for your other device …',
+  },
+  dropped: {
+    text: (name: string) =>
+      `This browser was removed from ${name}. Your messages are still here. To send messages again, open Settings > Devices on your other device, and add this code:`,
+    ownerText: (name: string) =>
+      `This browser was removed from ${name}. Your messages are still here, and you can add it again. If one of your devices was lost or stolen, remove all other devices in the settings afterwards.`,
+    comeBack: 'Add this browser again',
+  },
 }
 
 const german: typeof english = {
@@ -203,6 +219,22 @@ const german: typeof english = {
     },
     brought: (who) =>
       `Von deinem anderen Gerät übertragen. Ob ${who} das geschrieben hat, kann dieses Gerät nicht prüfen.`,
+  },
+  joining: {
+    title: 'Diesen Browser zu deinem Namen hinzufügen',
+    name: 'Dein Name',
+    ask: 'Code anzeigen',
+    text: (name) =>
+      `Öffne auf dem Gerät, auf dem du ${name} registriert hast, Einstellungen > Geräte, und scanne diesen Code oder gib ihn ein. Auf der Kommandozeile: rookery devices add CODE`,
+    code: 'Code dieses Browsers',
+    waiting: 'Warten auf dein anderes Gerät …',
+  },
+  dropped: {
+    text: (name) =>
+      `Dieser Browser gehört nicht mehr zu ${name}. Deine Nachrichten sind noch hier. Um wieder zu schreiben, öffne auf deinem anderen Gerät Einstellungen > Geräte, und füge diesen Code hinzu:`,
+    ownerText: (name) =>
+      `Dieser Browser gehört nicht mehr zu ${name}. Deine Nachrichten sind noch hier, und du kannst ihn wieder hinzufügen. Wenn eines deiner Geräte verloren gegangen ist oder gestohlen wurde, entferne danach in den Einstellungen alle anderen Geräte.`,
+    comeBack: 'Diesen Browser wieder hinzufügen',
   },
 }
 

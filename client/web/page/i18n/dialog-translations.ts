@@ -1,4 +1,4 @@
-/** Translations for the settings and the dialogs of groups, loaded with the dialogs. */
+/** Translations for the settings and the dialogs of contacts, chats and groups, loaded with the dialogs. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import { language } from './translations.js'
 
@@ -66,6 +66,35 @@ const english = {
     recreate: 'Create again',
     waiting: 'Saving changes …',
     madeBy: (name: string) => `Created by ${name}`,
+  },
+  deleting: {
+    title: (name: string) => `Delete the chat with ${name}?`,
+    groupTitle: (title: string) => `Delete the group “${title}”?`,
+    leaving: 'You will leave the group.',
+    text: 'All its messages and files will be deleted, here and on your other devices. Messages that are still waiting will not be sent. This cannot be undone.',
+    later: (name: string) =>
+      `${name} will still have the messages. If ${name} messages you again, a new chat starts.`,
+    groupLater: 'The other members will still have the messages.',
+  },
+  person: {
+    title: (name: string) => `About ${name}`,
+    safety: 'Safety number',
+    safetyText: (name: string) =>
+      `Compare these digits with ${name}, in person or on a call. If they match, no one else can read your messages.`,
+    show: 'Show as a QR code',
+    scan: 'Scan a QR code',
+    scanning: 'Point the camera at the QR code.',
+    same: 'The numbers match. You are talking to the right person.',
+    different:
+      'The numbers do not match. Do not share anything private here, and contact this person in another way.',
+    noCamera: 'Could not use the camera. Allow it in your browser.',
+    certificate: 'Who confirms this name',
+    certified: (votes: number, members: number) =>
+      `Confirmed by ${votes} of ${members} ${members === 1 ? 'node' : 'nodes'}:`,
+    since: (date: string) => `The name has had this key since ${date}.`,
+    known: (date: string) => `You first saw this key on ${date}. It has not changed.`,
+    keyChanged: 'This key has changed. Compare the safety number above.',
+    asking: 'Loading …',
   },
 }
 
@@ -135,6 +164,34 @@ const german: typeof english = {
     recreate: 'Neu erstellen',
     waiting: 'Änderungen werden gespeichert …',
     madeBy: (name) => `Erstellt von ${name}`,
+  },
+  deleting: {
+    title: (name) => `Chat mit ${name} löschen?`,
+    groupTitle: (title) => `Gruppe „${title}“ löschen?`,
+    leaving: 'Du verlässt die Gruppe.',
+    text: 'Alle Nachrichten und Dateien darin werden gelöscht, hier und auf deinen anderen Geräten. Wartende Nachrichten werden nicht mehr gesendet. Das lässt sich nicht rückgängig machen.',
+    later: (name) =>
+      `${name} behält die Nachrichten. Schreibt ${name} dir wieder, beginnt ein neuer Chat.`,
+    groupLater: 'Die anderen Mitglieder behalten die Nachrichten.',
+  },
+  person: {
+    title: (name) => `Über ${name}`,
+    safety: 'Sicherheitsnummer',
+    safetyText: (name) =>
+      `Vergleiche diese Ziffern mit ${name}, persönlich oder am Telefon. Stimmen sie überein, kann niemand sonst eure Nachrichten lesen.`,
+    show: 'Als QR-Code anzeigen',
+    scan: 'QR-Code scannen',
+    scanning: 'Richte die Kamera auf den QR-Code.',
+    same: 'Die Nummern stimmen überein. Du schreibst mit der richtigen Person.',
+    different:
+      'Die Nummern stimmen nicht überein. Schreib hier nichts Privates, und melde dich auf einem anderen Weg bei der Person.',
+    noCamera: 'Kein Zugriff auf die Kamera. Erlaube ihn in deinem Browser.',
+    certificate: 'Wer diesen Namen bestätigt',
+    certified: (votes, members) => `Bestätigt durch ${votes} von ${members} Knoten:`,
+    since: (date) => `Der Name hat diesen Schlüssel seit dem ${date}.`,
+    known: (date) => `Du kennst diesen Schlüssel seit dem ${date}. Er hat sich nicht geändert.`,
+    keyChanged: 'Dieser Schlüssel hat sich geändert. Vergleiche die Sicherheitsnummer oben.',
+    asking: 'Wird geladen …',
   },
 }
 

@@ -166,15 +166,6 @@ export const english = {
     marksText:
       'Muted chats notify you only when someone mentions you in a group. Archived chats come back when a new message arrives, unless they are muted. Your other devices follow some minutes later.',
   },
-  deleting: {
-    title: (name: string) => `Delete the chat with ${name}?`,
-    groupTitle: (title: string) => `Delete the group “${title}”?`,
-    leaving: 'You will leave the group.',
-    text: 'All its messages and files will be deleted, here and on your other devices. Messages that are still waiting will not be sent. This cannot be undone.',
-    later: (name: string) =>
-      `${name} will still have the messages. If ${name} messages you again, a new chat starts.`,
-    groupLater: 'The other members will still have the messages.',
-  },
   lifetime: {
     title: 'Disappearing messages',
     text: 'New messages in this chat will disappear for everyone this long after they are read.',
@@ -407,27 +398,6 @@ export const english = {
       who === undefined ? 'Your key has changed.' : `${who}’s key has changed.`,
   },
 
-  person: {
-    title: (name: string) => `About ${name}`,
-    safety: 'Safety number',
-    safetyText: (name: string) =>
-      `Compare these digits with ${name}, in person or on a call. If they match, no one else can read your messages.`,
-    show: 'Show as a QR code',
-    scan: 'Scan a QR code',
-    scanning: 'Point the camera at the QR code.',
-    same: 'The numbers match. You are talking to the right person.',
-    different:
-      'The numbers do not match. Do not share anything private here, and contact this person in another way.',
-    noCamera: 'Could not use the camera. Allow it in your browser.',
-    certificate: 'Who confirms this name',
-    certified: (votes: number, members: number) =>
-      `Confirmed by ${votes} of ${members} ${members === 1 ? 'node' : 'nodes'}:`,
-    since: (date: string) => `The name has had this key since ${date}.`,
-    known: (date: string) => `You first saw this key on ${date}. It has not changed.`,
-    keyChanged: 'This key has changed. Compare the safety number above.',
-    asking: 'Loading …',
-  },
-
   /** The other texts of the settings are in `dialog-translations.ts`. */
   settings: {
     title: 'Settings',
@@ -443,22 +413,6 @@ export const english = {
     open: 'Restore',
     running: 'Restoring. This takes a few seconds …',
     elsewhere: 'This backup belongs to another community. Restore it on that community’s page.',
-  },
-  joining: {
-    title: 'Add this browser to your name',
-    name: 'Your name',
-    ask: 'Show the code',
-    text: (name: string) =>
-      `On the device where you claimed ${name}, open Settings > Devices and scan or enter this code. On the command line: rookery devices add CODE`,
-    code: 'Code of this browser',
-    waiting: 'Waiting for your other device …',
-  },
-  dropped: {
-    text: (name: string) =>
-      `This browser was removed from ${name}. Your messages are still here. To send messages again, open Settings > Devices on your other device, and add this code:`,
-    ownerText: (name: string) =>
-      `This browser was removed from ${name}. Your messages are still here, and you can add it again. If one of your devices was lost or stolen, remove all other devices in the settings afterwards.`,
-    comeBack: 'Add this browser again',
   },
   homes: {
     answers: 'online',

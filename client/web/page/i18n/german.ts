@@ -160,15 +160,6 @@ export const german: Translations = {
     marksText:
       'Stumme Chats benachrichtigen dich nur, wenn dich jemand in einer Gruppe erwähnt. Archivierte Chats kommen mit der nächsten Nachricht zurück, außer wenn sie stumm sind. Deine anderen Geräte folgen einige Minuten später.',
   },
-  deleting: {
-    title: (name) => `Chat mit ${name} löschen?`,
-    groupTitle: (title) => `Gruppe „${title}“ löschen?`,
-    leaving: 'Du verlässt die Gruppe.',
-    text: 'Alle Nachrichten und Dateien darin werden gelöscht, hier und auf deinen anderen Geräten. Wartende Nachrichten werden nicht mehr gesendet. Das lässt sich nicht rückgängig machen.',
-    later: (name) =>
-      `${name} behält die Nachrichten. Schreibt ${name} dir wieder, beginnt ein neuer Chat.`,
-    groupLater: 'Die anderen Mitglieder behalten die Nachrichten.',
-  },
   lifetime: {
     title: 'Verschwindende Nachrichten',
     text: 'Neue Nachrichten in diesem Chat verschwinden für alle. Die Zeit läuft, sobald sie gelesen wurden.',
@@ -395,26 +386,6 @@ export const german: Translations = {
         : `Der Schlüssel von ${who} hat sich geändert.`,
   },
 
-  person: {
-    title: (name) => `Über ${name}`,
-    safety: 'Sicherheitsnummer',
-    safetyText: (name) =>
-      `Vergleiche diese Ziffern mit ${name}, persönlich oder am Telefon. Stimmen sie überein, kann niemand sonst eure Nachrichten lesen.`,
-    show: 'Als QR-Code anzeigen',
-    scan: 'QR-Code scannen',
-    scanning: 'Richte die Kamera auf den QR-Code.',
-    same: 'Die Nummern stimmen überein. Du schreibst mit der richtigen Person.',
-    different:
-      'Die Nummern stimmen nicht überein. Schreib hier nichts Privates, und melde dich auf einem anderen Weg bei der Person.',
-    noCamera: 'Kein Zugriff auf die Kamera. Erlaube ihn in deinem Browser.',
-    certificate: 'Wer diesen Namen bestätigt',
-    certified: (votes, members) => `Bestätigt durch ${votes} von ${members} Knoten:`,
-    since: (date) => `Der Name hat diesen Schlüssel seit dem ${date}.`,
-    known: (date) => `Du kennst diesen Schlüssel seit dem ${date}. Er hat sich nicht geändert.`,
-    keyChanged: 'Dieser Schlüssel hat sich geändert. Vergleiche die Sicherheitsnummer oben.',
-    asking: 'Wird geladen …',
-  },
-
   settings: {
     title: 'Einstellungen',
     version: 'Eine neue Version ist verfügbar.',
@@ -430,22 +401,6 @@ export const german: Translations = {
     running: 'Wird wiederhergestellt. Das dauert einige Sekunden …',
     elsewhere:
       'Diese Sicherung gehört zu einer anderen Community. Stelle sie auf deren Seite wieder her.',
-  },
-  joining: {
-    title: 'Diesen Browser zu deinem Namen hinzufügen',
-    name: 'Dein Name',
-    ask: 'Code anzeigen',
-    text: (name) =>
-      `Öffne auf dem Gerät, auf dem du ${name} registriert hast, Einstellungen > Geräte, und scanne diesen Code oder gib ihn ein. Auf der Kommandozeile: rookery devices add CODE`,
-    code: 'Code dieses Browsers',
-    waiting: 'Warten auf dein anderes Gerät …',
-  },
-  dropped: {
-    text: (name) =>
-      `Dieser Browser gehört nicht mehr zu ${name}. Deine Nachrichten sind noch hier. Um wieder zu schreiben, öffne auf deinem anderen Gerät Einstellungen > Geräte, und füge diesen Code hinzu:`,
-    ownerText: (name) =>
-      `Dieser Browser gehört nicht mehr zu ${name}. Deine Nachrichten sind noch hier, und du kannst ihn wieder hinzufügen. Wenn eines deiner Geräte verloren gegangen ist oder gestohlen wurde, entferne danach in den Einstellungen alle anderen Geräte.`,
-    comeBack: 'Diesen Browser wieder hinzufügen',
   },
   homes: {
     answers: 'online',

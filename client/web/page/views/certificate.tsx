@@ -1,8 +1,10 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { FoundName, ManifestChain, Member } from '../../../library/browser.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 import { errorDisplayText, translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { formatLongDate } from './format-text.js'
+import { freshnessText } from './key-notices.js'
 import { SuspensionParagraph } from './lazy-suspension-notices.js'
 
 interface CertifiedName {
@@ -18,7 +20,8 @@ export function NameCertificateView({
   readonly session: AccountSession
   readonly name: string
 }) {
-  const { person, start } = translations.value
+  const { start } = translations.value
+  const { person } = dialogTranslations.value
   const [certified, setCertified] = useState<CertifiedName | undefined>(undefined)
   const [problem, setProblem] = useState<string | undefined>(undefined)
   const contact = session.chats.contacts.value.get(name)
@@ -39,7 +42,7 @@ export function NameCertificateView({
   }, [session, name, start, session.account.recoveryEvents.value])
   if (problem !== undefined) return <p role="alert">{problem}</p>
   if (certified === undefined) return <p role="status">{person.asking}</p>
-  const { certificate, suspension } = certified.found
+  const { certificate, suspension, freshness } = certified.found
   const { epoch, precommits, registration } = certificate
   const members = certified.chain[epoch]?.manifest.members ?? []
   return (
@@ -53,6 +56,7 @@ export function NameCertificateView({
         ))}
       </ul>
       <p>{person.since(formatLongDate(registration.issuedAtMs))}</p>
+      <p>{freshnessText(freshness)}</p>
       {contact !== undefined && (
         <p class={contact.state === 'changed' ? 'bad' : ''}>
           {contact.state === 'changed'

@@ -24,17 +24,20 @@ import type { AccountSession } from '../page.js'
 import { newVersion } from '../updates.js'
 import { Avatar, PersonAvatar, PersonName } from './avatar.js'
 import { ConnectionStatusLine } from './connection-status-line.js'
-import { DeviceRemovedBanner } from './device-removed-banner.js'
 import type { Dialog, SearchResultPosition } from './dialogs.js'
 import { FederationRecoveryNotice } from './federation-recovery-notice.js'
 import { shortTimeText, systemMessageText } from './format-text.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
+import { LazyKeyNotices } from './lazy-key-notices.js'
 import { OwnSuspensionBanner } from './lazy-suspension-notices.js'
 import { messagePreviewText } from './message-summary.js'
 import { BackupOrDiskFullBanner, DiskFullBanner } from './reminder-banner.js'
 import { useLongPress } from './use-long-press.js'
 
+const DeviceRemovedBanner = lazyComponent(
+  async () => (await import('./device-removed-banner.js')).DeviceRemovedBanner,
+)
 const HistoryTransferBanner = lazyComponent(
   async () => (await import('./history-transfer.js')).HistoryTransferBanner,
 )
@@ -101,6 +104,7 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
         </button>
       </header>
       <ConnectionStatusLine account={account} />
+      <LazyKeyNotices account={account} onDialog={onDialog} />
       <FederationRecoveryNotice session={session} />
       {suspension && <OwnSuspensionBanner account={account} suspension={suspension} />}
       {account.needsOtherHomeNodes.value && <p class="banner">{translations.value.homes.advice}</p>}

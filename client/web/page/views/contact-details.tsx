@@ -1,5 +1,6 @@
 /** The details of a contact: the profile, the safety number, the name's certificate, blocking and reporting. */
 import { useCallback, useEffect, useState } from 'preact/hooks'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { BlockToggleButton } from './blocked-people.js'
@@ -18,7 +19,7 @@ interface ContactDetailsProps {
 }
 
 export function ContactDetailsDialog({ session, name, onDialog, onClose }: ContactDetailsProps) {
-  const { person } = translations.value
+  const { person } = dialogTranslations.value
   return (
     <Modal title={person.title(name)} onClose={onClose}>
       <PersonProfile session={session} name={name} />
@@ -37,7 +38,7 @@ export function ContactDetailsDialog({ session, name, onDialog, onClose }: Conta
 type PersonProps = Pick<ContactDetailsProps, 'session' | 'name'>
 
 function SafetyNumberSection({ session, name }: PersonProps) {
-  const { person } = translations.value
+  const { person } = dialogTranslations.value
   const [digits, setDigits] = useState<string | undefined>(undefined)
   const [shown, setShown] = useState<'digits' | 'code' | 'scanner'>('digits')
   const [isSame, setSame] = useState<boolean | undefined>(undefined)

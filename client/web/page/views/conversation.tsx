@@ -15,6 +15,7 @@ import type { Dialog } from './dialogs.js'
 import { formatDuration } from './format-text.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
+import { LazyKeyNotices } from './lazy-key-notices.js'
 import { ContactSuspensionNotice, OwnSuspensionNotice } from './lazy-suspension-notices.js'
 import { MessageLog } from './message-log.js'
 import { BackupOrDiskFullBanner } from './reminder-banner.js'
@@ -102,6 +103,7 @@ export function ConversationView({ session, conversation, at, onDialog }: Conver
           </button>
         )}
       </header>
+      <LazyKeyNotices account={session.account} onDialog={onDialog} isInChat />
       <BackupOrDiskFullBanner session={session} onDialog={onDialog} isInChat />
       <MessageLog
         session={session}

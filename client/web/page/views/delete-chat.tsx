@@ -1,5 +1,6 @@
 /** The dialog that explains the consequences of deleting a chat, and asks for confirmation. */
 import { displayTitleOf, needsSuccessorAdminOnLeave } from '../../../library/browser.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
@@ -15,7 +16,8 @@ interface DeleteChatProps {
 }
 
 export function DeleteChatDialog({ session, conversation: key, onClose }: DeleteChatProps) {
-  const { chats, deleting, talk } = translations.value
+  const { chats, talk } = translations.value
+  const { deleting } = dialogTranslations.value
   const task = useAsyncTaskState()
   const info = session.chats.byKey.value.get(key)?.conversation
   if (info === undefined) return null

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import { ClientError } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
-import { translations } from '../i18n/translations.js'
+import { deviceTranslations } from '../i18n/device-translations.js'
 import { CopyButton } from './copy-button.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -15,7 +15,7 @@ type RelistMethod = { readonly code: string } | 'owner-key'
  */
 export function DeviceRemovedBanner({ account }: { readonly account: Account }) {
   const name = account.name.value ?? ''
-  const { dropped } = translations.value
+  const { dropped } = deviceTranslations.value
   const [method, setMethod] = useState<RelistMethod | undefined>(undefined)
   const task = useAsyncTaskState()
   useEffect(() => {

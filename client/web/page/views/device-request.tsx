@@ -3,7 +3,8 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import type { DeviceRequest as Request } from '../../../library/browser.js'
-import { errorDisplayText, translations } from '../i18n/translations.js'
+import { deviceTranslations } from '../i18n/device-translations.js'
+import { errorDisplayText } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { parseTypedName, requirePossibleName } from '../typed-names.js'
 import { CopyButton } from './copy-button.js'
@@ -14,7 +15,7 @@ import { QrImage } from './qr-image.js'
 import { useAsyncTaskState } from './use-task.js'
 
 export function AddThisDeviceSection({ session }: { readonly session: AccountSession }) {
-  const { joining } = translations.value
+  const { joining } = deviceTranslations.value
   const { account } = session
   const [request, setRequest] = useState<Request | undefined>(undefined)
   const task = useAsyncTaskState()
@@ -51,7 +52,7 @@ function DeviceCodeView({
   readonly session: AccountSession
   readonly request: Request
 }) {
-  const { joining } = translations.value
+  const { joining } = deviceTranslations.value
   const { account } = session
   const { name, code } = request
   const [problem, setProblem] = useState<string | undefined>(undefined)

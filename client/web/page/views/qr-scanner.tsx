@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { canReadCanvas } from '../../../library/browser.js'
 import { canvasTranslations } from '../i18n/canvas-translations.js'
-import { translations } from '../i18n/translations.js'
+import { dialogTranslations } from '../i18n/dialog-translations.js'
 
 const scanIntervalMs = 150
 /** The longest side of a scanned frame, in pixels. It is enough for a code that fills half of the frame. */
@@ -15,7 +15,7 @@ interface QrScannerProps {
 }
 
 export function QrScanner({ onRead, instead }: QrScannerProps) {
-  const { person } = translations.value
+  const { person } = dialogTranslations.value
   const video = useRef<HTMLVideoElement>(null)
   const [blocked, setBlocked] = useState<'camera' | 'canvas' | undefined>(undefined)
   useEffect(() => {

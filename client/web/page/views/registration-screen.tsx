@@ -18,6 +18,7 @@ import { ConnectionStatusLine } from './connection-status-line.js'
 import { FederationRecoveryNotice } from './federation-recovery-notice.js'
 import { createSubmitHandler } from './form.js'
 import { lazyComponent } from './lazy-component.js'
+import { LazyKeyNotices } from './lazy-key-notices.js'
 import { useNameGrammar } from './use-name-grammar.js'
 
 const ExistingNameOptions = lazyComponent(
@@ -83,6 +84,7 @@ export function RegistrationScreen({
   return (
     <main class="card">
       <AboutRookeryIntro />
+      <LazyKeyNotices account={account} />
       <FederationRecoveryNotice session={session} />
       <h1>{begin.title}</h1>
       <LinkedFriend />

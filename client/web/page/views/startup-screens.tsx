@@ -8,9 +8,13 @@ import type { PageController } from '../page.js'
 import { AboutRookeryIntro } from './about.js'
 import { ConfirmButton } from './confirm-button.js'
 import { createSubmitHandler } from './form.js'
+import { lazyComponent } from './lazy-component.js'
 import { ErrorAlert } from './problem.js'
-import { RestoreBackupForm } from './restore-backup.js'
 import { useAsyncTaskState } from './use-task.js'
+
+const RestoreBackupForm = lazyComponent(
+  async () => (await import('./restore-backup.js')).RestoreBackupForm,
+)
 
 export function EnterInviteScreen({
   page,

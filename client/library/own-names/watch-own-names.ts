@@ -1,0 +1,109 @@
+/**
+ * Notices every later registration of a name that lists this device. Each verified certificate passes through the
+ * client's store, whether a lookup found it or a node pushed it, so the watch needs no request of its own: the mailbox
+ * looks its name up when it opens, and every ten minutes.
+ */
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import type { Certificate } from '../../../proto/names/certificate.js'
+import { encodeSignedRegistration } from '../../../proto/names/registration.js'
+import { createKeyedMutex } from '../../core/keyed-mutex.js'
+import type { Memory } from '../../core/ports.js'
+import type { HomeStorage } from '../homes/storage-location.js'
+import type { NameWarning, NameWarningEvent } from '../interface/name-warnings.js'
+import { nameChangesKeptMax } from '../limits.js'
+import { recordProblem } from '../report/problems.js'
+
+export type WatchStorage = Pick<HomeStorage, 'keys' | 'memory' | 'setting' | 'saveSettings'>
+
+/** A change that this device did not sign. The properties are stored. */
+export interface StoredChange {
+  /** The signed registrations before and after the change, in hex. */
+  readonly before: string
+  readonly after: string
+  readonly noticedAtMs: number
+  /** True once the change is known to come from none of the name's devices. Until then it raises no warning. */
+  readonly isForeign?: true
+}
+
+const changesSetting = 'changes of own names'
+const mutexes = new WeakMap<object, ReturnType<typeof createKeyedMutex>>()
+
+export function storedChangesOf(storage: WatchStorage): readonly StoredChange[] {
+  return JSON.parse(storage.setting(changesSetting) ?? '[]')
+}
+
+export async function saveChanges(
+  storage: WatchStorage,
+  changes: readonly StoredChange[],
+): Promise<void> {
+  await storage.saveSettings({ [changesSetting]: JSON.stringify(changes) })
+}
+
+/** Runs work on the stored changes one at a time, since each home node pushes the same certificate. */
+export function withChangesLocked<T>({ keys }: WatchStorage, work: () => Promise<T>): Promise<T> {
+  const mutex = mutexes.get(keys) ?? createKeyedMutex()
+  mutexes.set(keys, mutex)
+  return mutex('', work)
+}
+
+/** Most homes never see such a change, so the chat page fetches this code only when it is needed. */
+export const loadNameWarnings = () => import('./name-warnings.js')
+
+/** Returns the warnings that the user has not dismissed, oldest first. */
+export async function listNameWarnings(storage: WatchStorage): Promise<readonly NameWarning[]> {
+  if (storedChangesOf(storage).length === 0) return []
+  return (await loadNameWarnings()).warningsOf(storage)
+}
+
+/**
+ * Starts the watch. It first emits the warnings that still stand.
+ * @param mayUseKeys False for a command that must not ask for the passphrase. It leaves a change that another of the
+ *   name's devices may have made to the next run.
+ * @returns The store that the client must use.
+ */
+export async function watchOwnNames(
+  storage: WatchStorage,
+  tell: (event: NameWarningEvent) => void,
+  { mayUseKeys }: { readonly mayUseKeys: boolean },
+): Promise<Memory> {
+  const { keys, memory } = storage
+
+  async function review({ emitsAll }: { readonly emitsAll: boolean }): Promise<void> {
+    if (storedChangesOf(storage).length === 0) return
+    try {
+      await (await loadNameWarnings()).reviewChanges(storage, tell, { mayUseKeys, emitsAll })
+    } catch (error) {
+      // The change stays stored, and the next run reviews it.
+      recordProblem('nameWarnings.review', error)
+    }
+  }
+
+  async function saveOwnCertificate(certificate: Certificate): Promise<void> {
+    const { registration } = certificate
+    const known = (await memory.loadCertificate(registration.name))?.registration
+    const draft = await memory.loadDraft(registration.name)
+    const isSignedHere = draft !== undefined && equalBytes(draft.id, registration.id)
+    if (!known || known.sequence >= registration.sequence || isSignedHere) {
+      return memory.saveCertificate(certificate)
+    }
+    const before = bytesToHex(encodeSignedRegistration(known))
+    const after = bytesToHex(encodeSignedRegistration(registration))
+    const earlier = storedChangesOf(storage).filter((one) => one.after !== after)
+    // The first warning is kept, so that a series of harmless changes cannot displace it.
+    if (earlier.length >= nameChangesKeptMax) earlier.splice(1, 1)
+    // The change is saved first: once the certificate is stored, it cannot be detected again.
+    await saveChanges(storage, [...earlier, { before, after, noticedAtMs: Date.now() }])
+    await memory.saveCertificate(certificate)
+    await review({ emitsAll: false })
+  }
+
+  await withChangesLocked(storage, () => review({ emitsAll: true }))
+  return {
+    ...memory,
+    async saveCertificate(certificate) {
+      const isOwn = (await keys.list()).some(({ name }) => name === certificate.registration.name)
+      if (isOwn) await withChangesLocked(storage, () => saveOwnCertificate(certificate))
+      else await memory.saveCertificate(certificate)
+    },
+  }
+}
