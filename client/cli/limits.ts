@@ -20,6 +20,9 @@ export const terminalInputBytesMax = 1_048_576
 /** The size limit of a result file. One with 100,000 ballots has about 50 MB. */
 export const countFileBytesMax = 268_435_456
 
+/** The size limit of a proof file. Each epoch adds about 1.5 KB with four members, and 20 KB with 64. */
+export const proofFileBytesMax = 16_777_216
+
 /** The size limit of a service file. It exceeds that of any poll file in base64. */
 export const serviceFileBytesMax = 131_072
 

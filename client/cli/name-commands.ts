@@ -7,7 +7,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { ClientError, formatInvite, newestManifestOf, normalizeName } from '../library/helpers.js'
 import { defaultHome } from '../library/home.js'
-import type { Assurance, FederationRecoveryStatus } from '../library/index.js'
+import type { FederationRecoveryStatus } from '../library/index.js'
 import { presenceToJson } from '../rpc/answers/node-data.js'
 import { exclusiveAccessError, runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
@@ -30,6 +30,7 @@ import { siteTimeoutMsMax } from './limits.js'
 import { withConnectedClient } from './open-home.js'
 import { printLookupResult } from './print-lookup.js'
 import { publicNameNotice } from './public-name-notice.js'
+import { type LookupCommandOptions, lookUpAndSaveProof, proofTargetOf } from './save-proof.js'
 import { addHomeOption } from './suggested-commands.js'
 
 const roundToTenth = (ms: number) => Math.round(ms * 10) / 10
@@ -213,16 +214,23 @@ export async function retireName(
 export function lookUpAndPrintName(
   context: CommandContext,
   nameInput: string,
-  assurance: Assurance,
+  options: LookupCommandOptions,
 ): Promise<ExitCode> {
   const name = normalizeName(nameInput)
+  const target = proofTargetOf(context, options)
   return withHomeCalls(context, { isNameless: true, uses: 'names' }, async (calls) => {
     context.feedback.doing('Looking up the name')
     const startedMs = performance.now()
-    const found = await calls.ask('lookup', { name, assurance })
+    const found = await (target
+      ? lookUpAndSaveProof(calls, name, target)
+      : calls.ask('lookup', { name, assurance: options.assurance }))
     const ms = roundToTenth(performance.now() - startedMs)
     context.feedback.done()
-    return printLookupResult(context, found, { ms, connectMs: roundToTenth(calls.connectMs) })
+    const exitCode = printLookupResult(context, found, { ms, connectMs: roundToTenth(calls.connectMs) })
+    if (target && !context.options.json) {
+      context.feedback.show(`Wrote ${target.path}. Anybody can verify it with rookery check-proof.`)
+    }
+    return exitCode
   })
 }
 

@@ -11,10 +11,8 @@ import { publicNameNotice } from './public-name-notice.js'
 import { ownNameOption } from './send-options.js'
 
 export function defineNameCommands(y: GlobalArgv, context: DefinitionContext): GlobalArgv {
-  return defineStatusCommands(
-    defineOwnershipCommands(defineInviteCommands(y, context), context),
-    context,
-  )
+  const groups = [defineInviteCommands, defineRegisterCommand, defineLookupCommands, defineOwnershipCommands, defineStatusCommands]
+  return groups.reduce((defined, define) => define(defined, context), y)
 }
 
 function defineInviteCommands(y: GlobalArgv, { env, running, run }: DefinitionContext): GlobalArgv {
@@ -74,10 +72,7 @@ function defineInviteCommands(y: GlobalArgv, { env, running, run }: DefinitionCo
     )
 }
 
-function defineOwnershipCommands(
-  y: GlobalArgv,
-  { env, running, run }: DefinitionContext,
-): GlobalArgv {
+function defineRegisterCommand(y: GlobalArgv, { running, run }: DefinitionContext): GlobalArgv {
   return y
     .command(
       'register <name>',
@@ -99,6 +94,10 @@ function defineOwnershipCommands(
           ),
         ),
     )
+}
+
+function defineLookupCommands(y: GlobalArgv, { env, running, run }: DefinitionContext): GlobalArgv {
+  return y
     .command(
       'lookup <name>',
       'look up a name and verify who has it',
@@ -109,14 +108,41 @@ function defineOwnershipCommands(
           default: env.ROOKERY_ASSURANCE ?? 'one',
           coerce: (value: string | readonly string[]) => parseAssurance(lastOptionValue(value)),
           describe: 'one: ask one node [default]; quorum: ask a majority of the members',
-        }),
-      (options) =>
+        })
+        .option('proof', {
+          type: 'string',
+          requiresArg: true,
+          coerce: lastOptionValue<string | undefined>,
+          describe: 'write the answer to this file, which anybody can verify with check-proof',
+        })
+        .option('force', booleanFlagOption('with --proof: overwrite an existing file')),
+      ({ name, assurance, proof, force, ...options }) =>
         run(
           importNameCommands().then((m) =>
-            m.lookUpAndPrintName(running(options), options.name, options.assurance),
+            m.lookUpAndPrintName(running(options), name, { assurance, proof, force }),
           ),
         ),
     )
+    .command(
+      'check-proof <file>',
+      'verify a file from lookup --proof, offline',
+      (y) =>
+        y
+          .positional('file', { type: 'string', demandOption: true, describe: 'the proof file' })
+          .option('federation', {
+            alias: 'invite',
+            type: 'string',
+            requiresArg: true,
+            coerce: lastOptionValue<string | undefined>,
+            describe: 'the federation that the file must be from: its id, or an invite',
+          }),
+      ({ file, federation, ...options }) =>
+        run(import('./check-proof.js').then((m) => m.checkProof(running(options), file, federation))),
+    )
+}
+
+function defineOwnershipCommands(y: GlobalArgv, { running, run }: DefinitionContext): GlobalArgv {
+  return y
     .command(
       'rotate <name>',
       'replace the owner key of a name',

@@ -1,0 +1,94 @@
+/** The `check-proof` command: verifies a proof file, without a home and without the network. */
+import { resolve } from 'node:path'
+import { countWithNoun } from '../../proto/basics/count-with-noun.js'
+import { showDuration, showTime } from '../../proto/basics/show-time.js'
+import { newestManifestOf } from '../library/helpers.js'
+import { checkProofFile, type ProvenName } from '../library/index.js'
+import { expandTilde } from '../platform/files/folders.js'
+import { readTextFile } from '../platform/files/text-file.js'
+import { certificateToJson, suspensionField } from '../rpc/answers/name-data.js'
+import { withUsageErrors } from '../rpc/failures.js'
+import { formatSuspension } from '../tui/text/suspension-lines.js'
+import { formatLabelValueTable } from '../tui/text/table.js'
+import type { CommandContext } from './command-context.js'
+import { type ExitCode, exitCodes } from './exit-codes.js'
+import { formatCertificateTable } from './format-results.js'
+import { proofFileBytesMax } from './limits.js'
+
+/**
+ * Prints what a proof file proves. The command succeeds for every valid file, also one that proves an absence.
+ * @param federation The id or an invite of the federation that the file must be from.
+ */
+export async function checkProof(
+  context: CommandContext,
+  typedPath: string,
+  federation: string | undefined,
+): Promise<ExitCode> {
+  const path = resolve(context.terminal.folder, expandTilde(typedPath))
+  const text = readTextFile(path, { what: `The proof file ${path}`, bytesMax: proofFileBytesMax })
+  const proven = await withUsageErrors(() => checkProofFile(text, { federation }))
+  const data = provenNameToJson(proven, { isFederationChecked: federation !== undefined })
+  const { registration, checkpoint } = data
+  const signers = `${checkpoint.quorum} of ${countWithNoun(checkpoint.members, 'member')}, epoch ${checkpoint.epoch}`
+  context.print({ ok: true, ...data }, [
+    formatStatement(data),
+    ...formatLabelValueTable([
+      ['as of', `${data.asOf} (${formatAge(proven.atMs)}); no earlier change is missing`],
+      ['signed by', signers],
+      ['federation', data.federationId],
+      ...(data.recovery ? [['recovery', data.recovery.fingerprint] as const] : []),
+    ]),
+    ...(registration ? ['', ...formatCertificateTable(registration)] : []),
+    '',
+    ...formatLimits(data),
+  ])
+  return exitCodes.ok
+}
+
+function provenNameToJson(
+  { name, status, certificate, suspension, atMs, federationId, manifests, recovery }: ProvenName,
+  { isFederationChecked }: { readonly isFederationChecked: boolean },
+) {
+  const { epoch, members, quorum } = newestManifestOf(manifests).manifest
+  return {
+    name,
+    status,
+    asOf: showTime(atMs),
+    federationId,
+    isFederationChecked,
+    checkpoint: { epoch, members: members.length, quorum },
+    registration: certificate && certificateToJson(certificate, manifests),
+    ...suspensionField(suspension),
+    recovery,
+  }
+}
+
+type ProvenNameData = ReturnType<typeof provenNameToJson>
+
+function formatStatement({ name, status, suspension }: ProvenNameData): string {
+  if (status === 'absent') return `The proof is valid: '${name}' was not registered.`
+  const state = status === 'held' ? 'registered' : 'retired'
+  const standing = suspension ? `suspended ${formatSuspension(suspension)}` : 'not suspended'
+  return `The proof is valid: '${name}' was ${state}, and ${standing}.`
+}
+
+function formatAge(atMs: number): string {
+  const ageMs = Date.now() - atMs
+  return ageMs >= 0
+    ? `${showDuration(ageMs)} ago`
+    : `${showDuration(-ageMs)} ahead of this computer's clock`
+}
+
+/** Returns the lines that say what an offline check cannot know. */
+function formatLimits({ isFederationChecked, recovery }: ProvenNameData): string[] {
+  const lines = [
+    'The file cannot show what has happened since: a change of the name, new members, or a recovery.',
+  ]
+  if (!isFederationChecked) {
+    lines.push('Anybody can create a federation. To check that this is yours, add --federation with its id or your invite.')
+  }
+  if (recovery && !recovery.isInInvite) {
+    lines.push("The proof depends on a recovery. Compare its fingerprint with the one that the federation's operators have published.")
+  }
+  return lines
+}
