@@ -85,10 +85,14 @@ function formatLimits({ isFederationChecked, recovery }: ProvenNameData): string
     'The file cannot show what has happened since: a change of the name, new members, or a recovery.',
   ]
   if (!isFederationChecked) {
-    lines.push('Anybody can create a federation. To check that this is yours, add --federation with its id or your invite.')
+    lines.push(
+      'Anybody can create a federation. To check that this is yours, add --federation with its id or your invite.',
+    )
   }
   if (recovery && !recovery.isInInvite) {
-    lines.push("The proof depends on a recovery. Compare its fingerprint with the one that the federation's operators have published.")
+    lines.push(
+      "The proof depends on a recovery. Compare its fingerprint with the one that the federation's operators have published.",
+    )
   }
   return lines
 }

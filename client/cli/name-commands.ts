@@ -226,7 +226,10 @@ export function lookUpAndPrintName(
       : calls.ask('lookup', { name, assurance: options.assurance }))
     const ms = roundToTenth(performance.now() - startedMs)
     context.feedback.done()
-    const exitCode = printLookupResult(context, found, { ms, connectMs: roundToTenth(calls.connectMs) })
+    const exitCode = printLookupResult(context, found, {
+      ms,
+      connectMs: roundToTenth(calls.connectMs),
+    })
     if (target && !context.options.json) {
       context.feedback.show(`Wrote ${target.path}. Anybody can verify it with rookery check-proof.`)
     }

@@ -11,7 +11,13 @@ import { publicNameNotice } from './public-name-notice.js'
 import { ownNameOption } from './send-options.js'
 
 export function defineNameCommands(y: GlobalArgv, context: DefinitionContext): GlobalArgv {
-  const groups = [defineInviteCommands, defineRegisterCommand, defineLookupCommands, defineOwnershipCommands, defineStatusCommands]
+  const groups = [
+    defineInviteCommands,
+    defineRegisterCommand,
+    defineLookupCommands,
+    defineOwnershipCommands,
+    defineStatusCommands,
+  ]
   return groups.reduce((defined, define) => define(defined, context), y)
 }
 
@@ -73,27 +79,26 @@ function defineInviteCommands(y: GlobalArgv, { env, running, run }: DefinitionCo
 }
 
 function defineRegisterCommand(y: GlobalArgv, { running, run }: DefinitionContext): GlobalArgv {
-  return y
-    .command(
-      'register <name>',
-      'register a name',
-      (y) =>
-        withNameArgument(y)
-          .option('invitation', {
-            type: 'string',
-            requiresArg: true,
-            coerce: lastOptionValue<string | undefined>,
-            describe:
-              'invitation code or link, if the federation needs one; not needed if you gave it to init',
-          })
-          .epilogue(publicNameNotice),
-      ({ name, invitation, ...options }) =>
-        run(
-          importNameCommands().then((m) =>
-            m.runNameAction(running(options), 'register', name, invitation),
-          ),
+  return y.command(
+    'register <name>',
+    'register a name',
+    (y) =>
+      withNameArgument(y)
+        .option('invitation', {
+          type: 'string',
+          requiresArg: true,
+          coerce: lastOptionValue<string | undefined>,
+          describe:
+            'invitation code or link, if the federation needs one; not needed if you gave it to init',
+        })
+        .epilogue(publicNameNotice),
+    ({ name, invitation, ...options }) =>
+      run(
+        importNameCommands().then((m) =>
+          m.runNameAction(running(options), 'register', name, invitation),
         ),
-    )
+      ),
+  )
 }
 
 function defineLookupCommands(y: GlobalArgv, { env, running, run }: DefinitionContext): GlobalArgv {
@@ -102,20 +107,21 @@ function defineLookupCommands(y: GlobalArgv, { env, running, run }: DefinitionCo
       'lookup <name>',
       'look up a name and verify who has it',
       (y) =>
-        withNameArgument(y).option('assurance', {
-          type: 'string',
-          requiresArg: true,
-          default: env.ROOKERY_ASSURANCE ?? 'one',
-          coerce: (value: string | readonly string[]) => parseAssurance(lastOptionValue(value)),
-          describe: 'one: ask one node [default]; quorum: ask a majority of the members',
-        })
-        .option('proof', {
-          type: 'string',
-          requiresArg: true,
-          coerce: lastOptionValue<string | undefined>,
-          describe: 'write the answer to this file, which anybody can verify with check-proof',
-        })
-        .option('force', booleanFlagOption('with --proof: overwrite an existing file')),
+        withNameArgument(y)
+          .option('assurance', {
+            type: 'string',
+            requiresArg: true,
+            default: env.ROOKERY_ASSURANCE ?? 'one',
+            coerce: (value: string | readonly string[]) => parseAssurance(lastOptionValue(value)),
+            describe: 'one: ask one node [default]; quorum: ask a majority of the members',
+          })
+          .option('proof', {
+            type: 'string',
+            requiresArg: true,
+            coerce: lastOptionValue<string | undefined>,
+            describe: 'write the answer to this file, which anybody can verify with check-proof',
+          })
+          .option('force', booleanFlagOption('with --proof: overwrite an existing file')),
       ({ name, assurance, proof, force, ...options }) =>
         run(
           importNameCommands().then((m) =>
@@ -137,7 +143,9 @@ function defineLookupCommands(y: GlobalArgv, { env, running, run }: DefinitionCo
             describe: 'the federation that the file must be from: its id, or an invite',
           }),
       ({ file, federation, ...options }) =>
-        run(import('./check-proof.js').then((m) => m.checkProof(running(options), file, federation))),
+        run(
+          import('./check-proof.js').then((m) => m.checkProof(running(options), file, federation)),
+        ),
     )
 }
 

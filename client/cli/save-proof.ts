@@ -29,7 +29,9 @@ export function proofTargetOf(
   if (proof === undefined) return undefined
   if (proof === '' || proof === '-') throw new UsageError('--proof needs the name of a file.')
   if (assurance !== 'one') {
-    throw new UsageError("A quorum's answers cannot be verified later. With --proof, use --assurance one.")
+    throw new UsageError(
+      "A quorum's answers cannot be verified later. With --proof, use --assurance one.",
+    )
   }
   const target = { path: resolve(terminal.folder, expandTilde(proof)), replace: force }
   assertWritableTarget(target)
@@ -66,7 +68,10 @@ function whyUnproven(found: ResultOf<'lookup'>): string {
 }
 
 const causeTexts = {
-  unsupported: 'No node has shown a checkpoint. That needs a quorum of members that run a recent version of Rookery.',
-  outdated: 'No node could prove its answer with a checkpoint of the last ten minutes. Try again later.',
-  clock: "This computer's clock is wrong, so no checkpoint counts as recent. Set the clock, and try again.",
+  unsupported:
+    'No node has shown a checkpoint. That needs a quorum of members that run a recent version of Rookery.',
+  outdated:
+    'No node could prove its answer with a checkpoint of the last ten minutes. Try again later.',
+  clock:
+    "This computer's clock is wrong, so no checkpoint counts as recent. Set the clock, and try again.",
 } as const

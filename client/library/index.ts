@@ -10,4 +10,8 @@ export { type RestoreOptions, restoreHome } from './homes/restore-home.js'
 export { openRookery, type RookeryOptions } from './open-rookery.js'
 export { countPollFile } from './polls/count-natively.js'
 export { type MergedPoll, mergePollFiles } from './polls/merge-poll-files.js'
-export { checkProofFile, type ProofFileOptions, type ProvenName } from './proofs/check-proof-file.js'
+export {
+  checkProofFile,
+  type ProofFileOptions,
+  type ProvenName,
+} from './proofs/check-proof-file.js'

@@ -20,39 +20,35 @@ import { fastRetransmission } from './rig.js'
 
 const often = () => ({ checkpoints: { intervalMs: 200, lagMs: 300, takeoverMs: 200 } })
 
-t.test(
-  'commands repeat a warning until it is dismissed, and show freshness',
-  async (t) => {
-    const place = await fourMembers(t, Date.now, often)
-    const [ann, other] = [commandsOf(t, place, 'ann'), commandsOf(t, place, 'other')]
-    await ann.run('register', 'ann')
-    const lookUp = async (name: string) =>
-      JSON.parse((await ann.run('lookup', name, '--json')).stdout)
-    await until(async () => (await lookUp('ann')).freshness.by === 'checkpoint', 'a checkpoint')
-    matches(t, (await lookUp('nobody')).freshness, { state: 'confirmed', at: /^\d{4}-.*Z$/ })
-    for (const name of ['ann', 'nobody'])
-      t.match((await ann.run('lookup', name)).stdout, /^up to date +confirmed by .* at \d{4}-/m)
-    t.notMatch((await ann.run('rotate', 'ann')).stderr, /was changed/)
-    matches(t, await ann.run('devices', 'warnings'), { exitCode: 0, stdout: /no warnings/ })
+t.test('commands repeat a warning until it is dismissed, and show freshness', async (t) => {
+  const place = await fourMembers(t, Date.now, often)
+  const [ann, other] = [commandsOf(t, place, 'ann'), commandsOf(t, place, 'other')]
+  await ann.run('register', 'ann')
+  const lookUp = async (name: string) =>
+    JSON.parse((await ann.run('lookup', name, '--json')).stdout)
+  await until(async () => (await lookUp('ann')).freshness.by === 'checkpoint', 'a checkpoint')
+  matches(t, (await lookUp('nobody')).freshness, { state: 'confirmed', at: /^\d{4}-.*Z$/ })
+  for (const name of ['ann', 'nobody'])
+    t.match((await ann.run('lookup', name)).stdout, /^up to date +confirmed by .* at \d{4}-/m)
+  t.notMatch((await ann.run('rotate', 'ann')).stderr, /was changed/)
+  matches(t, await ann.run('devices', 'warnings'), { exitCode: 0, stdout: /no warnings/ })
 
-    const words = (await ann.run('words')).stdout
-    const stop = await ann.stay('login', '--stay')
-    t.teardown(stop)
-    matches(t, await other.pipe(words, 'recover', 'ann'), { exitCode: 0 })
-    const listed = async () =>
-      JSON.parse((await ann.run('devices', 'warnings', '--json')).stdout).warnings
-    await until(async () => (await listed()).length > 0, 'the warning')
-    matches(t, await listed(), [{ name: 'ann', isOwnerKeyReplaced: true, noticedAt: /Z$/ }])
-    const warning =
-      /^Warning: 'ann' was changed.* replaced.*rookery devices warnings --dismiss\)$/gm
-    const countIn = ({ stderr }: { readonly stderr: string }) => stderr.match(warning)?.length ?? 0
-    t.equal(countIn(await ann.run('lookup', 'ann')), 1, 'through another process')
-    t.equal(countIn(await stop()), 1, 'in the process that was running')
-    t.equal(countIn(await ann.run('inbox')), 1, 'after a restart')
-    matches(t, await ann.run('devices', 'warnings', '--dismiss'), { stdout: /Dismissed: 'ann'/ })
-    t.equal(countIn(await ann.run('inbox')), 0)
-  },
-)
+  const words = (await ann.run('words')).stdout
+  const stop = await ann.stay('login', '--stay')
+  t.teardown(stop)
+  matches(t, await other.pipe(words, 'recover', 'ann'), { exitCode: 0 })
+  const listed = async () =>
+    JSON.parse((await ann.run('devices', 'warnings', '--json')).stdout).warnings
+  await until(async () => (await listed()).length > 0, 'the warning')
+  matches(t, await listed(), [{ name: 'ann', isOwnerKeyReplaced: true, noticedAt: /Z$/ }])
+  const warning = /^Warning: 'ann' was changed.* replaced.*rookery devices warnings --dismiss\)$/gm
+  const countIn = ({ stderr }: { readonly stderr: string }) => stderr.match(warning)?.length ?? 0
+  t.equal(countIn(await ann.run('lookup', 'ann')), 1, 'through another process')
+  t.equal(countIn(await stop()), 1, 'in the process that was running')
+  t.equal(countIn(await ann.run('inbox')), 1, 'after a restart')
+  matches(t, await ann.run('devices', 'warnings', '--dismiss'), { stdout: /Dismissed: 'ann'/ })
+  t.equal(countIn(await ann.run('inbox')), 0)
+})
 
 t.test('the chat names a wrong clock, until a retry confirms the keys again', async (t) => {
   const place = await fourMembers(t, Date.now, often)

@@ -58,7 +58,11 @@ t.test('a lookup writes a proof, also through another process', async (t) => {
   const place = await fourMembers(t, Date.now, () => ({ checkpoints }))
   const nodes = [0, 1, 2, 3].map(place.at)
   const hasCheckpoint = async (node: (typeof nodes)[number]) => {
-    const answer = await new Caller(node, Date.now).ask({ kind: 'lookup', name: 'zoe', withProofs: true })
+    const answer = await new Caller(node, Date.now).ask({
+      kind: 'lookup',
+      name: 'zoe',
+      withProofs: true,
+    })
     return answer.kind === 'lookup' && answer.checkpoint !== undefined
   }
   await until(async () => (await Promise.all(nodes.map(hasCheckpoint))).every(Boolean))
@@ -88,7 +92,10 @@ t.test('a lookup writes a proof, also through another process', async (t) => {
   matches(t, withQuorum, { exitCode: 2, stderr: /use --assurance one/ })
 
   const stop = await stay('login', '--stay')
-  matches(t, await run('lookup', 'zoe', '--proof', file, '--force'), { exitCode: 3, stderr: /Wrote / })
+  matches(t, await run('lookup', 'zoe', '--proof', file, '--force'), {
+    exitCode: 3,
+    stderr: /Wrote /,
+  })
   matches(t, await stop(), { exitCode: 0 })
   matches(t, await check(file), { exitCode: 0, stdout: /valid: 'zoe' was not registered/ })
   t.notOk(existsSync(missingHome), 'the check has created no home')
@@ -139,7 +146,10 @@ t.test('damaged, foreign and oversized files are refused with the reason', async
     [changed({ version: undefined }), /"version" is missing or damaged/],
     [changed({ name: 7 }), /"name" is missing or damaged/],
     [changed({ checkpoint: json.checkpoint.slice(1) }), /"checkpoint" is missing or damaged/],
-    [changed({ checkpoint: json.checkpoint.slice(0, -4) }), /checkpoint in the proof file is invalid/],
+    [
+      changed({ checkpoint: json.checkpoint.slice(0, -4) }),
+      /checkpoint in the proof file is invalid/,
+    ],
     [changed({ certificate: undefined }), /name proof in the proof file is invalid/],
     [changed({ manifests: Array(proofFileManifestsMax + 1).fill('') }), /more than 4096 manifests/],
     [text, /is from federation 200e.*not from 0{64}/, '--federation', '0'.repeat(64)],

@@ -48,7 +48,9 @@ export async function checkProofFile(
   if (typeof text !== 'string' || !['string', 'undefined'].includes(typeof federation)) {
     throw new ClientError('invalid-input', 'The proof file and the federation must be strings.')
   }
-  const { readProofFile, verifyProofFile } = await import('../../../proto/checkpoints/proof-file.js')
+  const { readProofFile, verifyProofFile } = await import(
+    '../../../proto/checkpoints/proof-file.js'
+  )
   const { parseJsonFile } = await import('../polls/json-file.js')
   try {
     const expected = federation === undefined ? undefined : parseFederation(federation)
@@ -64,7 +66,10 @@ function parseFederation(text: string): ExpectedFederation {
   if (containsInvite(text)) return parseInvite(text)
   const id = text.trim().toLowerCase()
   if (/^[0-9a-f]{64}$/.test(id)) return { federationId: hexToBytes(id) }
-  throw new RefusedError('malformed', 'Give the federation as an invite, or as its id of 64 hex digits.')
+  throw new RefusedError(
+    'malformed',
+    'Give the federation as an invite, or as its id of 64 hex digits.',
+  )
 }
 
 function toProvenName(

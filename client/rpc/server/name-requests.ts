@@ -64,7 +64,8 @@ export const nameRequests = {
       const { names } = newestManifestOf(manifests).manifest.policy
       const fault = found.status === 'absent' ? describeNameFault(found.name, names) : undefined
       const proofFile = proof ? await proofFileOf({ manifests }, found) : undefined
-      return { ...lookupResultToJson(found, manifests), nameFault: fault, proofFile }
+      const answer = { ...lookupResultToJson(found, manifests), nameFault: fault }
+      return { ...answer, ...(proofFile !== undefined && { proofFile }) }
     },
   ),
   nodes: defineMethod(
