@@ -23,7 +23,8 @@ const missingHome = join(folder.path, 'no home')
 
 /** Runs `check-proof` without a home and without a mixnet. */
 async function check(...words: readonly string[]) {
-  const output = { stdout: '', stderr: '' }
+  const stdout: string[] = []
+  const stderr: string[] = []
   const exitCode = await runToExitCode(['check-proof', ...words], {
     env: { ROOKERY_HOME: missingHome },
     version: 'test',
@@ -34,11 +35,11 @@ async function check(...words: readonly string[]) {
       readAll: async () => '',
       passphrase: async () => '',
       written: async () => {},
-      write: (text) => void (output.stdout += text),
-      feedback: { isTTY: false, write: (text) => void (output.stderr += text) },
+      write: (text) => void stdout.push(text),
+      feedback: { isTTY: false, write: (text) => void stderr.push(text) },
     },
   })
-  return { exitCode, ...output }
+  return { exitCode, stdout: stdout.join(''), stderr: stderr.join('') }
 }
 
 function checkText(text: string, ...words: readonly string[]) {
@@ -160,7 +161,7 @@ t.test('damaged, foreign and oversized files are refused with the reason', async
     matches(t, await checkText(given, ...words), { exitCode: 2, stdout: '', stderr }, `${stderr}`)
   }
   truncateSync(join(folder.path, 'given.json'), proofFileBytesMax + 1)
-  matches(t, await check('given.json'), { stdout: '', stderr: /16 M/ })
+  matches(t, await check('given.json'), { stdout: '', stderr: /longer than 16777216 bytes/ })
   matches(t, await check('nothing.json'), { exitCode: 2, stderr: /nothing\.json/ })
   await t.rejects(checkProofFile(json), { code: 'invalid-input', message: /must be strings/ })
   t.equal((await checkProofFile(`\ufeff${text.replaceAll('\n', '\r\n')}`)).status, 'held')
