@@ -27,13 +27,13 @@ export type {
   LookupProof,
   UnconfirmedFreshness,
 } from '../core/names/freshness.js'
+export type { Assurance } from '../core/names/lookup.js'
 export type {
   AbsentName,
-  Assurance,
   FoundName,
   LookupResult,
   PendingName,
-} from '../core/names/lookup.js'
+} from '../core/names/lookup-result.js'
 export type { Suspension, SuspensionReason } from '../core/names/suspension.js'
 export type { MemberLabel } from '../core/nodes/member-labels.js'
 export type { ProfileChange } from '../messaging/contacts/own-profile.js'

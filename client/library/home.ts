@@ -3,7 +3,7 @@
  * command loads this file, so large modules must stay behind `import()`.
  */
 import type { Client } from '../core/connect.js'
-import type { LookupResult } from '../core/names/lookup.js'
+import type { LookupResult } from '../core/names/lookup-result.js'
 import type {
   NymchatConnection,
   NymchatServer,

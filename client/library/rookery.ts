@@ -8,7 +8,8 @@ import type { CallOptions, Client, LookupOptions } from '../core/connect.js'
 import type { ClientEvent } from '../core/events.js'
 import type { ClaimWishes } from '../core/names/change-name.js'
 import type { Freshness } from '../core/names/freshness.js'
-import type { Assurance, LookupResult } from '../core/names/lookup.js'
+import type { Assurance } from '../core/names/lookup.js'
+import type { LookupResult } from '../core/names/lookup-result.js'
 import type { Suspension } from '../core/names/suspension.js'
 import type {
   Conversation,

@@ -1,10 +1,9 @@
 /** Gives the assessment of checkpoint-status.ts the state of a running node. */
+import type { CheckpointService } from '../../cluster/checkpoints/checkpoint-service.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { Federation } from '../membership/federation.js'
 import { membersWhoseOrdersAre, type OrderStatusDeps } from '../orders/order-status.js'
 import type { DeferredOverlay } from '../peers/peering.js'
-import type { NodeCheckpoints } from '../services/checkpoints.js'
-import type { ServiceOptions } from '../services/context.js'
 import { type CheckpointAssessment, CheckpointWatch } from './checkpoint-status.js'
 import type { PeerStatus } from './peer-status.js'
 import type { QuorumAssessment } from './quorum.js'
@@ -12,12 +11,17 @@ import type { QuorumAssessment } from './quorum.js'
 export interface WatchDeps {
   readonly federation: Federation
   readonly late: DeferredOverlay
-  readonly checkpoints: Pick<NodeCheckpoints, 'newest' | 'isClockBehind'>
+  readonly checkpoints: Pick<CheckpointService, 'newest' | 'isClockBehind'>
+}
+
+interface WatchClocks {
+  readonly clock: () => number
+  readonly elapsedMs?: (() => number) | undefined
 }
 
 export function watchCheckpoints(
   { federation, late, checkpoints }: WatchDeps,
-  { clock, elapsedMs = () => performance.now() }: Pick<ServiceOptions, 'clock' | 'elapsedMs'>,
+  { clock, elapsedMs = () => performance.now() }: WatchClocks,
 ): CheckpointWatch {
   const self = bytesToHex(federation.nodeKey.publicKey)
   const isUpgraded = (node: string) => {

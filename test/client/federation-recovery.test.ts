@@ -11,7 +11,7 @@ import {
   repeatLostChanges,
 } from '../../client/core/federation-recovery/decisions.js'
 import { fingerprintOf } from '../../client/core/fingerprint.js'
-import type { LookupResult } from '../../client/core/names/lookup.js'
+import type { LookupResult } from '../../client/core/names/lookup-result.js'
 import { systemClock } from '../../client/core/ports.js'
 import { createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { recoveryFingerprintOf } from '../../proto/members/recovery.js'

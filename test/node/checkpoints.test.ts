@@ -8,6 +8,7 @@ import { verifyNameProof } from '../../proto/checkpoints/name-proof.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
 import { openNameOrder } from '../../proto/orders/proof.js'
 import { portableSignatures } from '../../proto/signatures/portable-signatures.js'
+import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import { Caller, expectKind } from './support/node.js'
 import {
@@ -71,7 +72,7 @@ t.test('members and mirrors prove registrations, absences and suspensions', asyn
   const plain = await lookUp(a, 'user7', { withOrders: true })
   t.notOk('checkpoint' in plain || 'proof' in plain, 'older clients get no new fields')
   const refusal = await new Caller(mirror, Date.now).ask({ kind: 'lookup', name: 'nobody' })
-  t.match(refusal, { code: 'unknown-name' }, 'and no absence from a mirror')
+  matches(t, refusal, { code: 'unknown-name' }, 'and no absence from a mirror')
 
   await issueOrder([a, b, c, d], ['suspend', 'user7', '--reason', 'spam'])
   const suspended = await provenAnswer(mirror, 'user7')

@@ -25,7 +25,8 @@ import {
   obtainVoucher,
   storeInvitation,
 } from './invitation.js'
-import { type LookupResult, lookupFieldsOf, settledLookupAt } from './lookup.js'
+import { settledLookupAt } from './lookup-at-node.js'
+import { type LookupResult, lookupFieldsOf } from './lookup-result.js'
 import { hasPrivateKey } from './own-keys.js'
 import { pickHomeNodes } from './pick-home-nodes.js'
 import {

@@ -15,7 +15,8 @@ import { fallbackNodesMax } from '../limits.js'
 import { askUntilEnough } from './ask-until-enough.js'
 import { searchForCheckpoint } from './checkpoint-search.js'
 import type { Freshness } from './freshness.js'
-import { isFinal, type LookupResult, lookupAtNodeRejectingStale, lookupFieldsOf } from './lookup.js'
+import { lookupAtNodeRejectingStale } from './lookup-at-node.js'
+import { isFinal, type LookupResult, lookupFieldsOf } from './lookup-result.js'
 import { countsTowardsQuorum, type QuorumView } from './quorum-view.js'
 
 export interface UnconfirmedLookup {

@@ -3,7 +3,7 @@ import { decodeCheckpoint } from '../../../proto/checkpoints/checkpoint.js'
 import { writeProofFile } from '../../../proto/checkpoints/proof-file.js'
 import { encodeCertifiedManifest, type ManifestChain } from '../../../proto/members/manifest.js'
 import { encodeCertificate } from '../../../proto/names/certificate.js'
-import type { LookupResult } from './lookup.js'
+import type { LookupResult } from './lookup-result.js'
 
 /** Returns the text of a file that anybody can verify offline, or undefined if no checkpoint has confirmed the result. */
 export function formatProofFile(chain: ManifestChain, result: LookupResult): string | undefined {

@@ -4,7 +4,7 @@ import type { Certificate } from '../../../proto/names/certificate.js'
 import type { SignatureVerifier } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import { ClientError } from '../errors.js'
-import { storeNewestCertificate } from './lookup.js'
+import { storeNewestCertificate } from './lookup-at-node.js'
 import { isOwnName } from './own-keys.js'
 import { verifyCertificateFor } from './verify-responses.js'
 

@@ -25,7 +25,8 @@ import { quorumSilentRoundsMax } from '../limits.js'
 import { discoverMemberAddresses, learnPresencesFromNode } from '../nodes/discover-members.js'
 import { askUntilEnough } from './ask-until-enough.js'
 import { fetchVerifiedLookup, type NodeLookupResponse } from './fetch-lookup.js'
-import { holderOf, type LookupResult, lookupFieldsOf, storeNewestCertificate } from './lookup.js'
+import { storeNewestCertificate } from './lookup-at-node.js'
+import { holderOf, type LookupResult, lookupFieldsOf } from './lookup-result.js'
 import {
   countsTowardsQuorum,
   createQuorumView,

@@ -15,7 +15,7 @@ import { signingTimeMs } from '../nodes/clock-skew.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
 import { withDeviceTags } from './device-tags.js'
 import { createNonce, type HomeNodeMode, homeNodeModeOf } from './home-node-mode.js'
-import { holderOf } from './lookup.js'
+import { holderOf } from './lookup-result.js'
 import type { Holder } from './quorum-view.js'
 import { solveProofOfWork } from './solve-proof-of-work.js'
 

@@ -14,7 +14,7 @@ import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { loginChallengeAttemptsMax } from '../limits.js'
-import { lookupAtNodeRejectingStale } from '../names/lookup.js'
+import { lookupAtNodeRejectingStale } from '../names/lookup-at-node.js'
 import type { AnswerTo, IntroducedNode } from '../nodes/verified-answers.js'
 import { isRefusedFor } from './failures.js'
 

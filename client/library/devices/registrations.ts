@@ -2,7 +2,7 @@
 import type { Registration } from '../../../proto/names/registration.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
-import type { LookupResult } from '../../core/names/lookup.js'
+import type { LookupResult } from '../../core/names/lookup-result.js'
 import { hasPrivateKey } from '../../core/names/own-keys.js'
 import type { Keys } from '../../core/ports.js'
 

@@ -3,7 +3,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
-import type { LookupResult } from '../../core/names/lookup.js'
+import type { LookupResult } from '../../core/names/lookup-result.js'
 import type { KeyEntry } from '../../core/ports.js'
 import type { Home } from '../../store/home.js'
 import type { Device } from '../interface/devices.js'

@@ -1,6 +1,6 @@
 /** Orders the registrations of a name. A federation recovery can set the sequence number back. */
 import { firstValidEpochOf, type ManifestChain } from '../../../proto/members/manifest.js'
-import type { FoundName } from '../../core/names/lookup.js'
+import type { FoundName } from '../../core/names/lookup-result.js'
 
 export interface RegistrationPosition {
   readonly sequence: number
