@@ -71,5 +71,10 @@ function formatNameNotRegistered(found: Omit<Absent, 'nameFault'>): string[] {
     ]
   }
   const line = `'${name}' is not registered. The node has signed this for epoch ${epoch}, and the signature is valid.`
-  return [line, ...formatLabelValueTable(freshnessRows(found))]
+  const lines = [line, ...formatLabelValueTable(freshnessRows(found))]
+  if (found.freshness?.state === 'confirmed') return lines
+  return [
+    ...lines,
+    'A single node could hide a name. To ask a majority of the members, add --assurance quorum.',
+  ]
 }

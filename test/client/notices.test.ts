@@ -33,7 +33,7 @@ t.test('commands repeat a warning until it is dismissed, and show freshness', as
   t.notMatch((await ann.run('rotate', 'ann')).stderr, /was changed/)
   matches(t, await ann.run('devices', 'warnings'), { exitCode: 0, stdout: /no warnings/ })
 
-  const words = (await ann.run('words')).stdout
+  const words = (await ann.run('words', '--print')).stdout
   const stop = await ann.stay('login', '--stay')
   t.teardown(stop)
   matches(t, await other.pipe(words, 'recover', 'ann'), { exitCode: 0 })
@@ -53,10 +53,13 @@ t.test('commands repeat a warning until it is dismissed, and show freshness', as
 t.test('the chat names a wrong clock, until a retry confirms the keys again', async (t) => {
   const place = await fourMembers(t, Date.now, often)
   let aheadMs = 0
-  let lastTimer = () => {}
+  /** The retries of the confirmation, which run only when the test starts them. */
+  const retries: (() => void)[] = []
   const startTimer = (delayMs: number, callback: () => void) => {
-    lastTimer = callback
-    return systemClock.startTimer(delayMs, callback)
+    if (!new Error().stack?.includes('retry-confirmation'))
+      return systemClock.startTimer(delayMs, callback)
+    retries.push(callback)
+    return () => {}
   }
   const ways = {
     openCarrier: (events: TransportEvents) => place.network.open(events),
@@ -83,8 +86,6 @@ t.test('the chat names a wrong clock, until a retry confirms the keys again', as
   const ann = await open()
   await ann.start()
   matches(t, ann.freshness, { state: 'unconfirmed', cause: 'clock' })
-  // The retry is the last thing that starts when the messenger opens.
-  const retry = lastTimer
   const view = await openConversationView(callsOf(ann), '@ben')
   t.teardown(() => view.close())
   const notices = () => view.port.view().items
@@ -92,8 +93,10 @@ t.test('the chat names a wrong clock, until a retry confirms the keys again', as
     /^Keys could not be confirmed since \d{4}-.*clock is about 3 hours ahead\. Chats go on/
   matches(t, notices(), [{ text, isAlarming: false }])
   aheadMs = 0
-  retry()
-  await until(() => notices().length === 0, 'the notice disappears')
+  await until(() => {
+    retries.shift()?.()
+    return notices().length === 0
+  }, 'the notice disappears')
   matches(t, ann.freshness, { state: 'confirmed' })
 })
 

@@ -8,6 +8,7 @@ import {
 } from '../../client/library/homes/storage-location.js'
 import type { NameWarning } from '../../client/library/interface/name-warnings.js'
 import { nameChangesKeptMax } from '../../client/library/limits.js'
+import { watchOwnNames } from '../../client/library/own-names/watch-own-names.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { keysAllowedToLogIn } from '../../proto/names/registration.js'
@@ -176,4 +177,40 @@ t.test('a series of changes does not displace the first warning', async (t) => {
   await pushed(phone, 2 + nameChangesKeptMax)
   const sequences = (await phone.rookery.nameWarnings.list()).map(({ sequence }) => sequence)
   t.strictSame(sequences, [2, 4, 5, 6, 7, 8, 9, 10])
+})
+
+t.test('an owner key that serves as a device key vouches for nothing', async (t) => {
+  const { open, phone, laptop, registration } = await startAnn(t)
+  const { ownerKey, devices } = await registration()
+  await phone.rookery.client?.update('ann', { devices: [...devices, ownerKey] })
+  await pushed(laptop, 2)
+  // Without a device key of its own, the thief's home computes the tags with the owner key.
+  const place = createInMemoryStorage()
+  const key = await phone.place.keys.privateKey(ownerKey)
+  await place.keys.keep({ name: 'ann', purpose: 'owner' }, key ?? new Uint8Array())
+  await (await open(place)).rookery.client?.update('ann', { homeNodes: [new Uint8Array(32)] })
+  await pushed(laptop, 3)
+  matches(t, laptop.told, [{ sequence: 3, areHomeNodesChanged: true }])
+})
+
+t.test('a change is also noticed if it replaces a pin from before a recovery', async (t) => {
+  const { phone, laptop, openWithOwnerKey, addThief } = await startAnn(t)
+  await laptop.rookery.close()
+  await addThief(await openWithOwnerKey())
+  await pushed(phone, 2)
+  const [pinned, changed] = await Promise.all(
+    [laptop, phone].map(({ place }) => place.memory.loadCertificate('ann')),
+  )
+  if (!pinned || !changed) throw new Error('The name is not registered.')
+  const told: number[] = []
+  const memory = await watchOwnNames(laptop.place, ({ warning }) => told.push(warning.sequence), {
+    mayUseKeys: true,
+  })
+  const repeated = { ...pinned, registration: { ...pinned.registration, sequence: 5 } }
+  await memory.replaceCertificate?.(pinned, repeated)
+  await memory.replaceCertificate?.(repeated, pinned)
+  t.strictSame(told, [], 'the same keys and nodes are no change')
+  await memory.replaceCertificate?.(pinned, changed)
+  await memory.replaceCertificate?.(changed, pinned)
+  t.strictSame(told, [2], 'going back is no change either')
 })

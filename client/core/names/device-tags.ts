@@ -44,7 +44,7 @@ export async function listedKeyOfThisDevice(
 
 /** Returns the devices in the order of their tags: those that the change lists, and then those that it removes. */
 function taggedDevices(previous: Registration, next: RegistrationContent): readonly Uint8Array[] {
-  const listed = keysAllowedToLogIn(next)
+  const listed = next.action === 'retire' ? [] : keysAllowedToLogIn(next)
   const removed = keysAllowedToLogIn(previous).filter((key) => !includesKey(listed, key))
   return [...listed, ...removed].slice(0, devicesMax)
 }

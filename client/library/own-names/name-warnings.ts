@@ -1,10 +1,7 @@
 /** Decides which changes of the user's names came from none of their devices, and describes those as warnings. */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../proto/basics/bytes.js'
-import {
-  decodeSignedRegistration,
-  keysAllowedToLogIn,
-  type Registration,
-} from '../../../proto/names/registration.js'
+import { decodeSignedRegistration } from '../../../proto/names/registration.js'
+import { devicesOf, extraDevicesOf } from '../../core/federation-recovery/conflicts.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
 import { includesKey, isTaggedBy, listedKeyOfThisDevice } from '../../core/names/device-tags.js'
 import { isSameChange } from '../../core/names/submit-registration.js'
@@ -19,12 +16,6 @@ import {
 
 const registrationOf = (hex: string) => decodeSignedRegistration(hexToBytes(hex))
 const idOf = ({ after }: StoredChange) => bytesToHex(registrationOf(after).id)
-const devicesOf = (one: Registration) => (one.action === 'retire' ? [] : keysAllowedToLogIn(one))
-
-/** Returns the devices that the first registration lists and the second does not. */
-function devicesOnlyIn(one: Registration, other: Registration): Uint8Array[] {
-  return devicesOf(one).filter((key) => !includesKey(devicesOf(other), key))
-}
 
 /**
  * Reviews the stored changes: deletes those of the user's devices, and emits a warning for each other one.
@@ -64,12 +55,14 @@ async function originOf(
   // A draft that was signed again has another id than its first version, which may still be certified.
   const draft = await memory.loadDraft(next.name)
   if (own === undefined || (draft !== undefined && isSameChange(draft, next))) return 'own'
-  const others = devicesOf(known).filter((key) => !equalBytes(key, own))
-  // If this device uses the owner key, a thief of that key could compute every tag for it.
-  if (others.length === 0 || equalBytes(own, known.ownerKey)) return 'foreign'
+  // An owner key can serve as a device key. A thief of the words or a backup can then compute the tags of that device.
+  const ownerKeys = (await keys.list()).filter(({ purpose }) => purpose === 'owner')
+  const exposed = [known.ownerKey, ...ownerKeys.map(({ publicKey }) => publicKey)]
+  const others = devicesOf(known).filter((key) => !includesKey([own, ...exposed], key))
+  if (others.length === 0 || includesKey(exposed, own)) return 'foreign'
   if (!mayUseKeys) return undefined
   const distrusted = earlier.flatMap(({ before, after }) =>
-    devicesOnlyIn(registrationOf(after), registrationOf(before)),
+    extraDevicesOf(registrationOf(before), registrationOf(after)),
   )
   const senders = others.filter((key) => !includesKey(distrusted, key))
   return (await isTaggedBy(keys, { known, own, next }, senders)) ? 'own' : 'foreign'
@@ -94,7 +87,7 @@ async function warningOf({ keys }: WatchStorage, change: StoredChange): Promise<
   const [before, after] = [registrationOf(change.before), registrationOf(change.after)]
   const own = await listedKeyOfThisDevice(keys, before)
   const isRetired = after.action === 'retire'
-  const removed = isRetired ? [] : devicesOnlyIn(before, after)
+  const removed = isRetired ? [] : extraDevicesOf(after, before)
   const facts = {
     id: idOf(change),
     name: after.name,
@@ -103,7 +96,7 @@ async function warningOf({ keys }: WatchStorage, change: StoredChange): Promise<
     isRetired,
     isOwnerKeyReplaced: !equalBytes(before.ownerKey, after.ownerKey),
     isThisDeviceRemoved: isRetired || (own !== undefined && includesKey(removed, own)),
-    addedDevices: devicesOnlyIn(after, before).map(fingerprintOf),
+    addedDevices: extraDevicesOf(before, after).map(fingerprintOf),
     removedDevices: removed.map(fingerprintOf),
     areHomeNodesChanged: !isRetired && before.homeNodes.join() !== after.homeNodes.join(),
   }
@@ -124,5 +117,5 @@ function describeWarning(warning: Omit<NameWarning, 'sentence'>): string {
   const advice = isOwnerKeyReplaced
     ? 'somebody else controls the name. Tell your contacts, by another way, not to accept its new key, and ask the operators to suspend it.'
     : `somebody has your 24 words or a backup. On the device with the owner key, ${isRetired ? `take the name back (rookery register ${name}) and ` : ''}replace that key now: rookery devices lost`
-  return `'${name}' was changed, and this device cannot tell that one of your devices did it: ${what}. If you used your 24 words, a backup or an older version of Rookery, all is well. If not, ${advice}`
+  return `'${name}' was changed, and this device cannot tell that one of your devices did it: ${what}. If that was you, perhaps with your 24 words, a backup or an older version of Rookery, all is well. If not, ${advice}`
 }

@@ -5,7 +5,7 @@
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
-import { encodeSignedRegistration } from '../../../proto/names/registration.js'
+import { encodeSignedRegistration, type Registration } from '../../../proto/names/registration.js'
 import { createKeyedMutex } from '../../core/keyed-mutex.js'
 import type { Memory } from '../../core/ports.js'
 import type { HomeStorage } from '../homes/storage-location.js'
@@ -78,32 +78,56 @@ export async function watchOwnNames(
     }
   }
 
-  async function saveOwnCertificate(certificate: Certificate): Promise<void> {
-    const { registration } = certificate
-    const known = (await memory.loadCertificate(registration.name))?.registration
-    const draft = await memory.loadDraft(registration.name)
-    const isSignedHere = draft !== undefined && equalBytes(draft.id, registration.id)
-    if (!known || known.sequence >= registration.sequence || isSignedHere) {
-      return memory.saveCertificate(certificate)
-    }
-    const before = bytesToHex(encodeSignedRegistration(known))
-    const after = bytesToHex(encodeSignedRegistration(registration))
-    const earlier = storedChangesOf(storage).filter((one) => one.after !== after)
-    // The first warning is kept, so that a series of harmless changes cannot displace it.
-    if (earlier.length >= nameChangesKeptMax) earlier.splice(1, 1)
-    // The change is saved first: once the certificate is stored, it cannot be detected again.
-    await saveChanges(storage, [...earlier, { before, after, noticedAtMs: Date.now() }])
-    await memory.saveCertificate(certificate)
-    await review({ emitsAll: false })
+  /**
+   * Stores a certificate with `save`, and reviews it if it changes one of our names.
+   * @param isChange Whether the certificate changes the stored registration.
+   */
+  async function saveWatched(
+    { registration }: Certificate,
+    isChange: (known: Registration) => boolean,
+    save: () => Promise<void>,
+  ): Promise<void> {
+    if (!(await keys.list()).some(({ name }) => name === registration.name)) return save()
+    return withChangesLocked(storage, async () => {
+      const known = (await memory.loadCertificate(registration.name))?.registration
+      const draft = await memory.loadDraft(registration.name)
+      const isSignedHere = draft !== undefined && equalBytes(draft.id, registration.id)
+      if (!known || !isChange(known) || isSignedHere) return save()
+      const before = bytesToHex(encodeSignedRegistration(known))
+      const after = bytesToHex(encodeSignedRegistration(registration))
+      const earlier = storedChangesOf(storage).filter((one) => one.after !== after)
+      // The first warning is kept, so that a series of harmless changes cannot displace it.
+      if (earlier.length >= nameChangesKeptMax) earlier.splice(1, 1)
+      // The change is saved first: once the certificate is stored, it cannot be detected again.
+      await saveChanges(storage, [...earlier, { before, after, noticedAtMs: Date.now() }])
+      await save()
+      await review({ emitsAll: false })
+    })
   }
 
   await withChangesLocked(storage, () => review({ emitsAll: true }))
   return {
     ...memory,
-    async saveCertificate(certificate) {
-      const isOwn = (await keys.list()).some(({ name }) => name === certificate.registration.name)
-      if (isOwn) await withChangesLocked(storage, () => saveOwnCertificate(certificate))
-      else await memory.saveCertificate(certificate)
+    saveCertificate: (next) =>
+      saveWatched(
+        next,
+        (known) => known.sequence < next.registration.sequence,
+        () => memory.saveCertificate(next),
+      ),
+    replaceCertificate(pinned, next) {
+      const save = async () => memory.replaceCertificate?.(pinned, next)
+      if (next === undefined) return save()
+      return saveWatched(next, (known) => isChangeAcrossRecovery(known, next.registration), save)
     },
   }
+}
+
+/**
+ * Whether a registration of a recovered federation changes one from before the recovery. Going back to an earlier
+ * registration is no change, and neither is repeating a lost one.
+ */
+function isChangeAcrossRecovery(known: Registration, next: Registration): boolean {
+  const stateOf = (one: Registration) => [one.ownerKey, one.devices, one.homeNodes].join('/')
+  const isLater = next.sequence > known.sequence || next.issuedAtMs > known.issuedAtMs
+  return isLater && stateOf(known) !== stateOf(next)
 }

@@ -24,7 +24,8 @@ const english = {
   removedHere: 'This browser receives no more messages.',
   homeNodes: 'Other nodes store your messages.',
   undone: 'Your devices and nodes are now as they were before.',
-  ifYou: 'If you used your 24 words, a backup or an older version of Rookery, all is well.',
+  ifYou:
+    'If that was you, perhaps with your 24 words, a backup or an older version of Rookery, all is well.',
   ifTaken:
     'If not, somebody else controls the name. Tell your contacts, by another way, not to accept its new key, and ask the operators to suspend it.',
   ifRetired:
@@ -61,7 +62,7 @@ const german: typeof english = {
   homeNodes: 'Andere Knoten speichern deine Nachrichten.',
   undone: 'Deine Geräte und Knoten sind jetzt wieder wie zuvor.',
   ifYou:
-    'Wenn du deine 24 Wörter, eine Sicherung oder eine ältere Version von Rookery benutzt hast, ist alles in Ordnung.',
+    'Wenn du das warst, etwa mit deinen 24 Wörtern, einer Sicherung oder einer älteren Version von Rookery, ist alles in Ordnung.',
   ifTaken:
     'Wenn nicht, hat jemand anderes den Namen übernommen. Sag deinen Kontakten auf anderem Weg, dass sie den neuen Schlüssel nicht annehmen sollen, und bitte die Betreiber, den Namen zu sperren.',
   ifRetired:
