@@ -28,6 +28,7 @@ t.test('--once --json runs the whole demo, verifies it, and leaves nothing behin
     contested: { name: /^wanted-[0-9a-f]{6}$/, round: Number, loserVerified: true, ms: Number },
     caughtUp: true,
     caughtUpMs: Number,
+    staleAnswer: { refused: 'node-4', answeredBy: /^node-[123]$/, confirmedBy: 'checkpoint' },
     invite: /^rookery:[0-9a-f]{64}@([^,]+,){3}[^,]+$/,
   })
   const { lookup, lookups, contested } = result

@@ -16,8 +16,8 @@ exitOnOutputError('npm start')
 const program = yargs(hideBin(process.argv))
   .scriptName('npm start --')
   .usage(
-    '$0 [options]\n\nRuns Rookery on this machine: starts a local mixnet and four nodes, shows how names work, stops a node and ' +
-      'restarts it. Then everything keeps running.',
+    '$0 [options]\n\nRuns Rookery on this machine: starts a local mixnet and four nodes, shows how names work, stops a node, ' +
+      'restarts it and cuts it off. Then everything keeps running.',
   )
   .option('once', {
     type: 'boolean',
@@ -136,6 +136,7 @@ function jsonSummaryOf(story: StoryResult, mixnetMs: number): Readonly<Record<st
     contested: { name, winner, loser, round, loserVerified, ms: Math.round(contested.ms) },
     caughtUp,
     caughtUpMs: Math.round(story.caughtUpMs),
+    staleAnswer: { ...story.staleAnswer, ms: Math.round(story.staleAnswer.ms) },
     invite,
     startedMs: {
       mixnet: Math.round(mixnetMs),

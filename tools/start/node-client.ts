@@ -1,5 +1,8 @@
 /** A client that sends requests to only one node of the cluster, so that every answer comes from that node. */
+import { setTimeout as pause } from 'node:timers/promises'
 import { type Client, connect } from '../../client/core/connect.js'
+import { ClientError } from '../../client/core/errors.js'
+import type { LookupResult } from '../../client/core/names/lookup-result.js'
 import type { Memory } from '../../client/core/ports.js'
 import { createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
@@ -73,6 +76,14 @@ export async function openNodeClient(
 
 /** Restricts a transport to one node. If the client learns of other nodes, their addresses are rejected as invalid. */
 function restrictToNode(node: string, carrier: ClientTransport): ClientTransport {
+  return withSend(carrier, async (address, bytes, replySurbs) => {
+    if (address === node) return carrier.send(address, bytes, replySurbs)
+    throw new CarrierError('invalid-address', 'this client asks another node')
+  })
+}
+
+/** Returns a transport that is like `carrier`, except for how it sends. */
+export function withSend(carrier: ClientTransport, send: ClientTransport['send']): ClientTransport {
   return {
     get address() {
       return carrier.address
@@ -80,10 +91,39 @@ function restrictToNode(node: string, carrier: ClientTransport): ClientTransport
     get state() {
       return carrier.state
     },
-    send: async (address, bytes, replySurbs) => {
-      if (address === node) return carrier.send(address, bytes, replySurbs)
-      throw new CarrierError('invalid-address', 'this client asks another node')
-    },
+    send,
     close: () => carrier.close(),
   }
 }
+
+/** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
+const timeoutMs = 120_000
+const retryIntervalMs = 50
+
+type RegisteredLookup = Extract<LookupResult, { readonly certificate: unknown }>
+
+/**
+ * Looks a name up at one node until the node returns its certificate, which the client verifies.
+ * @throws ClientError, or Error on timeout
+ */
+export async function waitUntilRegisteredAt(
+  { client, address, node }: NodeClient,
+  name: string,
+  signal: AbortSignal,
+  isWanted: (found: RegisteredLookup) => boolean = () => true,
+): Promise<RegisteredLookup> {
+  const deadline = performance.now() + timeoutMs
+  while (performance.now() < deadline) {
+    try {
+      const found = await client.lookup(name, { signal })
+      if (found.status === 'held' && found.node === address && isWanted(found)) return found
+    } catch (error) {
+      // A node that has just restarted may not be able to answer yet.
+      if (!(error instanceof ClientError) || !transientErrorCodes.includes(error.code)) throw error
+    }
+    await pause(retryIntervalMs, undefined, { signal })
+  }
+  throw new Error(`${node} did not give '${name}' within ${timeoutMs / 1_000} s.`)
+}
+
+const transientErrorCodes: readonly ClientError['code'][] = ['refused', 'timeout', 'pending']

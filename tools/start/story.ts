@@ -1,18 +1,17 @@
 /**
  * The demonstration of `npm start`, on a federation of four. Clients register and look up names at different nodes, two
- * owners race for one name, and a node is killed, misses a registration and catches up.
+ * owners race for one name, and a node is killed, misses a registration and catches up. Then it is cut off, and a client
+ * refuses its stale answer.
  */
 import { randomBytes } from 'node:crypto'
-import { setTimeout as pause } from 'node:timers/promises'
-import { ClientError } from '../../client/core/errors.js'
 import { fingerprintOf } from '../../client/core/fingerprint.js'
-import type { LookupResult } from '../../client/core/names/lookup-result.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import type { Cluster } from '../cluster/cluster.js'
 import { type Narrator, shortAddress, shortKey } from './narrator.js'
-import { type NodeClient, openNodeClient } from './node-client.js'
+import { type NodeClient, openNodeClient, waitUntilRegisteredAt } from './node-client.js'
 import { type RaceResult, raceForName } from './race.js'
+import { type StaleAnswerResult, showStaleAnswerRefused } from './stale-answer.js'
 
 export interface StoryOptions {
   readonly cluster: Cluster
@@ -37,6 +36,7 @@ export interface StoryResult {
   readonly caughtUp: boolean
   /** The time from restarting the killed node until it returned the name that it had missed. */
   readonly caughtUpMs: number
+  readonly staleAnswer: StaleAnswerResult
   /** The time that the nodes took to start. `clientsMs` is the same for the clients. */
   readonly nodesMs: number
   readonly clientsMs: number
@@ -44,9 +44,6 @@ export interface StoryResult {
 
 /** The smallest federation that tolerates one faulty or offline member. */
 export const storyMembers = 4
-/** The timeout of each wait. It allows for a slow machine; anything that takes longer is not going to happen. */
-const timeoutMs = 120_000
-const retryIntervalMs = 50
 
 /**
  * Runs the demonstration.
@@ -61,6 +58,7 @@ export async function runStartStory(options: StoryOptions): Promise<StoryResult>
     const { register, lookups } = await registerAndLookUp(options, clients.value)
     const contested = await demonstrateRaceForName(options, clients.value)
     const caughtUpMs = await showCatchUp(options, clients.value)
+    const staleAnswer = await showStaleAnswerRefused(options, register.name, clients.value)
     return {
       nodes: cluster.nodes.length,
       invite,
@@ -71,6 +69,7 @@ export async function runStartStory(options: StoryOptions): Promise<StoryResult>
       contested,
       caughtUp: true,
       caughtUpMs,
+      staleAnswer,
     }
   } finally {
     await Promise.all(clients.value.map(({ client }) => client.close()))
@@ -186,33 +185,6 @@ async function showCatchUp(
   narrator.tell('', `and finds '${name}' ${formatMs(caughtUpMs)} after its start`)
   return caughtUpMs
 }
-
-type RegisteredLookup = Extract<LookupResult, { readonly certificate: unknown }>
-
-/**
- * Looks a name up at one node until the node returns its certificate, which the client verifies.
- * @throws ClientError, or Error on timeout
- */
-async function waitUntilRegisteredAt(
-  { client, address, node }: NodeClient,
-  name: string,
-  signal: AbortSignal,
-): Promise<RegisteredLookup> {
-  const deadline = performance.now() + timeoutMs
-  while (performance.now() < deadline) {
-    try {
-      const found = await client.lookup(name, { signal })
-      if (found.status === 'held' && found.node === address) return found
-    } catch (error) {
-      // A node that has just restarted may not be able to answer yet.
-      if (!(error instanceof ClientError) || !transientErrorCodes.includes(error.code)) throw error
-    }
-    await pause(retryIntervalMs, undefined, { signal })
-  }
-  throw new Error(`${node} did not give '${name}' within ${timeoutMs / 1_000} s.`)
-}
-
-const transientErrorCodes: readonly ClientError['code'][] = ['refused', 'timeout', 'pending']
 
 function formatMs(ms: number): string {
   return `${Math.round(ms)} ms`
