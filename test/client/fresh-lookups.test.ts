@@ -299,6 +299,7 @@ t.test('without a quorum the best answer is used, and only one lookup waits', as
     freshness: byCheckpoint,
   })
   matches(t, place.eventsOf('freshness-changed'), [{ freshness }, { freshness: byCheckpoint }])
+  matches(t, await find('bob'), { sequence: 1 }, 'the unconfirmed answer ends with the notice')
 })
 
 t.test('if every node is behind the stored registration, that one is used', async (t) => {

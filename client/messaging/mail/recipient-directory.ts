@@ -129,9 +129,16 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
     return names.cacheAndGetNewest(recipient, { isUnconfirmed })
   }
 
+  /** An unconfirmed answer expires as soon as lookups are confirmed again, because the user's notice ends then. */
+  function remembered(name: string): CachedLookup | undefined {
+    const known = names.get(name)
+    const isExpired = known?.isUnconfirmed && context.freshness.current?.state === 'confirmed'
+    return isExpired ? { ...known, ageMs: Number.POSITIVE_INFINITY } : known
+  }
+
   return {
     async find(name, deadline) {
-      const known = names.get(name)
+      const known = remembered(name)
       const maxAgeMs = context.suspensions.of(name)
         ? suspendedCacheMaxAgeMs
         : recipientCacheMaxAgeMs
@@ -146,7 +153,7 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
         ? cacheRegistration({ certificate: claim })
         : lookUpNewestRegistration(name, deadline)
     },
-    remembered: (name) => names.get(name),
+    remembered,
   }
 }
 
