@@ -30,15 +30,18 @@ export async function checkProof(
   const data = provenNameToJson(proven, { isFederationChecked: federation !== undefined })
   const { registration, checkpoint } = data
   const signers = `${checkpoint.quorum} of ${countWithNoun(checkpoint.members, 'member')}, epoch ${checkpoint.epoch}`
+  const allRows = registration ? formatCertificateTable(registration) : []
+  // A certificate of an unknown federation must not be shown as verified.
+  const rows = allRows.filter((row) => data.isFederationChecked || !row.startsWith('verified'))
   context.print({ ok: true, ...data }, [
     formatStatement(data),
     ...formatLabelValueTable([
-      ['as of', `${data.asOf} (${formatAge(proven.atMs)}); no earlier change is missing`],
+      ['complete', `up to ${data.asOf} (${formatAge(proven.atMs)}); no earlier change is missing`],
       ['signed by', signers],
       ['federation', data.federationId],
       ...(data.recovery ? [['recovery', data.recovery.fingerprint] as const] : []),
     ]),
-    ...(registration ? ['', ...formatCertificateTable(registration)] : []),
+    ...(registration ? ['', ...rows] : []),
     '',
     ...formatLimits(data),
   ])
@@ -65,11 +68,19 @@ function provenNameToJson(
 
 type ProvenNameData = ReturnType<typeof provenNameToJson>
 
-function formatStatement({ name, status, suspension }: ProvenNameData): string {
-  if (status === 'absent') return `The proof is valid: '${name}' was not registered.`
+function formatStatement({
+  name,
+  status,
+  suspension,
+  isFederationChecked,
+}: ProvenNameData): string {
+  const verdict = isFederationChecked
+    ? 'The proof is valid:'
+    : 'The federation was not checked, so anybody could have made this file. It claims that'
+  if (status === 'absent') return `${verdict} '${name}' was not registered.`
   const state = status === 'held' ? 'registered' : 'retired'
   const standing = suspension ? `suspended ${formatSuspension(suspension)}` : 'not suspended'
-  return `The proof is valid: '${name}' was ${state}, and ${standing}.`
+  return `${verdict} '${name}' was ${state}, and ${standing}.`
 }
 
 function formatAge(atMs: number): string {

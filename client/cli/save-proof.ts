@@ -63,6 +63,10 @@ function whyUnproven(found: ResultOf<'lookup'>): string {
     return `This device does not yet follow the recovered federation for '${found.name}'. See: rookery federation show ${found.name}`
   }
   const { freshness } = found
+  // A lookup with a wrong clock ends here too, since a quorum's answer does not depend on clocks.
+  if (freshness?.state === 'confirmed') {
+    return "No node has a checkpoint of the last ten minutes by this computer's clock. Check the clock, or try again later."
+  }
   const cause = freshness?.state === 'unconfirmed' ? freshness.cause : 'outdated'
   return causeTexts[cause]
 }

@@ -9,7 +9,7 @@ import { proofFileManifestsMax } from '../limits.js'
 import { areRecoveriesTrusted, verifyChainFromFile } from '../members/chain-from-file.js'
 import { decodeCertifiedManifest, type ManifestChain } from '../members/manifest.js'
 import { type Certificate, decodeCertificate, openCertificate } from '../names/certificate.js'
-import { expectNormalName } from '../names/names.js'
+import { expectNameFitsGrammar, expectNormalName, widestNameGrammar } from '../names/names.js'
 import type { NameEntry } from '../orders/entry.js'
 import { type OrderedEntry, openNameOrder } from '../orders/proof.js'
 import type { SignatureVerifier, Verified } from '../signatures/signatures.js'
@@ -115,8 +115,10 @@ export function verifyProofFile(
   verifier: SignatureVerifier,
   expected?: ExpectedFederation,
 ): ProvenAnswer {
-  // Another spelling of a registered name has other slots, and so its absence could be proved.
-  const name = inPart('name', () => expectNormalName(file.name))
+  // Another spelling of a registered name, such as `@bob`, has other slots, and so its absence could be proved.
+  const name = inPart('name', () =>
+    expectNameFitsGrammar(expectNormalName(file.name), widestNameGrammar),
+  )
   const chain = inPart('list of members', () =>
     verifyChainFromFile(file.manifests.map(decodeCertifiedManifest), verifier),
   )

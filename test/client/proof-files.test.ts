@@ -98,7 +98,7 @@ t.test('a lookup writes a proof, also through another process', async (t) => {
     stderr: /Wrote /,
   })
   matches(t, await stop(), { exitCode: 0 })
-  matches(t, await check(file), { exitCode: 0, stdout: /valid: 'zoe' was not registered/ })
+  matches(t, await check(file), { exitCode: 0, stdout: /'zoe' was not registered/ })
   t.notOk(existsSync(missingHome), 'the check has created no home')
 })
 
@@ -119,14 +119,20 @@ t.test('the check says what is proved, and what it cannot know', async (t) => {
   const { text, invite } = caseOf('a suspended name')
   const { stdout } = await checkText(text)
   t.match(stdout, /'bob' was registered, and suspended since 2026-11-21.*reason: spam/)
-  t.match(stdout, /as of +2026-11-21T02:40:19\.123Z/)
-  t.match(stdout, /cannot show what has happened since[\s\S]*Anybody can create a federation/)
-  matches(t, await checkText(text, '--invite', invite), { exitCode: 0, stdout: /a recovery\.\n$/ })
+  t.match(stdout, /^The federation was not checked/)
+  t.notMatch(stdout, /is valid|yes, on this computer/)
+  t.match(stdout, /complete +up to 2026-11-21T02:40:19\.123Z/)
+  t.match(stdout, /cannot show what has happened since[\s\S]*add --federation/)
+  matches(t, await checkText(text, '--invite', invite), {
+    exitCode: 0,
+    stdout: /^The proof is valid[\s\S]*a recovery\.\n$/,
+  })
   t.match((await checkText(caseOf('a retired name').text)).stdout, /retired, and not suspended/)
   t.match((await checkText(caseOf('a lifted suspension').text)).stdout, /and not suspended/)
 
   const doubt = /Compare its fingerprint/
-  t.match((await checkText(caseOf('a recovery that a quorum has signed').text)).stdout, doubt)
+  const recovered = await checkText(caseOf('a recovery that a quorum has signed').text)
+  matches(t, recovered, { stdout: doubt })
   const successor = caseOf('a successor that the reader trusts')
   matches(t, await checkText(successor.text), { exitCode: 2, stderr: /names that successor/ })
   const trusted = await checkText(successor.text, '--federation', successor.invite)

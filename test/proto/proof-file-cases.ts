@@ -134,6 +134,7 @@ const invalidAnswerRows: Row[] = [
   ],
   ['the absence of another name', { ...zoe, name: 'alice' }, /not between its neighbours/],
   ['the absence of a name in upper case', fileOf('Alice'), /name in the proof file is invalid/],
+  ['the absence of a name with an @', fileOf('@alice'), /name in the proof file is invalid/],
   ['the certificate of another name', fileOf('zoe', dave), /for 'dave', not 'zoe'/],
   ['the order of another name', fileOf('dave', dave, orders.bob), /another subject/],
   ['an absence with an order', fileOf('zoe', undefined, suspend('zoe', 0)), /Only a certificate/],
