@@ -1,5 +1,6 @@
 /** The entry point `rookery`, for programs in Node.js. docs/library.md is the manual. */
 
+export type { ManifestChain } from '../../proto/members/manifest.js'
 export type { CarrierConfiguration } from '../mixnet/open-carrier.js'
 export { defaultHome, hasHome } from '../store/home.js'
 export type { PassphraseSource } from '../store/sealed-keys.js'
