@@ -6,6 +6,7 @@ import { fallbackPauseMs } from '../../client/core/limits.js'
 // Simulated time would pass while the client loads this module on demand.
 import '../../client/core/names/lookup-fallback.js'
 import { createInMemoryStore } from '../../client/core/store-in-memory.js'
+import { needsFreshnessNotice } from '../../client/library/freshness-notice.js'
 import { createRecipientDirectory } from '../../client/messaging/mail/recipient-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { checkpointFreshMs } from '../../proto/limits.js'
@@ -228,6 +229,16 @@ t.test('a federation of older nodes is asked for a checkpoint once a day', async
   t.strictSame(await lookUpInNewRun(0), ['lookup', 'hello', 'hello'])
   t.strictSame(await lookUpInNewRun(23 * hourMs), ['lookup'])
   t.strictSame(await lookUpInNewRun(25 * hourMs), ['lookup', 'hello', 'hello'])
+})
+
+t.test('one node cannot make a new client believe that the federation is old', async (t) => {
+  const place = await start(t)
+  place.serve([0], { certificates: [place.first] }, { isOld: true })
+  const { client, timed } = await enterSimulated(place, 0)
+  place.silence([1, 2, 3, mirror])
+  const { found } = await timed(client.lookup('bob'))
+  matches(t, found, { status: 'held', freshness: { state: 'unconfirmed', cause: 'outdated' } })
+  t.ok(needsFreshnessNotice(client.freshness))
 })
 
 t.test('a federation that returns to an older version costs one request again', async (t) => {

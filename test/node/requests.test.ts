@@ -54,11 +54,11 @@ t.test('answers Hello, Presence and Challenge requests', async (t) => {
   const caller = new Caller(node, clock)
 
   const hello = expectKind(
-    await caller.ask({ kind: 'hello', versions: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11] }),
+    await caller.ask({ kind: 'hello', versions: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] }),
     'hello',
   )
   matches(t, hello, {
-    version: 10,
+    version: 11,
     more: false,
     timeMs: clock(),
     limits: { requestBytesMax, sessionSeconds: 86_400 },
@@ -69,7 +69,7 @@ t.test('answers Hello, Presence and Challenge requests', async (t) => {
   const known = await caller.ask({ kind: 'hello', versions: [1], knownEpoch: 0 })
   matches(t, known, { version: 1, manifests: [] }, 'a client of an earlier version')
   t.strictSame(expectKind(known, 'hello').manifests, [])
-  matches(t, refusal(await caller.ask({ kind: 'hello', versions: [11] })), {
+  matches(t, refusal(await caller.ask({ kind: 'hello', versions: [12] })), {
     code: 'unsupported-version',
     retry: false,
   })

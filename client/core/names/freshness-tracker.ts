@@ -59,7 +59,9 @@ export class FreshnessTracker {
 
   /** Returns the label for an answer that has no proof. */
   unconfirmed(): UnconfirmedFreshness {
-    const cause = this.expectsCheckpoints ? 'outdated' : 'unsupported'
+    // Only a quorum can show that a federation has no checkpoints. A single node may be cut off, or lying.
+    const isUnsupported = !this.expectsCheckpoints && this.#record.searchedAtMs !== undefined
+    const cause = isUnsupported ? 'unsupported' : 'outdated'
     return { state: 'unconfirmed', cause, sinceMs: this.#confirmedAtMs }
   }
 

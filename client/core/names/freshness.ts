@@ -13,7 +13,7 @@ export interface ConfirmedFreshness {
 export interface UnconfirmedFreshness {
   readonly state: 'unconfirmed'
   /**
-   * `unsupported` if the federation has shown no checkpoint, as with older nodes. `clock` if this device's clock is
+   * `unsupported` if a quorum of the members has no checkpoint, as with older nodes. `clock` if this device's clock is
    * wrong. `outdated` if no node that could be reached has a recent proof.
    */
   readonly cause: 'unsupported' | 'outdated' | 'clock'

@@ -47,8 +47,13 @@ export async function lookup(
   const found = await lookupName(context, name, deadline)
   // Undecided names and federation recoveries have notices of their own.
   const isSpecial = found.status === 'pending' || 'pinned' in found
-  if (!isSpecial) await context.freshness.report(found.freshness)
-  return found
+  if (isSpecial) return found
+  const { freshness } = context
+  // A search for checkpoints may have ended since the answer was labelled.
+  const mayBeOlder = found.freshness.state === 'unconfirmed' && !freshness.expectsCheckpoints
+  const label = mayBeOlder ? freshness.unconfirmed() : found.freshness
+  await freshness.report(label)
+  return { ...found, freshness: label }
 }
 
 async function lookupWithFallback(
