@@ -10,7 +10,7 @@ import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { formatInvite, parseInvite } from '../../proto/invites/invite.js'
 import { decodeRequest, decodeResponse, type ResponseBody } from '../../proto/requests/requests.js'
 import { type NodeClient, waitUntilRegisteredAt, withSend } from './node-client.js'
-import type { StoryOptions } from './story.js'
+import type { StoryOptions } from './story-options.js'
 
 export interface StaleAnswerResult {
   /** The node that was cut off. */

@@ -7,18 +7,11 @@ import { randomBytes } from 'node:crypto'
 import { fingerprintOf } from '../../client/core/fingerprint.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
-import type { Cluster } from '../cluster/cluster.js'
-import { type Narrator, shortAddress, shortKey } from './narrator.js'
+import { shortAddress, shortKey } from './narrator.js'
 import { type NodeClient, openNodeClient, waitUntilRegisteredAt } from './node-client.js'
 import { type RaceResult, raceForName } from './race.js'
 import { type StaleAnswerResult, showStaleAnswerRefused } from './stale-answer.js'
-
-export interface StoryOptions {
-  readonly cluster: Cluster
-  readonly narrator: Narrator
-  readonly meanDelayMs: number
-  readonly interrupted: AbortSignal
-}
+import type { StoryOptions } from './story-options.js'
 
 export interface NodeLookup {
   readonly node: string

@@ -97,7 +97,9 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
     const { freshness } = found
     // Older federations can confirm nothing, and pins have rules of their own.
     const isUnconfirmed =
-      freshness.state === 'unconfirmed' && context.freshness.expectsCheckpoints && !('pinned' in found)
+      freshness.state === 'unconfirmed' &&
+      context.freshness.expectsCheckpoints &&
+      !('pinned' in found)
     // Callers give up messages and group members for `unknown-name`, but try again after this error.
     if (found.status === 'absent' && isUnconfirmed) {
       throw new ClientError('outdated', { code: 'name-unconfirmed', name })
