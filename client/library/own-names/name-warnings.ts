@@ -12,7 +12,7 @@ import {
   storedChangesOf,
   type WatchStorage,
   withChangesLocked,
-} from './watch-own-names.js'
+} from './stored-changes.js'
 
 const registrationOf = (hex: string) => decodeSignedRegistration(hexToBytes(hex))
 const idOf = ({ after }: StoredChange) => bytesToHex(registrationOf(after).id)

@@ -6,45 +6,16 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import { encodeSignedRegistration, type Registration } from '../../../proto/names/registration.js'
-import { createKeyedMutex } from '../../core/keyed-mutex.js'
 import type { Memory } from '../../core/ports.js'
-import type { HomeStorage } from '../homes/storage-location.js'
 import type { NameWarning, NameWarningEvent } from '../interface/name-warnings.js'
 import { nameChangesKeptMax } from '../limits.js'
 import { recordProblem } from '../report/problems.js'
-
-export type WatchStorage = Pick<HomeStorage, 'keys' | 'memory' | 'setting' | 'saveSettings'>
-
-/** A change that this device did not sign. The properties are stored. */
-export interface StoredChange {
-  /** The signed registrations before and after the change, in hex. */
-  readonly before: string
-  readonly after: string
-  readonly noticedAtMs: number
-  /** True once the change is known to come from none of the name's devices. Until then it raises no warning. */
-  readonly isForeign?: true
-}
-
-const changesSetting = 'changes of own names'
-const mutexes = new WeakMap<object, ReturnType<typeof createKeyedMutex>>()
-
-export function storedChangesOf(storage: WatchStorage): readonly StoredChange[] {
-  return JSON.parse(storage.setting(changesSetting) ?? '[]')
-}
-
-export async function saveChanges(
-  storage: WatchStorage,
-  changes: readonly StoredChange[],
-): Promise<void> {
-  await storage.saveSettings({ [changesSetting]: JSON.stringify(changes) })
-}
-
-/** Runs work on the stored changes one at a time, since each home node pushes the same certificate. */
-export function withChangesLocked<T>({ keys }: WatchStorage, work: () => Promise<T>): Promise<T> {
-  const mutex = mutexes.get(keys) ?? createKeyedMutex()
-  mutexes.set(keys, mutex)
-  return mutex('', work)
-}
+import {
+  saveChanges,
+  storedChangesOf,
+  type WatchStorage,
+  withChangesLocked,
+} from './stored-changes.js'
 
 /** Most homes never see such a change, so the chat page fetches this code only when it is needed. */
 export const loadNameWarnings = () => import('./name-warnings.js')

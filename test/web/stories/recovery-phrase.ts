@@ -6,6 +6,7 @@ import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
 import type { Stage } from '../stage.js'
 
+const nameWarning = 'Did you change your name pam?'
 const persistentOffer = /^Browsers can lose/
 const offer = /^This browser may delete your name and messages\. A private window/
 
@@ -80,9 +81,14 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
     await found.isHere('pam')
     await found.see(/^Your name has a new key/)
     matches(t, await ruth.contacts.check('pam'), { keyChange: 'devices-dropped' })
+    await pam.see(nameWarning)
+    t.equal(await found.page.getByText(nameWarning).count(), 0, 'only the old browser warns')
     await pam.page.reload()
     await pam.see(/was removed from pam/)
+    await pam.see('The name has a new key.')
     await isUsable(pam, 'a browser that was dropped')
+    await pam.button('Dismiss')
+    await pam.page.getByText(nameWarning).first().waitFor({ state: 'detached' })
     await pam.page.reload()
     await pam.open('ruth')
     await pam.hears('hello')
@@ -115,6 +121,7 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
     t.equal(await found.page.getByRole('button', { name: 'Remove', exact: true }).count(), 0)
     await pam.page.reload()
     await pam.see(/was removed from pam/)
+    t.equal(await pam.page.getByText(nameWarning).count(), 0, 'its own devices raise no warning')
     t.strictSame([...pam.faults, ...found.faults], [], 'no page had an error')
   })
 }
