@@ -1,6 +1,9 @@
 /** Commands, the terminal chat and the library show unconfirmed keys and warnings about the user's own name. */
 import t from 'tap'
 import { createNoticePrinter } from '../../client/cli/standing-notices.js'
+import { contextOf } from '../../client/core/client-context.js'
+import type { Client } from '../../client/core/connect.js'
+import { deadlineIn } from '../../client/core/deadlines.js'
 import { systemClock } from '../../client/core/ports.js'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
@@ -84,6 +87,13 @@ t.test('the chat names a wrong clock, until a retry confirms the keys again', as
   await Promise.all([place.at(2).close(), place.at(3).close()])
   aheadMs = 3 * 3_600_000
   const ann = await open()
+  // Two members must report the clock. The fallback picks nodes at random, and might ask only the stopped ones.
+  const { federation } = contextOf(ann.client as Client)
+  for (const node of [place.at(0), place.at(1)])
+    await federation.answers.hello(
+      node.status().mixnetAddress ?? '',
+      deadlineIn(systemClock, 120_000),
+    )
   await ann.start()
   matches(t, ann.freshness, { state: 'unconfirmed', cause: 'clock' })
   const view = await openConversationView(callsOf(ann), '@ben')

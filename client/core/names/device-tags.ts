@@ -67,12 +67,12 @@ const tagOffset = (position: number) => 2 * prefixBytes + position * tagDigits
 /** Returns the content with the tags in its nonce. It is unchanged if `previous` does not list this device. */
 export async function withDeviceTags(
   keys: TagKeys,
-  previous: Registration | undefined,
+  previous: Registration,
   content: RegistrationContent,
 ): Promise<RegistrationContent> {
-  const own = previous && (await listedKeyOfThisDevice(keys, previous))
+  const own = await listedKeyOfThisDevice(keys, previous)
   const privateKey = own && (await keys.privateKey?.(own))
-  if (!previous || !own || !privateKey) return content
+  if (!own || !privateKey) return content
   const digits = [...bytesToHex(content.nonce)]
   for (const [position, device] of taggedDevices(previous, content).entries()) {
     const tag = equalBytes(device, own) ? undefined : tagOf(content, privateKey, device)

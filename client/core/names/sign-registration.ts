@@ -13,7 +13,6 @@ import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
 import { signingTimeMs } from '../nodes/clock-skew.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
-import { withDeviceTags } from './device-tags.js'
 import { createNonce, type HomeNodeMode, homeNodeModeOf } from './home-node-mode.js'
 import { holderOf } from './lookup-result.js'
 import type { Holder } from './quorum-view.js'
@@ -59,7 +58,11 @@ export async function signAndStoreDraft(
     issuedAtMs: signingTimeMs(clock, node),
     nonce: createNonce(intent.homeNodeMode ?? previousMode ?? 'automatic', random),
   }
-  const content = await withDeviceTags(context.keys, intent.previous?.registration, untagged)
+  const previous = intent.previous?.registration
+  // A first claim has no tags, so the chat page fetches their code only for a change.
+  const content = previous
+    ? await (await import('./device-tags.js')).withDeviceTags(context.keys, previous, untagged)
+    : untagged
   tell({ kind: 'stage', stage: 'working' })
   const counter = await solveProofOfWork(content, policy.admissionBits, context, deadline.signal)
   const draft = signRegistration(content, intent.owner, counter, intent.previousOwner)
