@@ -25,6 +25,8 @@ export interface MemberProcess {
 export interface ClusterProcesses {
   readonly genesis: CertifiedManifest
   readonly directories: readonly string[]
+  /** The multiaddr at which each member listens. */
+  readonly addresses: readonly string[]
   /** Starts one member, which then dials the others. */
   start(index: number): Promise<MemberProcess>
   /** Starts all members, and waits until each is connected to all the others. */
@@ -54,6 +56,7 @@ export async function createProcessCluster(members: number): Promise<ClusterProc
   return {
     genesis,
     directories,
+    addresses,
     start,
     async startAll() {
       const started = await Promise.all(directories.map((_, i) => start(i)))

@@ -4,7 +4,7 @@ import { createResultRow, quantile, type Row } from './measure.js'
 
 const members = 4
 const sustainedRegistrations = 6_000
-const inFlightPerMember = 256
+export const inFlightPerMember = 256
 const idleCount = 200
 /**
  * The number of warm-up registrations before idle latency is measured. The median still falls during these, because the
@@ -131,19 +131,19 @@ async function raceForNames(processes: readonly MemberProcess[]) {
 }
 
 /** Waits until all members have the same names root, and so the same names with the same owners. */
-async function waitForEqualRoots(processes: readonly MemberProcess[]): Promise<void> {
+export async function waitForEqualRoots(processes: readonly MemberProcess[]): Promise<void> {
   await pollUntil(async () => {
     const roots = await askAll(processes, (one) => one.ask('root', {}))
     return new Set(roots).size === 1
   })
 }
 
-async function totalCpuMsOf(processes: readonly MemberProcess[]): Promise<number> {
+export async function totalCpuMsOf(processes: readonly MemberProcess[]): Promise<number> {
   const each = await askAll(processes, (one) => one.ask('cpuMs', {}))
   return each.reduce((sum, one) => sum + one, 0)
 }
 
-function askAll<Result>(
+export function askAll<Result>(
   processes: readonly MemberProcess[],
   ask: (one: MemberProcess, index: number) => Promise<Result>,
 ): Promise<Result[]> {

@@ -9,6 +9,7 @@ import { hideBin } from 'yargs/helpers'
 import { interruptedExitCode } from '../cluster/interruption.js'
 import { benchBallots } from './ballots.js'
 import { benchCatchUp } from './catch-up.js'
+import { benchCheckpoints, checkpointParts } from './checkpoints/index.js'
 import { benchCluster } from './cluster.js'
 import { benchDashboard } from './dashboard.js'
 import { benchFiles } from './files.js'
@@ -56,6 +57,7 @@ const sections = {
   dashboard: benchDashboard,
   cluster: benchCluster,
   'catch-up': benchCatchUp,
+  checkpoints: benchCheckpoints,
   recovery: benchRecovery,
   orbitdb: benchOrbitDb,
   growth: benchGrowth,
@@ -85,8 +87,8 @@ const options = await yargs(hideBin(process.argv))
   .option('part', {
     type: 'string',
     array: true,
-    choices: publicParts,
-    describe: 'In public, measure only these parts',
+    choices: [...publicParts, ...checkpointParts],
+    describe: 'In public and checkpoints, measure only these parts',
   })
   .strictOptions()
   .version(false)

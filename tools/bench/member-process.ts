@@ -4,6 +4,11 @@
  */
 import { generateKeyPairSync, sign } from 'node:crypto'
 import process from 'node:process'
+import {
+  CheckpointService,
+  isAboutCheckpoints,
+} from '../../cluster/checkpoints/checkpoint-service.js'
+import type { CheckpointSettings } from '../../cluster/checkpoints/settings.js'
 import { createDriver } from '../../cluster/driver.js'
 import { openOverlay } from '../../cluster/overlay/open-overlay.js'
 import type { ClaimOutcome } from '../../cluster/ports.js'
@@ -15,6 +20,7 @@ import { DeferredOverlay } from '../../node/peers/peering.js'
 import { certifiedOrTakenOutcome } from '../../node/requests/register.js'
 import { defaultSettings } from '../../node/settings.js'
 import { ShutdownSequence } from '../../node/shutdown.js'
+import { startNamesRootUpdates } from '../../node/store/names-root-updates.js'
 import { realTimers } from '../../node/timers.js'
 import { createVerificationWorkerPool } from '../../node/verification/verification.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -39,6 +45,13 @@ export interface MemberRequests {
   status: { ask: Record<string, never>; answer: { certificates: number; peers: number } }
   /** Returns the root hash of all names, in hex. */
   root: { ask: Record<string, never>; answer: string }
+  /**
+   * Starts making checkpoints, or stops if there are no settings. A member makes none until it is asked to. The answer is
+   * the number of checkpoints that the member has announced since the last such request.
+   */
+  checkpoints: { ask: { settings?: CheckpointSettings }; answer: number }
+  /** Starts updating the names root in the background, as a node does. */
+  updateRoot: { ask: Record<string, never>; answer: number }
   cpuMs: { ask: Record<string, never>; answer: number }
   receivedBytes: { ask: Record<string, never>; answer: number }
   receivedMessages: { ask: Record<string, never>; answer: number }
@@ -68,6 +81,8 @@ const driver = createDriver({
     throw fault
   },
 })
+let checkpoints: CheckpointService | undefined
+const announcedTimesMs = new Set<number>()
 const members = newestManifestOf(driver.chain).manifest.members
 const overlay = await openOverlay({
   federationId: federation.id,
@@ -75,7 +90,10 @@ const overlay = await openOverlay({
   listen: listen === '' ? [] : [listen],
   known: () => members.filter((one) => bytesToHex(one.nodeKey) !== bytesToHex(nodeKey)),
   isMember: (node) => members.some((one) => bytesToHex(one.nodeKey) === node),
-  receive: (from, message) => driver.receive(from, message),
+  receive: (from, message) =>
+    isAboutCheckpoints(message)
+      ? checkpoints?.receive(from, message)
+      : driver.receive(from, message),
   connected: (peer) => driver.connected(peer),
   log: { debug() {}, info() {}, warn() {} },
 })
@@ -126,6 +144,20 @@ const handlers: {
     store.advanceNamesRoot(Number.POSITIVE_INFINITY)
     return bytesToHex(store.namesRoot())
   },
+  checkpoints({ settings }) {
+    const count = announcedTimesMs.size
+    announcedTimesMs.clear()
+    checkpoints?.stop()
+    checkpoints = settings && startCheckpoints(settings)
+    return count
+  },
+  updateRoot() {
+    const onFault = (fault: unknown) => {
+      throw fault
+    }
+    shutdown.add(startNamesRootUpdates({ store, everyMs: defaultSettings.namesRootMs, onFault }))
+    return 0
+  },
   cpuMs() {
     const { user, system } = process.cpuUsage()
     return (user + system) / 1_000
@@ -135,6 +167,7 @@ const handlers: {
     overlay.stats().peers.reduce((messages, peer) => messages + peer.messagesReceived, 0),
   verifications: ({ ms }) => verificationsPerSecond(ms),
   async stop() {
+    checkpoints?.stop()
     await new Promise<void>((idle) => driver.close(idle))
     await verification.close()
     await late.close()
@@ -142,6 +175,24 @@ const handlers: {
     setImmediate(() => process.disconnect())
     return 0
   },
+}
+
+function startCheckpoints(settings: CheckpointSettings): CheckpointService {
+  return new CheckpointService({
+    driver,
+    store,
+    settings,
+    orders: { digest: new Uint8Array(), appliedToNames: () => [] },
+    timers: realTimers(Date.now),
+    signatures: nodeSignatures,
+    overlay: {
+      peers: () => late.peers(),
+      send(to, message) {
+        if (message.kind === 'checkpoint') announcedTimesMs.add(message.checkpoint.timeMs)
+        late.send(to, message)
+      },
+    },
+  })
 }
 
 /**

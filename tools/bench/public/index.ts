@@ -21,7 +21,7 @@ type Part = (typeof publicParts)[number]
 export async function benchOnPublicLikeMixnet({
   part: chosen = publicParts,
 }: {
-  readonly part?: readonly Part[] | undefined
+  readonly part?: readonly string[] | undefined
 }): Promise<Row[]> {
   const current = {
     name: 'current',
