@@ -294,6 +294,8 @@ export class Account {
       trafficControl: this.#options.traffic.control,
       onState,
     })
+    // `close` has already taken the current instance, so nothing else would close this one.
+    if (this.#closing.signal.aborted) return online.close()
     this.connected.value = online
     const isListed = await this.#replaceRookeryInstance(online).catch(async (error: unknown) => {
       await this.#waitForRecoveryDecision(online, error).finally(() => online.close())
@@ -319,7 +321,7 @@ export class Account {
     // The user may have decided while the messenger was still trying to start.
     const { pending, conflicts, nodesNeedingInvite } = await online.federationRecovery.status()
     const isDue = pending.length + conflicts.length + nodesNeedingInvite > 0
-    if (isDue && !this.#closing.signal.aborted) await this.#waitBeforeRetry(decisionWaitMs)
+    if (isDue) await this.#waitBeforeRetry(decisionWaitMs)
   }
 
   /**
@@ -398,7 +400,9 @@ export class Account {
     return name !== undefined && this.#home.isRestored(name)
   }
 
-  #waitBeforeRetry(ms: number): Promise<void> {
+  /** Waits for `ms`, or until `hurry` is called, the device goes online, or the account is closed. */
+  async #waitBeforeRetry(ms: number): Promise<void> {
+    if (this.#closing.signal.aborted) return
     return new Promise((resolve) => {
       const end = () => {
         clearTimeout(timer)
