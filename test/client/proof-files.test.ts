@@ -89,6 +89,8 @@ t.test('a lookup writes a proof, also through another process', async (t) => {
   const again = await run('lookup', 'zoe', '--proof', file)
   matches(t, again, { exitCode: 2, stderr: /already exists.*--force/, asked: [] })
   t.equal(readFileSync(file, 'utf8'), written)
+  const nowhere = await run('lookup', 'zoe', '--proof', `${file}.missing/proof.json`)
+  matches(t, nowhere, { exitCode: 1, stderr: /its folder does not exist/, asked: [] })
   const withQuorum = await run('lookup', 'zoe', '--proof', file, '--assurance', 'quorum')
   matches(t, withQuorum, { exitCode: 2, stderr: /use --assurance one/ })
 

@@ -1,10 +1,10 @@
 /** Writes a backup of a home to a file atomically. */
-import { rmSync, statSync } from 'node:fs'
+import { existsSync, rmSync, statSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { HomeError } from '../../library/helpers.js'
 import { createBackup, type Home } from '../../library/home.js'
-import { withDiskErrors } from '../../platform/files/disk-errors.js'
+import { PathError, withDiskErrors } from '../../platform/files/disk-errors.js'
 import { fsyncDirectory, renameFile, temporaryPathOf } from '../../platform/system/file-system.js'
 import type { MethodCallContext } from './define-method.js'
 
@@ -18,10 +18,14 @@ export interface FileTarget {
 }
 
 /**
- * Checks that the target does not exist, or is a regular file that may be overwritten.
- * @throws HomeError `exists`
+ * Checks that the target is a new file in an existing folder, or a regular file that may be overwritten.
+ * @throws HomeError `exists`, or PathError
  */
 export function assertWritableTarget({ path, replace }: FileTarget): void {
+  if (!existsSync(dirname(path))) {
+    const message = `Cannot write ${path}: its folder does not exist.`
+    throw Object.assign(new PathError(message), { code: 'ENOENT' })
+  }
   const found = statSync(path, { throwIfNoEntry: false })
   if (found === undefined) return
   if (!found.isFile())
