@@ -130,14 +130,16 @@ export function syncGroupsWithRegistration(
   // A device that was replaced must not add the new ones: they would refuse its Welcome.
   if (contact.key === deps.name && !hasKey(contact.devices, deps.engine.deviceKey)) return
   const isTrusted = equalBytes(contact.pinnedKey, contact.ownerKey)
+  const wasUnlisted = (key: Uint8Array) => contact.unlistedAtMs?.[bytesToHex(key)] !== undefined
   for (const { key, want, name, deviceKey } of transaction.list('wishes')) {
-    const isUnlisted = deviceKey && contact.unlistedAtMs?.[bytesToHex(deviceKey)] !== undefined
+    const isUnlisted = deviceKey && wasUnlisted(deviceKey)
     if (want === 'add' && name === contact.key && isUnlisted) transaction.remove('wishes', key)
   }
   for (const group of joinedUnreplacedGroups(transaction)) {
     const leaves = memberDevicesOf(group, contact.key)
     // A device that was never seen in a registration may be newer than an unconfirmed one.
-    const spared = deps.nameCache.isUnconfirmed(contact.key) ? (group.unchecked ?? []) : []
+    const unchecked = deps.nameCache.isUnconfirmed(contact.key) ? (group.unchecked ?? []) : []
+    const spared = unchecked.filter((key) => !wasUnlisted(key))
     const gone = leaves.filter((key) => !hasKey(contact.devices, key) && !hasKey(spared, key))
     const delayMs = ownTurnIndex(group, contact.key, gone) * deps.timings.turnMs
     for (const deviceKey of gone) {

@@ -181,7 +181,7 @@ async function mustRecreateDirect(
     },
   )
   return (
-    !hasKey(homeNodes, group.sequencer) ||
+    (!hasKey(homeNodes, group.sequencer) && !deps.nameCache.isUnconfirmed(group.creator)) ||
     isSequencerGone(deps, sinceMs === undefined ? undefined : sinceMs + turnMs)
   )
 }
