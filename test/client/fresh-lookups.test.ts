@@ -150,6 +150,31 @@ for (const [what, lie, statement] of lies) {
   })
 }
 
+t.test('a name that is being decided is pending, and raises no notice', async (t) => {
+  const place = await start(t)
+  const { clock, client } = await enterSimulated(place, 0)
+  const pendingAt = (nodes: readonly number[]) => {
+    const pending = {
+      kind: 'lookup',
+      outcome: 'pending',
+      id: new Uint8Array(32),
+      epoch: 0,
+    } as const
+    for (const node of nodes)
+      place.twists.set(node, (truth) => (truth.kind === 'lookup' ? pending : truth))
+  }
+  await clock.outcome(client.lookup('bob'))
+  pendingAt([0, 1])
+  matches(t, await clock.outcome(client.lookup('carol')), { status: 'pending' }, 'a new name')
+  pendingAt(everyNode)
+  matches(t, await clock.outcome(client.lookup('bob')), { status: 'pending' }, 'a changed name')
+  matches(t, client.freshness, byCheckpoint)
+  place.serve(everyNode, place.current)
+  pendingAt([0])
+  const found = await clock.outcome(client.lookup('carol'))
+  matches(t, found, { status: 'absent', freshness: byQuorum }, 'one node cannot block a name')
+})
+
 t.test('a mirror cannot hide a suspension', async (t) => {
   const place = await start(t)
   const { order, ...withoutOrder } = place.snapshot({

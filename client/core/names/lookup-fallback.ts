@@ -52,7 +52,10 @@ export async function confirmLookup(
   const answers = hasFailed ? [] : [first]
   await askOtherNodes(context, name, node, answers, deadline)
   if (!answers.some(isFinal)) await askQuorum(context, name, answers, deadline)
-  const found = answers.find(isFinal) ?? (await bestUnconfirmed(context, name, node, answers))
+  const found =
+    answers.find(isFinal) ??
+    answers.find(({ status, quorum }) => status === 'pending' && quorum !== undefined) ??
+    (await bestUnconfirmed(context, name, node, answers))
   if (found === undefined) throw first
   if (!('formerHolder' in found)) return found
   const changes = answers.flatMap((one) => ('formerHolder' in one && one.formerHolder) || [])
@@ -76,6 +79,7 @@ async function askOtherNodes(
   if (freshness.hasFailedRecently('other-nodes')) return
   const step = stepDeadline(context, deadline)
   const others = federation.inRandomOrder().addresses.filter((one) => one !== node)
+  const isPending = () => answers.some(({ status }) => status === 'pending')
   await askUntilEnough({
     candidates: others.slice(0, fallbackNodesMax),
     needed: 1,
@@ -88,15 +92,16 @@ async function askOtherNodes(
           lookupAtNodeRejectingStale(context, other, name, share, { withProofs: true }),
         )
         .catch(ignoreNodeFailure)
-      if (found) answers.push(found)
-      return found !== undefined && isFinal(found)
+      // A name that is being registered is absent from every checkpoint so far, so only a quorum can settle it.
+      if (found === undefined || (found.status === 'absent' && isPending())) return false
+      answers.push(found)
+      return isFinal(found)
     },
   })
   const fresh = answers.find((one) => one.proof)
   if (fresh) await federation.preferFreshNode(fresh.node, node)
   // A name that is being decided says nothing about the lookups of other names.
-  else if (!answers.some(({ status }) => status === 'pending'))
-    freshness.recordFailure('other-nodes')
+  else if (!isPending()) freshness.recordFailure('other-nodes')
 }
 
 /** Asks a quorum, unless that is bound to fail, and appends its answer. */
