@@ -8,7 +8,7 @@ import {
 } from '../../client/library/homes/storage-location.js'
 import type { NameWarning } from '../../client/library/interface/name-warnings.js'
 import { nameChangesKeptMax } from '../../client/library/limits.js'
-import { watchOwnNames } from '../../client/library/own-names/watch-own-names.js'
+import { listNameWarnings, watchOwnNames } from '../../client/library/own-names/watch-own-names.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { keysAllowedToLogIn } from '../../proto/names/registration.js'
@@ -165,6 +165,18 @@ t.test(
     t.strictSame(later.told, [])
   },
 )
+
+t.test('the list includes a change that a command without keys has left unreviewed', async (t) => {
+  const { phone, laptop, openWithOwnerKey, addThief } = await startAnn(t)
+  await laptop.rookery.close()
+  await addThief(await openWithOwnerKey())
+  await pushed(phone, 2)
+  const memory = await watchOwnNames(laptop.place, () => t.fail('a key was used'), {
+    mayUseKeys: false,
+  })
+  await memory.saveCertificate(await phone.place.memory.loadCertificate('ann'))
+  matches(t, await listNameWarnings(laptop.place), [{ sequence: 2 }])
+})
 
 t.test('a series of changes does not displace the first warning', async (t) => {
   const { phone, openWithOwnerKey, addThief } = await startAnn(t)

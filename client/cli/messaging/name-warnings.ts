@@ -8,7 +8,10 @@ import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { addHomeOption } from '../suggested-commands.js'
 
-/** Needs neither the network nor the passphrase. It prints the warnings that it dismisses, so that none goes unseen. */
+/**
+ * Works offline, and needs the passphrase only if a change is not reviewed yet. It prints the warnings that it dismisses,
+ * so that none goes unseen.
+ */
 export function showNameWarnings(
   context: CommandContext,
   { dismiss }: { readonly dismiss: boolean },

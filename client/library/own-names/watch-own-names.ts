@@ -20,10 +20,17 @@ import {
 /** Most homes never see such a change, so the chat page fetches this code only when it is needed. */
 export const loadNameWarnings = () => import('./name-warnings.js')
 
-/** Returns the warnings that the user has not dismissed, oldest first. */
+/**
+ * Returns the warnings that the user has not dismissed, oldest first. It first reviews the changes that an earlier command
+ * has left, which needs the private keys.
+ */
 export async function listNameWarnings(storage: WatchStorage): Promise<readonly NameWarning[]> {
   if (storedChangesOf(storage).length === 0) return []
-  return (await loadNameWarnings()).warningsOf(storage)
+  const { reviewChanges, warningsOf } = await loadNameWarnings()
+  await withChangesLocked(storage, () =>
+    reviewChanges(storage, () => {}, { mayUseKeys: true, emitsAll: false }),
+  )
+  return warningsOf(storage)
 }
 
 /**
