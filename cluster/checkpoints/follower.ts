@@ -22,26 +22,26 @@ export class CheckpointFollower {
   readonly #offers = new Map<NodeId, Checkpoint>()
   /** One search at a member and one at another peer, so that strangers who do not answer cannot delay the former. */
   readonly #attempts = new Map<'member' | 'other', Attempt>()
-  #isClockBehind = false
+  #lastAnnouncedMs = Number.NEGATIVE_INFINITY
 
   constructor(context: CheckpointContext) {
     this.#context = context
   }
 
-  /** Whether the last valid checkpoint was ignored because it lies too far ahead of this node's clock. */
+  /** Whether the last valid checkpoint that a peer has announced lies too far ahead of this node's clock. */
   get isClockBehind(): boolean {
-    return this.#isClockBehind
+    return this.#lastAnnouncedMs > this.#context.timers.now() + checkpointFreshMs
   }
 
   /** @throws RefusedError if the checkpoint is invalid */
   onCheckpoint(from: NodeId, checkpoint: Checkpoint): void {
-    const { driver, signatures, timers, newestTimeMs } = this.#context
+    const { driver, signatures, newestTimeMs } = this.#context
     const isNew = checkpoint.timeMs > newestTimeMs()
     if (!isNew || this.#offers.get(from)?.timeMs === checkpoint.timeMs) return
     verifyCheckpoint(checkpoint, driver.chain, signatures)
+    this.#lastAnnouncedMs = checkpoint.timeMs
     // A checkpoint from the future would displace all correct ones.
-    this.#isClockBehind = checkpoint.timeMs > timers.now() + checkpointFreshMs
-    if (this.#isClockBehind) return
+    if (this.isClockBehind) return
     this.#offers.set(from, checkpoint)
     this.tryOffers()
   }

@@ -1,9 +1,10 @@
 /** Snapshots of this node's certified slots and of its orders about names. */
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { orderLeafOf } from '../../proto/checkpoints/name-proof.js'
+import type { Order } from '../../proto/orders/order.js'
 import type { OrderBook } from '../orders/order-book.js'
 import type { MemberStore } from '../ports.js'
-import { FrozenSet, type SlotTable } from './frozen-set.js'
+import { FrozenSet, type SlotTable, tableBitsFor } from './frozen-set.js'
 import { orderSetsKept } from './settings.js'
 
 export interface CheckpointStore extends Pick<MemberStore, 'rangeSet' | 'certifiedIdOfSlot'> {
@@ -20,6 +21,8 @@ export class OwnSets {
   readonly #deps: OwnSetsDeps
   #names: FrozenSet | undefined
   #orders: { readonly bookDigest: Uint8Array; readonly set: FrozenSet } | undefined
+  /** The order that each name has in that set. The book replaces such orders, but never deletes one. */
+  readonly #ordersByName = new Map<string, Order>()
   /** The recent sets of orders, newest first. */
   #orderSets: readonly FrozenSet[] = []
 
@@ -38,14 +41,24 @@ export class OwnSets {
   orders(): FrozenSet {
     const { orders } = this.#deps
     if (this.#orders && equalBytes(this.#orders.bookDigest, orders.digest)) return this.#orders.set
-    const set = FrozenSet.of(
-      orders
-        .appliedToNames()
-        .map(({ name, order }) => orderLeafOf(order.federationId, name, order)),
-    )
+    const before = this.#orders?.set
+    const set = this.#withCurrentOrders(before)
     this.#orders = { bookDigest: orders.digest, set }
-    this.#orderSets = [set, ...this.#orderSets].slice(0, orderSetsKept)
+    if (set !== before) this.#orderSets = [set, ...this.#orderSets].slice(0, orderSetsKept)
     return set
+  }
+
+  /** Hashes only the names whose order has changed, unless the set has outgrown its table. */
+  #withCurrentOrders(before: FrozenSet | undefined): FrozenSet {
+    const applied = this.#deps.orders.appliedToNames()
+    const changed = applied.filter(({ name, order }) => this.#ordersByName.get(name) !== order)
+    for (const { name, order } of changed) this.#ordersByName.set(name, order)
+    const leavesOf = (some: typeof applied) =>
+      some.map(({ name, order }) => orderLeafOf(order.federationId, name, order))
+    if (before === undefined || tableBitsFor(applied.length) !== tableBitsFor(before.count))
+      return FrozenSet.of(leavesOf(applied))
+    if (changed.length === 0) return before
+    return before.withChanges({ added: leavesOf(changed), removed: [] })
   }
 
   /** Returns the current or a recent set of orders with this digest, if there is one. */

@@ -47,9 +47,11 @@ export class CheckpointVoter {
     const { driver, signatures, timers, settings, memberIndexOf, newestTimeMs } = this.#context
     const member = memberIndexOf(from)
     if (member === undefined || proposal.signatures[0]?.member !== member) return
+    const { members, epoch } = newestManifestOf(driver.chain).manifest
+    // A proposal of another epoch costs nothing, and must not use up the sender's turn.
+    if (proposal.epoch !== epoch) return
     if (this.#resting.has(from) || proposal.timeMs <= newestTimeMs()) return
     this.#resting.add(from)
-    const { members } = newestManifestOf(driver.chain).manifest
     timers.after((members.length * settings.takeoverMs) / 2, () => this.#resting.delete(from))
     verifyCheckpoint(proposal, driver.chain, signatures, 1)
     const review: Review = { proposal, ageMs: 0, isOver: false }

@@ -5,8 +5,8 @@
 import { decodeCanonical, encode, expectLength, expectTimestampMs } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { checkpointBytesMax, checkpointFreshMs, hashBytes } from '../limits.js'
-import { type ManifestChain, newestManifestOf, votingKeyOf } from '../members/manifest.js'
-import { type OrderApproval, readOrderApprovals } from '../orders/header.js'
+import { type ManifestChain, newestManifestOf } from '../members/manifest.js'
+import { isSignedByMembers, type OrderApproval, readOrderApprovals } from '../orders/header.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
 import { markAsVerified, type SignatureVerifier, type Verified } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
@@ -80,12 +80,7 @@ export function verifyCheckpoint(
     throw new RefusedError(code, `The checkpoint is of epoch ${epoch}, not ${manifest.epoch}.`)
   }
   const message = checkpointSigningBytes(chain[0].manifest.federationId, checkpoint)
-  const isValid = ({ member, signature }: OrderApproval) => {
-    const key = votingKeyOf(manifest, member)
-    return key !== undefined && verifier.verifyEd25519(key, message, signature)
-  }
-  const members = new Set(signatures.map(({ member }) => member))
-  if (members.size !== (count ?? manifest.quorum) || !signatures.every(isValid)) {
+  if (!isSignedByMembers(manifest, message, signatures, verifier, count)) {
     throw new RefusedError('bad-signature', 'The checkpoint lacks valid signatures.')
   }
   return markAsVerified(checkpoint)

@@ -3,7 +3,12 @@ import { compareBytes } from '../basics/bytes.js'
 import { encode, expectLength } from '../codec.js'
 import { RefusedError } from '../errors.js'
 import { membersMax, signatureBytes } from '../limits.js'
-import { type ManifestChain, votingKeyOf, votingManifestAt } from '../members/manifest.js'
+import {
+  type Manifest,
+  type ManifestChain,
+  votingKeyOf,
+  votingManifestAt,
+} from '../members/manifest.js'
 import { domainSeparatedBytes } from '../signatures/domains.js'
 import type { SignatureVerifier } from '../signatures/signatures.js'
 import * as wire from '../wire.js'
@@ -79,13 +84,23 @@ export function verifyOrderApprovals(
   count?: number,
 ): void {
   const manifest = votingManifestAt(chain, header.epoch)
-  const message = orderSigningBytes(header)
+  if (!isSignedByMembers(manifest, orderSigningBytes(header), approvals, signatures, count)) {
+    throw new RefusedError('bad-signature', 'The order lacks valid approvals.')
+  }
+}
+
+/** Whether exactly `count` members have signed a message with their voting keys, and no signature is invalid. */
+export function isSignedByMembers(
+  manifest: Manifest,
+  message: Uint8Array,
+  approvals: readonly OrderApproval[],
+  signatures: SignatureVerifier,
+  count = manifest.quorum,
+): boolean {
   const isValid = ({ member, signature }: OrderApproval) => {
     const key = votingKeyOf(manifest, member)
     return key !== undefined && signatures.verifyEd25519(key, message, signature)
   }
   const members = new Set(approvals.map(({ member }) => member))
-  if (members.size !== (count ?? manifest.quorum) || !approvals.every(isValid)) {
-    throw new RefusedError('bad-signature', 'The order lacks valid approvals.')
-  }
+  return members.size === count && approvals.every(isValid)
 }
