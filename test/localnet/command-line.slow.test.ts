@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { createServer as createHttpServer } from 'node:http'
 import { createServer } from 'node:net'
 import t, { type Test } from 'tap'
 import { containing, matches } from '../support/matches.js'
@@ -64,6 +65,23 @@ t.test('the help lists the options', async (t) => {
   t.equal((await run('mixnet', '-h')).stdout, stdout)
   matches(t, await run('-v'), { code: 0, stdout: /^\d+\.\d+\.\d+\n$/ })
   matches(t, await run('completion', 'fish'), { code: 0, stdout: /complete -c rookery-cluster/ })
+})
+
+t.test('each --nym-api is used, and the last value of another repeated option', async (t) => {
+  const working = createHttpServer((_, response) => response.end('{"from":"working"}'))
+  const broken = createHttpServer((request) => request.destroy())
+  const args = ['mixnet', '--json', '--api-port', '0', '--gateways', '4', '--gateways', '3']
+  for (const server of [working, broken]) {
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    t.teardown(() => void server.close())
+    args.push('--nym-api', `http://127.0.0.1:${server.address().port}/api`)
+  }
+  const { stdout, stop } = await runUntilPrinted(t, args, 'SIGTERM')
+  const { apiUrl, gateways } = JSON.parse(stdout)
+  t.equal(gateways.length, 3)
+  const response = await fetch(`${apiUrl}/v1/epoch/key-rotation-info`)
+  t.strictSame(await response.json(), { from: 'working' })
+  t.equal(await stop(), 0)
 })
 
 t.test('invalid command lines get a precise error', async (t) => {
