@@ -19,7 +19,7 @@ const options = await yargs(hideBin(process.argv))
     '$0 <version> [options]\n\nMakes a folder with everything that a release has: the npm package, container images, the chat ' +
       'page, release notes, a list of the included packages, and checksums. The same commit gives the same bytes. Publishes nothing.',
   )
-  .example('$0 0.2.0', 'Write to release/0.2.0')
+  .example('$0 0.4.0', 'Write to release/0.4.0')
   .option('out', {
     type: 'string',
     requiresArg: true,
@@ -49,7 +49,7 @@ const options = await yargs(hideBin(process.argv))
   .demandCommand(
     1,
     1,
-    'Missing version. For example: npm run release -- 0.2.0',
+    'Missing version. For example: npm run release -- 0.4.0',
     'Give only one version.',
   )
   .strict()
