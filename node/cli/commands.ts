@@ -99,6 +99,7 @@ const move = () => import('./move.js')
 const names = () => import('./names.js')
 const ownMixnet = () => import('./own-mixnet.js')
 const recover = () => import('./recover.js')
+const repair = () => import('./repair.js')
 const start = () => import('./start.js')
 const status = () => import('./status.js')
 
@@ -123,6 +124,7 @@ export function addCommands(
     addInvitationCommands,
     addNameCommands,
     addBackupCommands,
+    addRepairCommands,
     addMembershipCommands,
     addRecoveryCommands,
     addMixnetCommands,
@@ -287,6 +289,18 @@ function addBackupCommands(parser: Argv, { terminal, onFile }: CommandDeps): Arg
           (await backup()).runRestoreCommand(cliOptions, file, json, terminal),
       ),
     )
+}
+
+/** Adds the commands that replace damaged files. */
+function addRepairCommands(parser: Argv, { terminal, choose }: CommandDeps): Argv {
+  return parser.command(
+    'refill',
+    'Set the names of a stopped node aside, so that it copies them from the others again; a member then needs propose renew',
+    commandBuilderWithOptions(['genesis', 'recovery', 'without-vote']),
+    choose(async (cliOptions, json) =>
+      (await repair()).runRefillCommand(cliOptions, json, terminal),
+    ),
+  )
 }
 
 /** Adds the commands that manage the members of the federation. */

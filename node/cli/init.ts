@@ -142,7 +142,11 @@ function initCandidateMember(
 }
 
 /** Reads a genesis file. The federation id does not vouch for a recovery in it, so the operator must confirm that. */
-function readTrustedChain(cliOptions: CliOptions, file: string, terminal: Terminal): ManifestChain {
+export function readTrustedChain(
+  cliOptions: CliOptions,
+  file: string,
+  terminal: Terminal,
+): ManifestChain {
   const chain = readGenesisFile(file, nodeSignatures)
   const entry = newestRecoveryOf(chain)
   if (entry) requireConfirmedRecovery(cliOptions, summariseRecovery(chain, entry), terminal)

@@ -131,6 +131,10 @@ export const optionSpecs = {
     describe: 'Confirm that this node is the only member of its federation and runs nowhere else',
     value: flag,
   },
+  'without-vote': {
+    describe: 'Give up the voting key, although names can then change only after a recovery',
+    value: flag,
+  },
   out: {
     describe: 'File to write',
     value: pathValue('FILE'),

@@ -9,6 +9,7 @@ import { quoteForShell } from '../../client/platform/command-line/shell-commands
 import { pathExists } from '../../client/platform/files/folders.js'
 import { fsyncDirectory, renameFile } from '../../client/platform/system/file-system.js'
 import { ensureFolderForPrivateFiles } from '../../client/platform/system/private-paths.js'
+import type { TurnWrites } from '../../cluster/ports.js'
 import {
   type CertifiedManifest,
   decodeManifest,
@@ -141,6 +142,7 @@ export function missingNodeMessage({ directory, nodeKey }: DataPaths): string {
 export function createStoreAtomically(
   paths: DataPaths,
   manifests: readonly CertifiedManifest[],
+  writes?: TurnWrites,
 ): void {
   const temporary = `${paths.store}.new`
   // Remove the leftovers of an interrupted attempt.
@@ -148,6 +150,7 @@ export function createStoreAtomically(
   const store = openNameStore(temporary)
   try {
     for (const one of manifests) store.addManifest(one)
+    if (writes !== undefined) store.commit(writes, () => undefined)
   } finally {
     store.close()
   }

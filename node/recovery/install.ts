@@ -14,6 +14,7 @@ import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { type ManifestChain, newestManifestOf } from '../../proto/members/manifest.js'
 import { newestRecoveryOf, type RecoveredManifest } from '../../proto/members/recovery.js'
 import type { Certificate } from '../../proto/names/certificate.js'
+import { noWrites } from '../damage/old-store.js'
 import type { DataPaths } from '../keys/data-directory.js'
 import { readPublicKey } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
@@ -112,18 +113,6 @@ const newStorePathOf = ({ store }: DataPaths): string => `${store}.new`
 
 function removeDatabase(path: string): void {
   for (const suffix of ['', '-wal', '-shm']) rmSync(`${path}${suffix}`, { force: true })
-}
-
-const noWrites: TurnWrites = {
-  batchNumbers: [],
-  slots: [],
-  dropped: [],
-  certificates: [],
-  manifests: [],
-  closings: [],
-  evidence: [],
-  // Closing the new store syncs it. An explicit sync could start a thread that keeps the log open beyond that.
-  mayBeLost: true,
 }
 
 interface RecoveryFile {
