@@ -5,7 +5,8 @@ import { checkpointSigningBytes } from '../../proto/checkpoints/checkpoint.js'
 import { orderLeafOf } from '../../proto/checkpoints/name-proof.js'
 import { writeProofFile } from '../../proto/checkpoints/proof-file.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
-import { firstCheckpoint, proofFileCases } from './proof-file-cases.js'
+import { firstCheckpoint } from './proof-file-cases.js'
+import { proofVectorCases } from './proof-parts/cases.js'
 import { slotProofCases, slotSets } from './slot-proof-cases.js'
 
 const pairInHex = ({ slot, id }: CertifiedSlot) => ({ slot: bytesToHex(slot), id: bytesToHex(id) })
@@ -51,12 +52,14 @@ export function makeCheckpointVectors() {
       result:
         result instanceof RegExp ? 'invalid' : result === 'absent' ? result : bytesToHex(result),
     })),
-    files: proofFileCases.map(({ why, file, expected: { federationId, recoveryId }, result }) => ({
-      why,
-      federationId: bytesToHex(federationId),
-      ...(recoveryId && { recoveryId: bytesToHex(recoveryId) }),
-      file: JSON.parse(writeProofFile(file)) as Record<string, unknown>,
-      result: result instanceof RegExp ? 'invalid' : result,
-    })),
+    files: proofVectorCases.map(
+      ({ why, file, json, expected: { federationId, recoveryId }, result }) => ({
+        why,
+        federationId: bytesToHex(federationId),
+        ...(recoveryId && { recoveryId: bytesToHex(recoveryId) }),
+        file: { ...JSON.parse(writeProofFile(file)), ...json } as Record<string, unknown>,
+        result: result instanceof RegExp ? 'invalid' : result,
+      }),
+    ),
   }
 }
