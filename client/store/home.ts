@@ -165,6 +165,12 @@ export function assertNoHome(folder: string): void {
   throw new HomeError('exists', errorMessage)
 }
 
+/** @deprecated Use `createHomeAtomically`. */
+export const makeHomeWhole: typeof createHomeAtomically = createHomeAtomically
+
+/** @deprecated Use `assertNoHome`. */
+export const expectNoHome: typeof assertNoHome = assertNoHome
+
 /** @throws HomeError `permissions` if the folder is open to other users, and cannot be made private */
 function ensurePrivateHomeFolder(folder: string): void {
   try {

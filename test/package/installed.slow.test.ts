@@ -189,6 +189,9 @@ t.test('every import path that a released manual names still works', async (t) =
     'mixnet/memory-carrier': 'createMemoryNetwork',
     'mixnet/open-carrier': 'openCarrier',
     'mixnet/separate-browser-carrier': 'openSeparateBrowserCarrier',
+    'mixnet/file-identity-store': 'fileIdentityStore',
+    'store/errors': 'HomeError',
+    'store/home': 'openHome, makeHomeWhole, expectNoHome',
   }
   const lines = Object.entries(documented).map(
     ([path, name]) => `import { ${name} } from 'rookery/dist/client/${path}.js'`,
