@@ -1,5 +1,6 @@
 /** A federation whose keys the test holds, so that it can sign any statement, including false ones. */
 
+import { nodeEd25519Signer } from '../../node/keys/signatures.js'
 import { signBatch, type Vote } from '../../proto/decisions/votes.js'
 import {
   type CertifiedManifest,
@@ -15,7 +16,6 @@ import { signAbsence } from '../../proto/names/absence.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import { defaultNameGrammar } from '../../proto/names/names.js'
 import type { Registration } from '../../proto/names/registration.js'
-import { ed25519Signer } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 
 export const filled = (byte: number, length = 32) => new Uint8Array(length).fill(byte)
@@ -60,7 +60,7 @@ export function smallFederation({
   seed = 1,
 }: SmallFederationOptions = {}): SmallFederation {
   const key = (kind: number, epoch: number, member: number) =>
-    ed25519Signer(Uint8Array.of(...filled(seed, 28), kind, epoch, member, 1))
+    nodeEd25519Signer(Uint8Array.of(...filled(seed, 28), kind, epoch, member, 1))
   const numbers = Array.from({ length: members }, (_, member) => member)
   const nodeKeys = numbers.map((member) => key(1, 0, member))
   const seatsOf = (epoch: number) => seats[epoch] ?? numbers

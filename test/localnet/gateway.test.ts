@@ -198,7 +198,10 @@ t.test('an API connection stays open while it is in use', async (t) => {
     response.resume()
     await once(response, 'end')
   }
-  const start = Date.now()
-  while (Date.now() - start < 2_000) await ask()
+  const start = performance.now()
+  while (performance.now() - start < 2_000) {
+    await ask()
+    await new Promise((resolve) => setTimeout(resolve, 100))
+  }
   t.equal(sockets.size, 1)
 })

@@ -3,6 +3,7 @@
  * data. It is loaded into fake-indexeddb here; stored-data.slow.test.ts opens it in a real browser.
  */
 import { text } from 'node:stream/consumers'
+import { isDeepStrictEqual } from 'node:util'
 import t, { type Test } from 'tap'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import type { Rookery } from '../../client/library/index.js'
@@ -116,7 +117,11 @@ t.test('reads browser storage without a passphrase', async (t) => {
   t.ok(storedIndex.length > 0, 'the browser has a search index')
   t.strictSame(await indexedTexts(rookery, '@carol'), longHistory)
   const rebuiltIndex = await searchIndexRows()
-  t.strictNotSame(rebuiltIndex, storedIndex, 'the stored index had no file names, and was rebuilt')
+  // `t.strictNotSame` would spend many seconds on a diff that it never shows.
+  t.notOk(
+    isDeepStrictEqual(rebuiltIndex, storedIndex),
+    'the stored index had no file names, and was rebuilt',
+  )
   t.strictSame(await indexedTexts(rookery, '@carol'), longHistory)
   // A block that cannot be read is rebuilt silently, and would then be encrypted with a new nonce.
   t.strictSame(await searchIndexRows(), rebuiltIndex, 'it is rebuilt only once')

@@ -11,9 +11,9 @@ export async function until(
   condition: () => boolean | Promise<boolean>,
   what = String(condition),
 ): Promise<void> {
-  const startedMs = Date.now()
+  const startedMs = performance.now()
   while (!(await condition())) {
-    const waitedMs = Date.now() - startedMs
+    const waitedMs = performance.now() - startedMs
     if (waitedMs > limitMs) throw new Error(`This did not come true in two minutes: ${what}`)
     // A long wait polls less often, and leaves the processor to the work that it waits for.
     await setTimeout(Math.min(100, 2 + waitedMs / 20))

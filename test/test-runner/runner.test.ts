@@ -2,7 +2,11 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import { selectFiles, takeNextPreferringSameFolder } from '../../tools/test-runner/selection.js'
+import {
+  needsOwnProcess,
+  selectFiles,
+  takeNextPreferringSameFolder,
+} from '../../tools/test-runner/selection.js'
 import { TestProcess } from '../../tools/test-runner/test-process.js'
 import { matches } from '../support/matches.js'
 
@@ -85,4 +89,11 @@ t.test('a job stays in its folder, then prefers a free one, and no file is lost'
   t.equal(takeNextPreferringSameFolder(queue, 'c/2.test.js', others), 'b/1.test.js')
   t.equal(takeNextPreferringSameFolder(queue, 'b/1.test.js', others), 'a/2.test.js')
   t.equal(takeNextPreferringSameFolder(queue, 'a/2.test.js', others), undefined)
+})
+
+t.test('long files belong to the slow tier, and share a process', async (t) => {
+  const long = 'node/c.long.test.js'
+  t.strictSame(selectFiles([long], 'fast', []).files, [])
+  t.strictSame(selectFiles([long], 'slow', []).files, [long])
+  t.equal(needsOwnProcess(long), false)
 })

@@ -34,12 +34,20 @@ function longestFirstRankOf(file: string): number {
 }
 
 function isSlow(file: string): boolean {
-  return file.endsWith('.slow.test.js')
+  return /\.(slow|long)\.test\.js$/.test(file)
 }
 
-/** Whether a file gets its own process. A fast file asks for one if it depends on the state of a fresh process. */
+/** Whether a file gets its own process, with real timers. A fast file asks for one if it depends on the state of a fresh process. */
 export function needsOwnProcess(file: string): boolean {
-  return isSlow(file) || file.endsWith('.isolated.test.js')
+  return /\.(slow|isolated)\.test\.js$/.test(file)
+}
+
+/**
+ * Whether the clients in a file's process verify signatures as nodes do. test/proto shows that both implementations
+ * agree, and the programs and pages that tests start keep the portable one.
+ */
+export function usesNativeSignatures(file: string): boolean {
+  return /^(client|library|messaging)\//.test(file)
 }
 
 /** Whether a file runs alone, after all others. */

@@ -44,7 +44,12 @@ export class TestProcess {
     const child = fork(new URL('worker.js', import.meta.url), [id], {
       cwd: root,
       // The other jobs keep the cores busy, so parallel garbage collection only adds work.
-      execArgv: ['--enable-source-maps', '--min-semi-space-size=32', '--no-parallel-scavenge'],
+      execArgv: [
+        '--enable-source-maps',
+        '--min-semi-space-size=32',
+        '--initial-old-space-size=400',
+        '--single-threaded-gc',
+      ],
       env: {
         ...process.env,
         TAP_TIMEOUT: '0',

@@ -10,6 +10,7 @@ import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { type FileReport, failureSkipAndFigureLines } from './results.js'
 import { root } from './root.js'
+import { needsOwnProcess, usesNativeSignatures } from './selection.js'
 
 const t = await importTapWithoutAsyncHooks()
 
@@ -50,6 +51,8 @@ process.once('exit', () => {
 async function runFile(file: string): Promise<void> {
   const before = { ...t.counts }
   const cpuMsBefore = cpuMsIncludingChildren()
+  if (!needsOwnProcess(file)) (await import('./idle-clock.js')).installIdleClock()
+  if (usesNativeSignatures(file)) teardowns.push(await useNativeSignatures())
   await import(pathToFileURL(resolve(root, 'dist/test', file)).href)
   while (!t.idle) await new Promise((done) => t.once('idle', done))
   for (const teardown of teardowns.splice(0).reverse()) await teardown()
@@ -63,6 +66,15 @@ async function runFile(file: string): Promise<void> {
   }
   output = ''
   process.send?.(report)
+}
+
+/** Lets clients verify with node:crypto, which is ten to thirty times as fast. Returns a function that undoes this. */
+async function useNativeSignatures(): Promise<() => void> {
+  const { portableSignatures } = await import('../../proto/signatures/portable-signatures.js')
+  const { nodeSignatures } = await import('../../node/keys/signatures.js')
+  const original = { ...portableSignatures }
+  Object.assign(portableSignatures, nodeSignatures)
+  return () => Object.assign(portableSignatures, original)
 }
 
 /**

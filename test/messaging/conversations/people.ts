@@ -11,9 +11,9 @@ import {
 import type { MessageStore } from '../../../client/messaging/store/message-store.js'
 import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 import { createSeededRandom } from '../../../client/mixnet/seeded-random.js'
+import { nodeP256Signer } from '../../../node/keys/signatures.js'
 import {
   p256PrivateKey,
-  p256Signer,
   portableSignatures,
 } from '../../../proto/signatures/portable-signatures.js'
 import { PostOffice } from './post-office.js'
@@ -38,7 +38,7 @@ export function createWorld(seed: number): World {
 export type CrashPoint = { readonly afterCommits: number; readonly isDurable: boolean }
 
 export class Device {
-  readonly signer: ReturnType<typeof p256Signer>
+  readonly signer: ReturnType<typeof nodeP256Signer>
   readonly address: string
   readonly events: MessengerEvent[] = []
   memory: MessageStore = createInMemoryMessageStore()
@@ -56,7 +56,7 @@ export class Device {
     readonly name: string,
   ) {
     this.#privateKey = p256PrivateKey(world.random(48))
-    this.signer = p256Signer(this.#privateKey)
+    this.signer = nodeP256Signer(this.#privateKey)
     this.address = `${name}-${this.signer.publicKey[5]}-${this.signer.publicKey[6]}`
   }
 

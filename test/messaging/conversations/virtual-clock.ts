@@ -3,6 +3,7 @@
  * depends on timing.
  */
 import type { Clock } from '../../../client/core/ports.js'
+import { countPendingCrypto, untilCryptoIsDone } from '../../../tools/test-runner/pending-crypto.js'
 
 interface Timer {
   readonly atMs: number
@@ -25,32 +26,7 @@ export interface VirtualClock extends Clock {
   shift(byMs: number): void
 }
 
-/** The number of pending WebCrypto calls. They finish on other threads, at unpredictable times. */
-let pendingCrypto = 0
-/** Callbacks that wait until no call is pending. Polling instead would take the processor from those threads. */
-const waitingForCrypto: (() => void)[] = []
-
-function watchCrypto(): void {
-  const prototype = Object.getPrototypeOf(globalThis.crypto.subtle)
-  if (prototype.isWatched) return
-  prototype.isWatched = true
-  for (const name of Object.getOwnPropertyNames(prototype)) {
-    const method = Object.getOwnPropertyDescriptor(prototype, name)?.value
-    if (typeof method !== 'function' || name === 'constructor') continue
-    prototype[name] = async function (...parameters: unknown[]) {
-      pendingCrypto++
-      try {
-        return await method.apply(this, parameters)
-      } finally {
-        pendingCrypto--
-        if (pendingCrypto === 0) for (const resolve of waitingForCrypto.splice(0)) resolve()
-      }
-    }
-  }
-}
-
 export function virtualClock(startMs = 1_800_000_000_000): VirtualClock {
-  watchCrypto()
   let nowMs = startMs
   let shiftMs = 0
   let number = 0
@@ -65,8 +41,8 @@ export function virtualClock(startMs = 1_800_000_000_000): VirtualClock {
   async function settle(): Promise<void> {
     for (let quiet = 0; quiet < 3; ) {
       await new Promise((resolve) => setImmediate(resolve))
-      quiet = pendingCrypto === 0 ? quiet + 1 : 0
-      if (quiet === 0) await new Promise<void>((resolve) => waitingForCrypto.push(resolve))
+      quiet = countPendingCrypto() === 0 ? quiet + 1 : 0
+      if (quiet === 0) await untilCryptoIsDone()
     }
   }
 
