@@ -50,5 +50,5 @@ t.test('the same seed gives the same poll trace', async (t) => {
     return lines
   }
   for (const seed of [1, 2, 3, 4, 5]) t.strictSame(traceOf(seed), traceOf(seed))
-  t.notSame(traceOf(1), traceOf(2))
+  t.ok(JSON.stringify(traceOf(1)) !== JSON.stringify(traceOf(2)))
 })

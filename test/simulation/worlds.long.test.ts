@@ -79,7 +79,7 @@ t.test('the same seed gives the same trace, on any thread', async (t) => {
     return lines
   }
   for (const seed of [1, 2, 3, 4, 5]) t.strictSame(traceOf(seed), traceOf(seed))
-  t.notSame(traceOf(1), traceOf(2))
+  t.ok(JSON.stringify(traceOf(1)) !== JSON.stringify(traceOf(2)))
   const ofThreads: WorldVerdict[] = []
   const onVerdicts = (some: readonly WorldVerdict[]) => ofThreads.push(...some) > 0
   await runSeeds({ from: 1, seeds: 40, wish: {}, threads: 2, onVerdicts })

@@ -7,6 +7,7 @@
  * other processes and threads compare it with theirs.
  */
 import { syncBuiltinESMExports } from 'node:module'
+import { performance } from 'node:perf_hooks'
 import process from 'node:process'
 import timerPromises from 'node:timers/promises'
 import { countPendingCrypto } from './pending-crypto.js'
