@@ -37,6 +37,7 @@ export function buildServices(
     onFault,
   }
   const names = buildConsensus(shared, (certificate) => {
+    runReportingFault(data.recordLastVote, onFault)
     announceChangeAndEndUnlistedSessions(certificate, data.store, messaging, timers.now())
     messaging.messages.onCertified(certificate)
     messaging.rings.onCertified(certificate)

@@ -6,6 +6,8 @@ import type { NymNodeList } from '../proto/members/nym-node-list.js'
 import type { Signer } from '../proto/signatures/signatures.js'
 import { readAddresses, type SavedAddresses } from './addresses/saved-addresses.js'
 import { openBlobDatabase } from './blobs/database.js'
+import { FileWatch } from './damage/file-watch.js'
+import { createLastVoteWriter, isMarkedIncomplete } from './damage/sole-member.js'
 import type { DataPaths } from './keys/data-directory.js'
 import { openKeyFileWithSeed } from './keys/key-file.js'
 import { nodeSignatures } from './keys/signatures.js'
@@ -30,6 +32,9 @@ import { type NameStore, openNameStore } from './store/store.js'
 
 export interface NodeStores {
   readonly store: NameStore
+  readonly files: FileWatch
+  /** Updates `last-vote.json` if this node is the only member. */
+  readonly recordLastVote: () => void
   /** The database of messages. It is created if missing, as in the directory of an earlier version. */
   readonly mailboxDatabase: MailboxDatabase
   /** The database of the blob store. It is created if missing. */
@@ -61,6 +66,8 @@ export interface OpenStoresOptions {
   readonly sendsPush?: boolean
   /** Called with the number of messages before those of an earlier version are migrated, which may take seconds. */
   readonly onTakeover?: (messages: number) => void
+  /** Called for each file without which the node starts, and for a failed backup. */
+  readonly onWarning?: (message: string) => void
 }
 
 /**
@@ -79,16 +86,24 @@ export function lockDirectoryAndOpenStores(
   }
   const lock = acquireExclusiveFileLock(paths.lock)
   shutdown.add(() => lock.release())
+  const { passphrase, cachedNamesMax, onTakeover, sendsPush = false } = options
+  const { signer: nodeKey, seed } = openKeyFileWithSeed(paths.nodeKey, 'node key', passphrase)
+  const files = new FileWatch(paths, nodeKey.publicKey)
+  for (const warning of files.warnings) options.onWarning?.(warning)
   const addresses = readAddresses(paths)
   const nymNodeLists = readNymNodeLists(paths.nymNodes)
   const approvals = new OperatorApprovals(paths.approvals)
-  const { passphrase, cachedNamesMax, onTakeover, sendsPush = false } = options
-  const { signer: nodeKey, seed } = openKeyFileWithSeed(paths.nodeKey, 'node key', passphrase)
   const store = openNameStore(paths.store, { nodeKey: nodeKey.publicKey, cachedNamesMax })
   shutdown.add(() => store.close())
   const federation = federationFromVerifiedManifests(store.manifests(), nodeKey, nodeSignatures)
   const votingKeys = openVotingKeyFiles(paths, passphrase)
-  assertKeysMatchChain(federation, votingKeys)
+  const hasGivenUpVote = isMarkedIncomplete(paths.store)
+  assertKeysMatchChain(federation, votingKeys, { hasGivenUpVote })
+  const writeLastVote = createLastVoteWriter(paths, store, nodeKey.publicKey)
+  const recordLastVote = () => {
+    if (!files.areNamesDamaged && !hasGivenUpVote) writeLastVote()
+  }
+  recordLastVote()
   const mailboxDatabase = openMailboxDatabase(paths.mailboxes, onTakeover)
   shutdown.add(() => mailboxDatabase.close())
   const blobDatabase = openBlobDatabase(paths.shelf)
@@ -102,6 +117,8 @@ export function lockDirectoryAndOpenStores(
   const pushKey = sendsPush ? openPushKey(paths, passphrase) : undefined
   return {
     store,
+    files,
+    recordLastVote,
     mailboxDatabase,
     blobDatabase,
     pushDatabase,

@@ -58,6 +58,8 @@ export interface NodeSettings extends ReachabilitySettings, AddressSettings, Epo
   readonly routesMax: number
   /** The interval at which expired sessions are removed. */
   readonly sweepMs: number
+  /** The pause between two checks of all files. A check reads every page, and verifies every certificate. */
+  readonly fileCheckMs: number
   /** The interval at which the names root, the hash of all names, is updated. */
   readonly namesRootMs: number
   /** The size of the cache of responses for repeated requests. `answeredMs` is how long a response stays in it. */
@@ -93,6 +95,7 @@ export const defaultSettings: NodeSettings = {
   sessionSeconds: 24 * 3_600,
   routesMax: 100_000,
   sweepMs: 30_000,
+  fileCheckMs: 6 * 3_600_000,
   namesRootMs: 1_000,
   answeredBytesMax: 32 * 1_024 * 1_024,
   answeredMs: 10 * 60_000,

@@ -5,6 +5,7 @@ import type { ListenAddress } from '../client/platform/files/listen-address.js'
 import { bytesToHex } from '../proto/basics/bytes.js'
 import type { MixnetAddresses } from './addresses/mixnet-addresses.js'
 import { buildServices, type NodeDeps } from './build-services.js'
+import { explainWithFindings } from './damage/remedies.js'
 import { createFaultSignal } from './fault-signal.js'
 import { createSteppedClock, type SteppedClock } from './faults/stepped-clock.js'
 import type { HttpConfig } from './http/config.js'
@@ -87,6 +88,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     return await buildAndStartServices(options, shutdown)
   } catch (error) {
     await shutdown.run().catch(() => undefined)
+    explainWithFindings(error, dataPaths(options.dataDirectory), options.passphrase)
     throw error
   }
 }
@@ -100,9 +102,11 @@ async function buildAndStartServices(
   const { settings, loggers, clock } = options
   const lifecycle: NodeLifecycle = { state: 'starting', mixnetAddress: '', startedAtMs: clock() }
   const fault = createFaultSignal()
+  let hasFaulted = false
   const paths = dataPaths(options.dataDirectory)
   const data = openDataDirectory(options, paths, shutdown)
   const parts = buildServices(options, data, lifecycle, stopNodeOnFault)
+  shutdown.add(startFileChecks(options, data, parts))
   registerShutdownSteps(parts, shutdown)
   shutdown.add(
     startNamesRootUpdates({
@@ -131,11 +135,11 @@ async function buildAndStartServices(
     clock,
     faultInjection: steppedClock !== undefined,
   }
-  const status = () => collectNodeStatus(looked)
+  const status = () => runOrStopNodeOnFault(() => collectNodeStatus(looked))
   const answers = buildOperatorHandlers(parts, paths, data, {
     looked,
     steppedClock,
-    status: () => runOrStopNodeOnFault(status),
+    status,
   })
   const operator = { path: paths.operatorSocket, answers, log: loggers.operator }
   // Open the operator socket before the transport, which may take minutes to connect, so that a starting node can be
@@ -144,7 +148,7 @@ async function buildAndStartServices(
   const http = await startHttpServerIfConfigured(options, parts, {
     proposals: () => listAllProposals(createMembership(parts), createOrderCommands(parts, data)),
     looked,
-    status: () => runOrStopNodeOnFault(status),
+    status,
   })
   if (http !== undefined) shutdown.add(http.close)
   const nymApi = await openNymApi(options.nymApi, parts.ownMixnet)
@@ -168,9 +172,17 @@ async function buildAndStartServices(
   })
   await addresses.open()
   await waitUntilReachable(addresses, settings.loopProbePatienceMs, fault.raised)
+  data.files.runPeriodicMaintenance()
   lifecycle.state = 'serving'
   loggers.node.info({ federation: bytesToHex(data.federation.id) }, 'serving')
-  const close = () => shutdown.run().then(() => loggers.node.info('stopped'))
+  const close = () =>
+    shutdown.run().then(
+      () => loggers.node.info('stopped'),
+      (error: unknown) => {
+        explainWithFindings(error, paths)
+        throw error
+      },
+    )
   const faulted = fault.raised
   const served = { http: http?.url, nymApi: nymApi?.url }
   return createRunningNode(parts, { life: lifecycle, paths, status, close, faulted, ...served })
@@ -179,6 +191,10 @@ async function buildAndStartServices(
   function stopNodeOnFault(reason: unknown): void {
     parts.frameHandler.refuseFurtherRequests()
     parts.driver.stopWithFault(reason)
+    if (!hasFaulted && lifecycle.state !== 'stopping') {
+      hasFaulted = true
+      data.files.addFindings(explainWithFindings(reason, paths))
+    }
     fault.raise(reason)
   }
 
@@ -206,13 +222,36 @@ function openDataDirectory(
   const sendsPush = push !== undefined
   const data = lockDirectoryAndOpenStores(
     paths,
-    { passphrase, cachedNamesMax, onTakeover, sendsPush },
+    {
+      passphrase,
+      cachedNamesMax,
+      onTakeover,
+      sendsPush,
+      onWarning: (text) => loggers.node.warn(text),
+    },
     shutdown,
   )
   if (passphrase !== undefined && isKeyFileUnencrypted(paths.nodeKey, 'node key')) {
     loggers.node.warn('node.key is not encrypted: the passphrase only protects new keys')
   }
   return data
+}
+
+/** Starts the background checks of the data directory, and returns a function that stops them. */
+function startFileChecks(
+  { settings, clock, loggers }: NodeOptions,
+  { files }: NodeStores,
+  { driver }: NodeDeps,
+): () => void {
+  files.start({
+    everyMs: settings.fileCheckMs,
+    clock,
+    onDamage(message) {
+      loggers.node.error(message)
+      if (files.areNamesDamaged) driver.onVotingKeysRemoved()
+    },
+  })
+  return () => files.stop()
 }
 
 function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void {
@@ -240,7 +279,7 @@ function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void
 /** Starts the node's periodic maintenance, and returns a function that stops it. */
 function startMaintenance(
   { settings, loggers, clock }: NodeOptions,
-  { store }: NodeStores,
+  { store, files }: NodeStores,
   {
     frameHandler,
     routes,
@@ -260,6 +299,7 @@ function startMaintenance(
     runReportingFault(() => {
       addresses.runPeriodicMaintenance()
       memberAddresses.save()
+      files.runPeriodicMaintenance()
       store.shrinkWriteAheadLog()
     }, stopNodeOnFault)
   }, settings.sweepMs)

@@ -10,7 +10,7 @@ import { type CarrierConfiguration, checkCarrierConfiguration } from '../mixnet/
 import { CarrierError } from '../mixnet/transport.js'
 import type { ScryptCost } from '../store/cipher.js'
 import { HomeError } from '../store/errors.js'
-import { type Home, hasHome, openHome } from '../store/home.js'
+import { assertDatabaseNotLost, type Home, hasHome, openHome } from '../store/home.js'
 import type { PassphraseSource } from '../store/sealed-keys.js'
 import { nativeCipher } from '../store/sealing.js'
 import { parseEnteredInvite } from './homes/entered-invite.js'
@@ -134,6 +134,7 @@ function openOrCreateHomeInFolder(
   { invite, passphrase, offline, scryptCost }: RookeryOptions,
 ): Home {
   const create = invite !== undefined && !offline
+  assertDatabaseNotLost(folder)
   if (!create && !hasHome(folder)) {
     const errorMessage = `There is no home in ${folder}. To create it, open it online with an invite.`
     throw new HomeError('missing', errorMessage)

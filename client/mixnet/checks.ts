@@ -37,7 +37,7 @@ export function unknownTagError(): CarrierError {
 }
 
 export function corruptIdentityError(detail: string): CarrierError {
-  const text = `the stored mixnet identity is corrupt: ${detail}; restore a backup, or remove it to get a new address`
+  const text = `the stored mixnet identity is corrupt: ${detail}; remove it to get a new address`
   return new CarrierError('identity', text)
 }
 

@@ -57,7 +57,11 @@ function addChecksumHeader(identity: Uint8Array): Uint8Array {
   return Uint8Array.from([...new TextEncoder().encode(head), ...identity])
 }
 
-function verifyAndStripHeader(path: string, content: Uint8Array): Uint8Array {
+/**
+ * Returns the identity in the content of a file.
+ * @throws CarrierError `identity` if it is damaged
+ */
+export function verifyAndStripHeader(path: string, content: Uint8Array): Uint8Array {
   if (content.length > fileBytesMax)
     throw unusableFileError(path, `${content.length} bytes are too many`)
   const head = new TextDecoder().decode(content.subarray(0, headBytes))

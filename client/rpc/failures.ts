@@ -93,6 +93,12 @@ export function toReportableFailure(error: unknown): ReportableFailure | undefin
   }
   const code = error instanceof Error && 'code' in error ? error.code : undefined
   if (error instanceof Error && typeof code === 'string') {
+    if (/^SQLITE_(CORRUPT|NOTADB)/.test(code)) {
+      return {
+        code: 'damaged',
+        message: `rookery.db in the home folder is damaged. Make a new home from a backup: rookery --home NEW import FILE`,
+      }
+    }
     // Errors of the operating system, such as a full disk or a read-only folder.
     return { code, message: describeLongName(error) ?? error.message }
   }

@@ -139,6 +139,22 @@ export async function* encodeBackup(
 }
 
 /**
+ * Encodes like `encodeBackup`, and reads each line as a restore would.
+ * @throws HomeError `backup` if a restore would refuse one
+ */
+export async function* encodeVerifiedBackup(
+  parts: AsyncIterable<BackupPart>,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  const label = 'The new backup'
+  let number = 0
+  for await (const line of splitLines(encodeBackup(parts), label)) {
+    parseJsonPart(line, `line ${++number}`, label, parseBackupPart)
+    yield line
+    yield Uint8Array.of(lineEnd)
+  }
+}
+
+/**
  * Parses and validates the decrypted content of a backup.
  * @param label The name of the file in error messages.
  * @throws HomeError `backup`, with a message that says which part is wrong

@@ -6,7 +6,7 @@ import { chmodSync, closeSync, existsSync, openSync, truncateSync } from 'node:f
 import type Database from 'better-sqlite3'
 import { PageScrubber } from '../platform/sqlite/page-scrubber.js'
 import { openSqlite } from '../platform/sqlite/sqlite.js'
-import { HomeError } from './errors.js'
+import { HomeError, lostHomeRemedy } from './errors.js'
 
 export type HomeDatabase = Database.Database
 
@@ -60,9 +60,10 @@ const migrations: readonly string[] = [
 
 /**
  * Opens or creates the database, readable only by its owner, and holds its lock until it is closed.
+ * @param options.mayBeNew Whether a database without content is a new one, rather than one that has lost it.
  * @throws HomeError `locked`, `damaged`
  */
-export function openAndLockDatabase(path: string): HomeDatabase {
+export function openAndLockDatabase(path: string, { mayBeNew = true } = {}): HomeDatabase {
   // Create the file with a private mode, which SQLite also gives its journal. Do not open an existing file here: POSIX
   // drops all of a process's locks on a file when it closes any descriptor of that file.
   if (!existsSync(path)) closeSync(openSync(path, 'a', 0o600))
@@ -81,6 +82,9 @@ export function openAndLockDatabase(path: string): HomeDatabase {
     // In exclusive mode, the first write transaction acquires the lock, and SQLite then keeps it.
     database.exec('BEGIN EXCLUSIVE')
     database.exec('COMMIT')
+    if (!mayBeNew && database.pragma('user_version', { simple: true }) === 0) {
+      throw new HomeError('damaged', `${path} is empty. ${lostHomeRemedy}`)
+    }
     migrateSchema(database, path)
     emptyStaleJournal(path)
     return database
@@ -140,15 +144,29 @@ function emptyStaleJournal(path: string): void {
   if (existsSync(journal)) truncateSync(journal)
 }
 
+/**
+ * Checks every page. The slower `integrity_check` also compares the indexes with their tables.
+ * @throws HomeError `damaged`
+ */
+export function assertIntact(
+  database: HomeDatabase,
+  check: 'quick_check' | 'integrity_check',
+): void {
+  try {
+    if (database.pragma(check, { simple: true }) === 'ok') return
+  } catch (error) {
+    throw translateSqliteError(error, database.name)
+  }
+  throw new HomeError('damaged', `${database.name} is damaged. ${lostHomeRemedy}`)
+}
+
 function migrateSchema(database: HomeDatabase, path: string): void {
   const version = Number(database.pragma('user_version', { simple: true }))
   if (version > migrations.length) {
     const errorMessage = `${path} was written by a newer version of Rookery. Update Rookery.`
     throw new HomeError('damaged', errorMessage)
   }
-  if (database.pragma('quick_check', { simple: true }) !== 'ok') {
-    throw new HomeError('damaged', `${path} is damaged. Restore it from a backup.`)
-  }
+  assertIntact(database, 'quick_check')
   for (const [i, migration] of migrations.entries()) {
     if (i < version) continue
     database.transaction(() => {
@@ -165,7 +183,7 @@ function translateSqliteError(error: unknown, path: string): unknown {
     return new HomeError('locked', errorMessage, { cause: error })
   }
   if (typeof code === 'string' && /^SQLITE_(NOTADB|CORRUPT)/.test(code)) {
-    const errorMessage = `${path} is damaged or not a Rookery database. Restore it from a backup.`
+    const errorMessage = `${path} is damaged or not a Rookery database. ${lostHomeRemedy}`
     return new HomeError('damaged', errorMessage, { cause: error })
   }
   return error

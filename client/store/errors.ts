@@ -34,3 +34,13 @@ export class HomeError extends Error {
     super(truncateErrorMessage(message), options)
   }
 }
+
+/** The advice for a home on disk whose database is damaged or lost. */
+export const lostHomeRemedy =
+  'Make a new home from a backup: rookery --home NEW import FILE. Without one, run rookery --home NEW init INVITE, ' +
+  'and get your name back with your recovery phrase or from another device.'
+
+/** Returns the error for an unreadable part of the database at `path`. */
+export function damagedHomeError(path: string, part: string, options?: ErrorOptions): HomeError {
+  return new HomeError('damaged', `${part} is damaged in ${path}. ${lostHomeRemedy}`, options)
+}

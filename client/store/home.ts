@@ -10,8 +10,8 @@ import { ForbiddenError, osHomeDirectory, pathExists } from '../platform/files/f
 import { renameFile } from '../platform/system/file-system.js'
 import { ensurePrivateFolder, NotPrivateError } from '../platform/system/private-paths.js'
 import type { ScryptCost } from './cipher.js'
-import { openAndLockDatabase, scrubUntilClosed } from './database.js'
-import { HomeError } from './errors.js'
+import { assertIntact, openAndLockDatabase, scrubUntilClosed } from './database.js'
+import { HomeError, lostHomeRemedy } from './errors.js'
 import { createNymchatArchive } from './nymchat-archive.js'
 import {
   listNymchatServerAddresses,
@@ -59,6 +59,7 @@ export interface Home extends PortableHome {
 }
 
 const databaseName = 'rookery.db'
+const identityName = 'mixnet-identity'
 
 /** Returns the path of `~/.rookery`, the folder in which the `rookery` command keeps its home by default. */
 export function defaultHome(): string {
@@ -80,18 +81,31 @@ export function hasHome(folder: string | undefined): boolean {
 }
 
 /**
+ * Checks that a folder without a database has never had one, so that a lost home is not replaced without notice.
+ * @throws HomeError `missing`
+ */
+export function assertDatabaseNotLost(folder: string): void {
+  if (hasHome(folder) || !existsSync(join(folder, identityName))) return
+  throw new HomeError('missing', `${join(folder, databaseName)} is missing. ${lostHomeRemedy}`)
+}
+
+/**
  * Opens a home and locks it for this process.
  * @throws HomeError `missing`, `locked`, `permissions`, `damaged`
  */
 export function openHome(options: HomeOptions): Home {
   const folder = resolve(options.folder ?? defaultHome())
   const path = join(folder, databaseName)
+  assertDatabaseNotLost(folder)
   if (!options.create && !hasHome(folder)) {
     const errorMessage = `There is no home in ${folder}. Create one: rookery init INVITE`
     throw new HomeError('missing', errorMessage)
   }
   ensurePrivateHomeFolder(folder)
-  const database = openAndLockDatabase(path)
+  const identityFile = join(folder, identityName)
+  const database = openAndLockDatabase(path, {
+    mayBeNew: options.create && !existsSync(identityFile),
+  })
   const { passphrase, scryptCost, signal } = options
   const keys = createSealedKeys({
     database,
@@ -101,7 +115,7 @@ export function openHome(options: HomeOptions): Home {
   })
   return {
     folder,
-    identityFile: join(folder, 'mixnet-identity'),
+    identityFile,
     cipher: nativeCipher,
     keys,
     memory: createSqliteClientStore(database),
@@ -125,6 +139,7 @@ export function openHome(options: HomeOptions): Home {
       })()
     },
     storedBytes: async () => statSync(path).size,
+    checkIntegrity: () => assertIntact(database, 'integrity_check'),
     close: scrubUntilClosed(database),
   }
 }

@@ -43,6 +43,8 @@ export interface PortableHome {
   saveSettings(settings: Readonly<Record<string, string>>): void | Promise<void>
   /** Returns the disk space that the home uses, if it is known. A home in memory lacks this function. */
   readonly storedBytes?: () => Promise<number | undefined>
+  /** Throws HomeError `damaged` if damage to the storage could make a backup incomplete. */
+  checkIntegrity?(): void
 }
 
 /** Identifies an account at a nymCHAT server. */

@@ -7,7 +7,7 @@ import { createHpkeOpener } from '../core/hpke.js'
 import type { KeyEntry, KeyLabel } from '../core/ports.js'
 import { type ScryptCost, saltBytes, scryptCostDefault } from './cipher.js'
 import type { HomeDatabase } from './database.js'
-import { HomeError } from './errors.js'
+import { damagedHomeError, HomeError } from './errors.js'
 import {
   type PassphraseReadings,
   passphraseForEncryption,
@@ -117,7 +117,7 @@ export function createSealedKeys({
     },
     async opener(publicKey) {
       const row = findKeyRow(database, publicKey)
-      return row && createHpkeOpener(openPrivateKey(row, await sealingKey()))
+      return row && createHpkeOpener(openPrivateKey(database, row, await sealingKey()))
     },
     async vault() {
       return openVault(await sealingKey())
@@ -130,11 +130,11 @@ export function createSealedKeys({
     keep: sealAndStoreKey,
     async privateKey(publicKey) {
       const row = findKeyRow(database, publicKey)
-      return row && openPrivateKey(row, await sealingKey())
+      return row && openPrivateKey(database, row, await sealingKey())
     },
     async signer(publicKey) {
       const row = findKeyRow(database, publicKey)
-      return row && p256Signer(openPrivateKey(row, await sealingKey()))
+      return row && p256Signer(openPrivateKey(database, row, await sealingKey()))
     },
     async list() {
       return database
@@ -167,13 +167,12 @@ function findKeyRow(database: HomeDatabase, publicKey: Uint8Array): KeyRow | und
  * Decrypts a private key, and checks it against its public key.
  * @throws HomeError `damaged`
  */
-function openPrivateKey(row: KeyRow, sealingKey: Uint8Array): Uint8Array {
+function openPrivateKey(database: HomeDatabase, row: KeyRow, sealingKey: Uint8Array): Uint8Array {
   const entry = keyEntryFromRow(row)
   const privateKey = unseal(sealingKey, row.sealed, sealingLabelOf(entry))
   const publicKey = privateKey && p256Signer(privateKey).publicKey
   if (privateKey && publicKey && equalBytes(publicKey, entry.publicKey)) return privateKey
-  const errorMessage = `The stored ${entry.purpose} key of '${entry.name}' is damaged. Restore the home from a backup.`
-  throw new HomeError('damaged', errorMessage)
+  throw damagedHomeError(database.name, `The stored ${entry.purpose} key of '${entry.name}'`)
 }
 
 async function unlockOrCreateSealingKey(

@@ -5,7 +5,7 @@
 import { deserialize, serialize } from 'node:v8'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { HomeDatabase } from './database.js'
-import { HomeError } from './errors.js'
+import { damagedHomeError } from './errors.js'
 import type { Vault } from './vault.js'
 
 export interface SealedTable<Content> {
@@ -35,7 +35,7 @@ export function openSealedTable<Content>(
   const decryptRow = ({ key, sealed }: { key: Uint8Array; sealed: Uint8Array }): Content => {
     const content = vault.unseal(sealed, labelOf(key))
     if (content !== undefined) return deserialize(content) as Content
-    throw new HomeError('damaged', 'A saved message is damaged. Restore the home from a backup.')
+    throw damagedHomeError(database.name, 'A saved message')
   }
   const blinded = (key: string) => vault.blind(`${name} ${key}`)
   return {

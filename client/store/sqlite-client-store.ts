@@ -15,7 +15,7 @@ import {
 import type { CheckpointMemory, CheckpointRecord } from '../core/names/checkpoint-memory.js'
 import type { KeptInvitation, Memory } from '../core/ports.js'
 import type { HomeDatabase } from './database.js'
-import { HomeError } from './errors.js'
+import { damagedHomeError } from './errors.js'
 
 interface Row {
   readonly content: Uint8Array
@@ -43,7 +43,7 @@ export function createSqliteClientStore(database: HomeDatabase): Memory & Checkp
     async loadManifests() {
       const rows = contents('SELECT content FROM manifests ORDER BY epoch')
       return rows.map((bytes) =>
-        decodeOrThrowDamaged('manifest', () => decodeCertifiedManifest(bytes)),
+        decodeOrThrowDamaged(database, 'manifest', () => decodeCertifiedManifest(bytes)),
       )
     },
     async saveManifests(chain) {
@@ -55,7 +55,9 @@ export function createSqliteClientStore(database: HomeDatabase): Memory & Checkp
     },
     async loadNodes() {
       const rows = contents('SELECT content FROM nodes ORDER BY position')
-      return rows.map((bytes) => decodeOrThrowDamaged('presence', () => decodePresence(bytes)))
+      return rows.map((bytes) =>
+        decodeOrThrowDamaged(database, 'presence', () => decodePresence(bytes)),
+      )
     },
     async saveNodes(nodes) {
       const insert = database.prepare('INSERT INTO nodes (content) VALUES (?)')
@@ -70,7 +72,9 @@ export function createSqliteClientStore(database: HomeDatabase): Memory & Checkp
     },
     async loadInvitation() {
       const text = setting(invitationKey)
-      return text === undefined ? undefined : parseStoredInvitation(text)
+      return text === undefined
+        ? undefined
+        : decodeOrThrowDamaged(database, 'invitation', () => parseStoredInvitation(text))
     },
     async saveInvitation(kept) {
       if (kept === undefined) {
@@ -82,7 +86,7 @@ export function createSqliteClientStore(database: HomeDatabase): Memory & Checkp
     },
     async loadCertificate(name) {
       const [bytes] = contents('SELECT content FROM certificates WHERE name = ?', name)
-      return bytes && decodeOrThrowDamaged('certificate', () => decodeCertificate(bytes))
+      return bytes && decodeOrThrowDamaged(database, 'certificate', () => decodeCertificate(bytes))
     },
     async saveCertificate(certificate) {
       const { name, sequence } = certificate.registration
@@ -106,7 +110,10 @@ export function createSqliteClientStore(database: HomeDatabase): Memory & Checkp
           .run(name, next.registration.sequence, encodeCertificate(next))
       })()
     },
-    loadNameOrders: async () => JSON.parse(setting(nameOrdersKey) ?? '[]'),
+    loadNameOrders: async () =>
+      decodeOrThrowDamaged(database, 'suspension', () =>
+        JSON.parse(setting(nameOrdersKey) ?? '[]'),
+      ),
     async saveNameOrders(orders) {
       saveSetting(nameOrdersKey, JSON.stringify(orders))
     },
@@ -116,7 +123,7 @@ export function createSqliteClientStore(database: HomeDatabase): Memory & Checkp
     },
     async loadDraft(name) {
       const [bytes] = contents('SELECT content FROM drafts WHERE name = ?', name)
-      return bytes && decodeOrThrowDamaged('draft', () => decodeSignedRegistration(bytes))
+      return bytes && decodeOrThrowDamaged(database, 'draft', () => decodeSignedRegistration(bytes))
     },
     async saveDraft(draft) {
       database
@@ -160,24 +167,21 @@ function parseCheckpointRecord(text = '{}'): CheckpointRecord {
 
 /**
  * Parses the stored invitation.
- * @throws HomeError `damaged`
+ * @throws RefusedError, SyntaxError
  */
 function parseStoredInvitation(text: string): KeptInvitation {
   const { code, shown } = JSON.parse(text) as { code: string; shown: readonly string[] }
   return {
     code,
-    shown: shown.map((one) =>
-      decodeOrThrowDamaged('registration', () => decodeSignedRegistration(base64url.decode(one))),
-    ),
+    shown: shown.map((one) => decodeSignedRegistration(base64url.decode(one))),
   }
 }
 
-function decodeOrThrowDamaged<T>(what: string, decode: () => T): T {
+function decodeOrThrowDamaged<T>(database: HomeDatabase, what: string, decode: () => T): T {
   try {
     return decode()
   } catch (error) {
-    if (!(error instanceof RefusedError)) throw error
-    const errorMessage = `A remembered ${what} is damaged: ${error.message} Restore the home from a backup.`
-    throw new HomeError('damaged', errorMessage, { cause: error })
+    if (!(error instanceof RefusedError || error instanceof SyntaxError)) throw error
+    throw damagedHomeError(database.name, `A remembered ${what}`, { cause: error })
   }
 }

@@ -14,7 +14,7 @@ import {
 import { normalizePageLimit, positionInPartition } from '../messaging/store/positions.js'
 import type { Row as MemoryRow } from '../messaging/store/rows/row.js'
 import type { HomeDatabase } from './database.js'
-import { HomeError } from './errors.js'
+import { damagedHomeError } from './errors.js'
 import type { Vault } from './vault.js'
 
 interface StoredRow {
@@ -38,7 +38,7 @@ export function createSqliteMessageStore(
   const decryptRow = <T extends Table>(table: T, { key, sealed }: StoredRow): Tables[T] => {
     const content = vault.unseal(sealed, sealingLabelOf(table, key))
     if (content !== undefined) return deserialize(content) as Tables[T]
-    throw new HomeError('damaged', 'A saved message is damaged. Restore the home from a backup.')
+    throw damagedHomeError(database.name, 'A saved message')
   }
   const statements = prepareSqlStatements(database)
   const apply = (change: RowChange): void => {

@@ -51,6 +51,11 @@ export const smallFilePattern =
   /^(node\.key|nymchat\.key|mirror|mixnet-address|mixnet-addresses\.json|nym-nodes\.json|mixnet-identity(-[1-9]\d{0,8})?)$/
 const votingKeyFilePattern = /^voting-\d{1,9}\.key$/
 
+/** Whether a backup has this file if the node has it. */
+export function isInEveryBackup(name: string): boolean {
+  return databaseNames.includes(name) || smallFilePattern.test(name)
+}
+
 const lengthBytes = 4
 const metadataBytesMax = 2 ** 20
 

@@ -25,21 +25,30 @@ import {
   ensureFolderForPrivateFiles,
   NotPrivateError,
 } from '../../client/platform/system/private-paths.js'
-import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
-import type { DataPaths } from '../keys/data-directory.js'
+import {
+  epochAsSoleMember,
+  type Finding,
+  inspectFiles,
+  inspectFilesWithPauses,
+} from '../damage/inspect.js'
+import { describeFinding, needsRepair } from '../damage/remedies.js'
+import { isSoleMember } from '../damage/sole-member.js'
+import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { isKeyFileUnencrypted, openKeyFile, readPublicKey } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
 import { openNameStore } from '../store/store.js'
 import { programVersion } from '../version.js'
-import { BackupError, backupChunkBytes, encryptBackup } from './backup-file.js'
+import { BackupError, backupChunkBytes, decryptBackup, encryptBackup } from './backup-file.js'
 import {
   type BackedUpFile,
   type BackupMetadata,
   databaseNames,
   encodeBackupMetadata,
   invitationsName,
+  isInEveryBackup,
   mailboxesName,
   ordersName,
   pollsName,
@@ -71,11 +80,15 @@ export interface MadeBackup extends BackupMetadata {
 }
 
 /**
- * Writes a backup file atomically.
+ * Writes a backup file atomically. It checks the copied databases, and reads the file back, before it replaces another.
  * @throws BackupError, KeyFileError if the passphrase is missing or wrong, StoreFault, or the signal's reason
  */
 export async function createBackupFile(options: MakeBackupOptions): Promise<MadeBackup> {
   const { paths, file, passphrase } = options
+  const only = (name: string) =>
+    isInEveryBackup(name) ||
+    (name.startsWith('voting-') && name === `voting-${epochAsSoleMember(paths)}.key`)
+  assertNoDamage(paths, inspectFiles(paths, { depth: 'header', passphrase, only }))
   if (!isKeyFileUnencrypted(paths.nodeKey, 'node key'))
     openKeyFile(paths.nodeKey, 'node key', passphrase)
   await assertTargetWritable(options)
@@ -83,6 +96,7 @@ export async function createBackupFile(options: MakeBackupOptions): Promise<Made
   try {
     hideFromOtherUsers(tempDirectory)
     await copyDatabases(options, tempDirectory)
+    await checkCopies(options, tempDirectory)
     const { votingKeys, ...about } = readBackupMetadata(options, tempDirectory)
     const entries = collectFilesToBackUp(paths, tempDirectory, votingKeys)
     const metadata = { ...about, files: entries.map(({ name, bytes }) => ({ name, bytes })) }
@@ -90,12 +104,54 @@ export async function createBackupFile(options: MakeBackupOptions): Promise<Made
     const bytes = await withWriteErrors(file, () =>
       encryptAndWriteBackup(options, metadata, entries, made),
     )
+    await assertReadsBack(made, options)
     await assertTargetWritable(options)
     await withWriteErrors(file, async () => renameFile(made, file))
     fsyncDirectory(dirname(file))
     return { ...metadata, bytes }
   } finally {
     rmSync(tempDirectory, { recursive: true, force: true })
+  }
+}
+
+function assertNoDamage(paths: DataPaths, findings: readonly Finding[]): void {
+  const messages = findings.filter(needsRepair).map((one) => describeFinding(paths, one))
+  if (messages.length > 0) throw new BackupError(`No backup was made. ${messages.join('\n')}`)
+}
+
+async function checkCopies(
+  { paths, file, signal }: MakeBackupOptions,
+  tempDirectory: string,
+): Promise<void> {
+  const inspect = (where: DataPaths, names: readonly string[]) =>
+    inspectFilesWithPauses(where, { depth: 'content', only: (name) => names.includes(name) }, () =>
+      signal.throwIfAborted(),
+    )
+  const findings = await withWriteErrors(file, () =>
+    inspect(dataPaths(tempDirectory), databaseNames),
+  )
+  const damaged = findings.map((one) => one.file)
+  if (damaged.length === 0) return
+  assertNoDamage(paths, await inspect(paths, damaged))
+  throw new BackupError(
+    `No backup was made. The copy of ${damaged.join(', ')} is damaged, but the original is not. Check the disk of ${file}.`,
+  )
+}
+
+/**
+ * Reads a new backup to its end, which authenticates every byte.
+ * @throws BackupError
+ */
+export async function assertReadsBack(
+  path: string,
+  { file, passphrase, signal }: Pick<MakeBackupOptions, 'file' | 'passphrase' | 'signal'>,
+): Promise<void> {
+  const written = await open(path, 'r')
+  try {
+    for await (const _ of decryptBackup(written, passphrase, `The new backup for ${file}`))
+      signal.throwIfAborted()
+  } finally {
+    await written.close()
   }
 }
 
@@ -199,9 +255,9 @@ function readBackupMetadata(
   const store = openNameStore(join(tempDirectory, storeName), { readonly: true })
   try {
     const { manifest } = newestManifestOf(verifyStoredChain(store.manifests(), nodeSignatures))
-    const { epoch, members } = manifest
-    const isOnlyMember =
-      members.length === 1 && members.every((one) => equalBytes(one.nodeKey, nodeKey))
+    const { epoch } = manifest
+    const isOnlyMember = isSoleMember(store.manifests(), nodeKey)
+    const votingKey = paths.votingKey(epoch)
     return {
       madeAtMs: nowMs,
       program: programVersion,
@@ -210,7 +266,7 @@ function readBackupMetadata(
       federationId: bytesToHex(manifest.federationId),
       nodeKey: bytesToHex(nodeKey),
       names: store.counts().names,
-      votingKeys: isOnlyMember ? [basename(paths.votingKey(epoch))] : [],
+      votingKeys: isOnlyMember && existsSync(votingKey) ? [basename(votingKey)] : [],
     }
   } finally {
     store.close()

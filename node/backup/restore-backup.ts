@@ -4,39 +4,49 @@ import { existsSync, rmSync } from 'node:fs'
 import { type FileHandle, mkdir, open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fsyncDirectory, renameFile } from '../../client/platform/system/file-system.js'
-import { utcDayNumberOf } from '../../proto/basics/days.js'
-import { setFirstVoucherDay } from '../invitations/database.js'
-import { dataPaths } from '../keys/data-directory.js'
+import { fileKindOf } from '../damage/files.js'
+import { inspectFilesWithPauses } from '../damage/inspect.js'
+import { needsRepair } from '../damage/remedies.js'
+import { eraseAllVotingKeys } from '../damage/set-aside.js'
+import { markIncomplete } from '../damage/sole-member.js'
+import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { openKeyFile } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
-import { openMailboxDatabase } from '../mailboxes/database.js'
 import { verifyStoredChain } from '../membership/federation.js'
 import { prepareNewDataDirectory } from '../membership/new-data-directory.js'
-import { excludePollsBeforeRestore } from '../polls/database.js'
 import { openNameStore } from '../store/store.js'
 import { BackupError, decryptBackup } from './backup-file.js'
 import {
   type BackupMetadata,
   ContentReader,
+  databaseNames,
   invitationsName,
   mailboxesName,
   pollsName,
   storeName,
 } from './content.js'
 import { createProgressReporter, type OnProgress } from './progress.js'
+import { invalidateUsedState } from './used-state.js'
 
-export interface RestoreOptions {
+export interface BackupSource {
   readonly file: string
-  readonly directory: string
   readonly passphrase: Uint8Array | undefined
+  readonly onProgress: OnProgress
+  /** Cancels the work, leaving no files behind. */
+  readonly signal: AbortSignal
+}
+
+export interface RestoreOptions extends BackupSource {
+  readonly directory: string
   /**
-   * The operator's confirmation that the node was, and still is, the only member of its federation, and runs nowhere
-   * else.
+   * The operator's confirmation that the node still is the only member of its federation, runs nowhere else, and has
+   * certified nothing since the backup.
    */
   readonly onlyMember: boolean
-  readonly onProgress: OnProgress
-  /** Cancels the restore, leaving no files behind. */
-  readonly signal: AbortSignal
+  /** Restores the only member without its voting key, so that it cannot give away a name that the backup lacks. */
+  readonly withoutVote?: boolean
+  /** Leaves out the damaged files that a node can do without. Earlier versions did not check what they backed up. */
+  readonly skipDamaged?: boolean
 }
 
 /**
@@ -60,7 +70,8 @@ export async function restoreBackup(options: RestoreOptions): Promise<BackupMeta
       await withWriteErrors(directory, () =>
         extractFilesToStaging(metadata, content, stagingDirectory, options),
       )
-      prepareRestoredData(stagingDirectory, options)
+      await checkRestoredFiles(dataPaths(stagingDirectory), metadata, options)
+      prepareRestoredData(stagingDirectory, metadata, options)
       moveIntoDataDirectory(metadata, stagingDirectory, directory)
     } catch (error) {
       rmSync(stagingDirectory, { recursive: true, force: true })
@@ -70,6 +81,59 @@ export async function restoreBackup(options: RestoreOptions): Promise<BackupMeta
     return metadata
   } finally {
     await file.close()
+  }
+}
+
+/**
+ * Writes the files of a backup into a new folder, without checking their content.
+ * @throws BackupError
+ */
+export async function extractBackup(source: BackupSource, folder: string): Promise<BackupMetadata> {
+  const file = await openBackupFile(source.file)
+  try {
+    const content = new ContentReader(
+      decryptBackup(file, source.passphrase, source.file),
+      source.file,
+    )
+    const metadata = await content.readMetadata()
+    await withWriteErrors(folder, () => extractFilesToStaging(metadata, content, folder, source))
+    return metadata
+  } finally {
+    await file.close()
+  }
+}
+
+/** @throws BackupError if the backup was made of damaged files */
+async function checkRestoredFiles(
+  staged: DataPaths,
+  { isOnlyMember }: BackupMetadata,
+  options: RestoreOptions,
+): Promise<void> {
+  const { passphrase, signal, skipDamaged, withoutVote, onProgress } = options
+  const only = (name: string) => !(withoutVote && name.startsWith('voting-'))
+  const findings = await inspectFilesWithPauses(
+    staged,
+    { depth: 'content', passphrase, only },
+    () => signal.throwIfAborted(),
+  )
+  for (const { file, state } of findings.filter(needsRepair)) {
+    const { loss, key } = fileKindOf(file) ?? {}
+    const problem = `${file} is ${state} in the backup ${options.file}.`
+    if (skipDamaged && loss !== undefined) {
+      for (const suffix of ['', '-wal', '-shm'])
+        rmSync(join(staged.directory, file + suffix), { force: true })
+      onProgress(`${problem} It is left out: ${loss}.`)
+    } else if (skipDamaged && file === storeName && (withoutVote || !isOnlyMember)) {
+      onProgress(
+        `${problem} Before you start the node, run: rookery-node ${isOnlyMember ? 'repair names.sqlite --without-vote' : 'refill'}`,
+      )
+    } else {
+      const flags =
+        isOnlyMember && loss === undefined ? '--skip-damaged --without-vote' : '--skip-damaged'
+      const otherwise =
+        key === 'node key' ? '' : ` If there is none, restore the rest with ${flags}.`
+      throw new BackupError(`${problem} Nothing was changed. Use an earlier backup.${otherwise}`)
+    }
   }
 }
 
@@ -87,15 +151,15 @@ async function openBackupFile(path: string): Promise<FileHandle> {
  */
 function assertRestoreConfirmed(
   { isOnlyMember, madeAtMs }: BackupMetadata,
-  { onlyMember }: RestoreOptions,
+  { onlyMember, withoutVote }: RestoreOptions,
 ): void {
-  if (!isOnlyMember || onlyMember) return
+  if (!isOnlyMember || onlyMember || withoutVote) return
   const made = new Date(madeAtMs).toISOString()
   throw new BackupError(
     `This node was the only member of its federation at ${made}. Names that were ` +
-      'registered later are not in the backup, and others could take them. If other members joined later, or the node still ' +
-      'runs somewhere, names could get two owners: in that case create a new node with rookery-node init --member. ' +
-      'Otherwise, confirm with --only-member. Nothing was changed.',
+      'registered later are not in the backup, so names could get two owners. If the data directory still exists, use ' +
+      'rookery-node repair on it. Otherwise add --without-vote: the node then serves its names and messages, and gives no name ' +
+      'away. Use --only-member only if the node has not run since the backup. Nothing was changed.',
   )
 }
 
@@ -115,7 +179,7 @@ async function extractFilesToStaging(
   { files }: BackupMetadata,
   content: ContentReader,
   stagingDirectory: string,
-  { onProgress, signal }: RestoreOptions,
+  { onProgress, signal }: BackupSource,
 ): Promise<void> {
   await mkdir(stagingDirectory, { mode: 0o700 })
   const allBytes = files.reduce((sum, { bytes }) => sum + bytes, 0)
@@ -142,7 +206,11 @@ async function extractFilesToStaging(
  * Opens the restored key and databases once, so that incompatible data is refused before the directory becomes a node.
  * Also invalidates the key packages, voucher numbers and polls that may have been used since the backup.
  */
-function prepareRestoredData(stagingDirectory: string, { passphrase }: RestoreOptions): void {
+function prepareRestoredData(
+  stagingDirectory: string,
+  { isOnlyMember }: BackupMetadata,
+  { passphrase, withoutVote }: RestoreOptions,
+): void {
   const paths = dataPaths(stagingDirectory)
   openKeyFile(paths.nodeKey, 'node key', passphrase)
   const store = openNameStore(paths.store)
@@ -151,17 +219,11 @@ function prepareRestoredData(stagingDirectory: string, { passphrase }: RestoreOp
   } finally {
     store.close()
   }
-  const mailboxes = openMailboxDatabase(paths.mailboxes)
-  try {
-    // These key packages may have been handed out since the backup, and each is good for only one invitation to a
-    // conversation. Devices publish new ones when they log in. Until then, the last-resort key packages are used.
-    mailboxes.sql.exec('DELETE FROM key_packages WHERE position > 0')
-  } finally {
-    mailboxes.close()
+  for (const name of databaseNames) invalidateUsedState(paths, name)
+  if (isOnlyMember && withoutVote) {
+    eraseAllVotingKeys(paths)
+    markIncomplete(paths.store)
   }
-  const today = utcDayNumberOf(Date.now())
-  setFirstVoucherDay(paths.invitations, today + 1)
-  excludePollsBeforeRestore(paths.polls, today)
 }
 
 /**
@@ -174,7 +236,7 @@ function moveIntoDataDirectory(
   directory: string,
 ): void {
   const names = new Set([
-    ...files.map(({ name }) => name),
+    ...files.map(({ name }) => name).filter((name) => existsSync(join(stagingDirectory, name))),
     mailboxesName,
     invitationsName,
     pollsName,

@@ -5,7 +5,8 @@ import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { BackupError, WrongPassphraseError } from '../backup/backup-file.js'
 import type { BackupMetadata } from '../backup/content.js'
 import { createBackupFile } from '../backup/make-backup.js'
-import { type RestoreOptions, restoreBackup } from '../backup/restore-backup.js'
+import { restoreBackup } from '../backup/restore-backup.js'
+import { withBackupRecord } from '../damage/records.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { usableSocketPath } from '../operator/protocol.js'
 import { requireInitialisedDataPaths } from './node-directory.js'
@@ -30,23 +31,24 @@ export async function runBackupCommand(
   terminal: Terminal,
 ): Promise<ExitCode> {
   const paths = requireInitialisedDataPaths(cliOptions)
-  const passphrase = readExistingPassphrase(cliOptions)
-  const replace = cliOptions.flag('force')
-  if (file !== '-' && existsSync(file) && !replace) {
-    throw new UsageError(`${file} already exists. To overwrite it, add --force.`)
-  }
-  const made = await writeFileOrStdout(file, (path) =>
-    createBackupFile({
-      paths,
-      file: path,
-      passphrase,
-      replace,
-      nowMs: Date.now(),
-      onProgress: terminal.notice,
-      signal: abortOnStopSignal(terminal),
-    }),
-  )
-  const isUnderPassphrase = passphrase !== undefined
+  const attempt = { paths, nowMs: Date.now(), signal: abortOnStopSignal(terminal) }
+  const { made, isUnderPassphrase } = await withBackupRecord(attempt, async () => {
+    const passphrase = readExistingPassphrase(cliOptions)
+    const replace = cliOptions.flag('force')
+    if (file !== '-' && existsSync(file) && !replace) {
+      throw new UsageError(`${file} already exists. To overwrite it, add --force.`)
+    }
+    const made = await writeFileOrStdout(file, (path) =>
+      createBackupFile({
+        ...attempt,
+        file: path,
+        passphrase,
+        replace,
+        onProgress: terminal.notice,
+      }),
+    )
+    return { made, isUnderPassphrase: passphrase !== undefined }
+  })
   reportWrittenFile(terminal, file, {
     json,
     facts: { ...toPrintableMetadata(made), bytes: made.bytes, isUnderPassphrase },
@@ -75,13 +77,18 @@ export async function runRestoreCommand(
   usableSocketPath(dataPaths(directory).operatorSocket)
   const passphrases = readPassphraseCandidates(cliOptions)
   const metadata = await readFileOrStdin(file, (path) =>
-    restoreWithAnyPassphrase(passphrases, {
-      file: path,
-      directory,
-      onlyMember: cliOptions.flag('only-member'),
-      onProgress: terminal.notice,
-      signal: abortOnStopSignal(terminal),
-    }),
+    withAnyPassphrase(passphrases, (passphrase) =>
+      restoreBackup({
+        file: path,
+        directory,
+        passphrase,
+        onlyMember: cliOptions.flag('only-member'),
+        withoutVote: cliOptions.flag('without-vote'),
+        skipDamaged: cliOptions.flag('skip-damaged'),
+        onProgress: terminal.notice,
+        signal: abortOnStopSignal(terminal),
+      }),
+    ),
   )
   const { names, epoch, madeAtMs, isOnlyMember } = metadata
   if (json)
@@ -96,23 +103,27 @@ export async function runRestoreCommand(
     terminal.notice(
       'It gets missing data from the other nodes. A restored member cannot vote at first: rookery-node status shows what to do.',
     )
-  }
+  } else if (existsSync(dataPaths(directory).votingKey(epoch))) {
+    terminal.notice(
+      'If the original node has run since this backup, do not start this one: it would give the newer names away again. Restore with --without-vote instead.',
+    )
+  } else terminal.notice(withoutVoteNotice)
   return exitCodes.done
 }
 
-/**
- * Restores the backup with each candidate passphrase in turn, until one fits.
- * @throws The errors of `restoreBackup`
- */
-async function restoreWithAnyPassphrase(
+export const withoutVoteNotice =
+  'This member has given up its voting key, so names cannot change until you use rookery-node recover: see docs/when-things-go-wrong.md.'
+
+/** Reads a backup with each candidate passphrase in turn, until one fits. */
+export async function withAnyPassphrase<Result>(
   [passphrase, ...others]: readonly Uint8Array[],
-  options: Omit<RestoreOptions, 'passphrase'>,
-): Promise<BackupMetadata> {
+  read: (passphrase: Uint8Array | undefined) => Promise<Result>,
+): Promise<Result> {
   try {
-    return await restoreBackup({ ...options, passphrase })
+    return await read(passphrase)
   } catch (error) {
     if (!(error instanceof WrongPassphraseError) || others.length === 0) throw error
-    return restoreWithAnyPassphrase(others, options)
+    return withAnyPassphrase(others, read)
   }
 }
 
@@ -121,7 +132,7 @@ function toPrintableMetadata({ files: _, madeAtMs, ...metadata }: BackupMetadata
 }
 
 /** Returns a signal that aborts on the first stop signal to the process, so that partial files are cleaned up. */
-function abortOnStopSignal(terminal: Terminal): AbortSignal {
+export function abortOnStopSignal(terminal: Terminal): AbortSignal {
   const interrupted = new AbortController()
   terminal.stopRequested().then(() => {
     interrupted.abort(new BackupError('Interrupted; nothing was changed.'))

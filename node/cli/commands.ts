@@ -242,7 +242,7 @@ function addNameCommands(parser: Argv, { terminal, choose, onFile }: CommandDeps
   return parser
     .command(
       'verify',
-      'Verify all stored names; exit code 1 when one is not valid',
+      'Verify all stored names and files; exit code 1 when one is not valid',
       commandBuilderWithOptions([]),
       choose(async (cliOptions, json) =>
         (await names()).verifyStoredCertificates(cliOptions, json, terminal),
@@ -283,7 +283,12 @@ function addBackupCommands(parser: Argv, { terminal, onFile }: CommandDeps): Arg
     .command(
       'restore <file>',
       'Restore the data directory from a backup',
-      commandBuilderWithFileArgument(['passphrase-file', 'only-member']),
+      commandBuilderWithFileArgument([
+        'passphrase-file',
+        'only-member',
+        'without-vote',
+        'skip-damaged',
+      ]),
       onFile(
         (file) => async (cliOptions, json) =>
           (await backup()).runRestoreCommand(cliOptions, file, json, terminal),
@@ -292,15 +297,25 @@ function addBackupCommands(parser: Argv, { terminal, onFile }: CommandDeps): Arg
 }
 
 /** Adds the commands that replace damaged files. */
-function addRepairCommands(parser: Argv, { terminal, choose }: CommandDeps): Argv {
-  return parser.command(
-    'refill',
-    'Set the names of a stopped node aside, so that it copies them from the others again; a member then needs propose renew',
-    commandBuilderWithOptions(['genesis', 'recovery', 'without-vote']),
-    choose(async (cliOptions, json) =>
-      (await repair()).runRefillCommand(cliOptions, json, terminal),
-    ),
-  )
+function addRepairCommands(parser: Argv, { terminal, choose, onFile }: CommandDeps): Argv {
+  return parser
+    .command(
+      'repair <file>',
+      'Replace a damaged file of a stopped node with that of a backup, or go on without it',
+      commandBuilderWithFileArgument(['backup', 'passphrase-file', 'without-vote']),
+      onFile(
+        (file) => async (cliOptions, json) =>
+          (await repair()).runRepairCommand(cliOptions, file, json, terminal),
+      ),
+    )
+    .command(
+      'refill',
+      'Set the names of a stopped node aside, so that it copies them from the others again; a member then needs propose renew',
+      commandBuilderWithOptions(['genesis', 'recovery', 'without-vote']),
+      choose(async (cliOptions, json) =>
+        (await repair()).runRefillCommand(cliOptions, json, terminal),
+      ),
+    )
 }
 
 /** Adds the commands that manage the members of the federation. */

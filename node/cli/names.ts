@@ -9,6 +9,7 @@ import { renameFile, temporaryPathOf } from '../../client/platform/system/file-s
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
+import { describeDamage } from '../damage/remedies.js'
 import type { DataPaths } from '../keys/data-directory.js'
 import { readPublicKey } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
@@ -156,16 +157,21 @@ export function verifyStoredCertificates(
   )
   const { faults, faultsCount, certificates, gaps, epoch } = findings
   const federationId = findings.federationId && bytesToHex(findings.federationId)
-  if (json) terminal.data(JSON.stringify({ ...findings, federationId }))
+  const damage = describeDamage(paths, { depth: faultsCount === 0 ? 'pages' : 'content' })
+  for (const message of damage) terminal.notice(message)
+  if (json)
+    terminal.data(
+      JSON.stringify({ ...findings, federationId, ...(damage.length > 0 && { damage }) }),
+    )
   else {
     for (const fault of faults) terminal.data(fault)
     if (faultsCount > faults.length) terminal.data(`and ${faultsCount - faults.length} more`)
     const missing =
       gaps === 0 ? '' : `; ${countWithNoun(gaps, 'has', 'have')} no predecessor here yet`
-    if (faultsCount === 0) {
+    if (faultsCount + damage.length === 0) {
       const all = countWithNoun(certificates, 'certificate')
       terminal.data(`${all} up to epoch ${epoch}, all valid${missing}`)
     }
   }
-  return faultsCount === 0 ? exitCodes.done : exitCodes.failed
+  return faultsCount + damage.length === 0 ? exitCodes.done : exitCodes.failed
 }

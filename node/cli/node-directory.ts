@@ -2,6 +2,9 @@
 
 import { quoteForShell } from '../../client/platform/command-line/shell-commands.js'
 import { pathExists } from '../../client/platform/files/folders.js'
+import { storeName } from '../backup/content.js'
+import { hasContent } from '../damage/old-store.js'
+import { describeFinding } from '../damage/remedies.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { missingNodeMessage } from '../membership/new-data-directory.js'
 import { askOperatorJson } from '../operator/client.js'
@@ -25,8 +28,9 @@ export function formatDataOption(cliOptions: CliOptions): string {
  */
 export function requireInitialisedDataPaths(cliOptions: CliOptions): DataPaths {
   const paths = dataPaths(dataDirectoryOf(cliOptions))
-  if (pathExists(paths.store, '--data')) return paths
-  throw new UsageError(missingNodeMessage(paths))
+  if (!pathExists(paths.store, '--data')) throw new UsageError(missingNodeMessage(paths))
+  if (hasContent(paths.store)) return paths
+  throw new Error(describeFinding(paths, { file: storeName, state: 'empty' }))
 }
 
 /** Runs `read` on a read-only connection to the node's store. The node may be running. */

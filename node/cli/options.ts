@@ -128,12 +128,21 @@ export const optionSpecs = {
     value: flag,
   },
   'only-member': {
-    describe: 'Confirm that this node is the only member of its federation and runs nowhere else',
+    describe:
+      'Confirm that this node is the only member of its federation, and has not run since the backup',
     value: flag,
   },
   'without-vote': {
     describe: 'Give up the voting key, although names can then change only after a recovery',
     value: flag,
+  },
+  'skip-damaged': {
+    describe: 'Restore the intact files of a backup that has damaged ones',
+    value: flag,
+  },
+  backup: {
+    describe: 'Backup from which to take the file',
+    value: pathValue('FILE'),
   },
   out: {
     describe: 'File to write',

@@ -9,6 +9,7 @@ import { explainUsageError } from '../../client/platform/command-line/suggestion
 import { disableHelpCache } from '../../client/platform/command-line/yargs.js'
 import { describeDiskError } from '../../client/platform/files/disk-errors.js'
 import { BackupError } from '../backup/backup-file.js'
+import { dataPaths } from '../keys/data-directory.js'
 import { SocketPathError } from '../operator/protocol.js'
 import { programVersion } from '../version.js'
 import { addCommands, type CommandSelection } from './commands.js'
@@ -74,6 +75,10 @@ ${completionHelpHint(name)}`,
     } catch (cause) {
       // A BackupError already names its file, which may be on a different disk from the data directory.
       if (cause instanceof BackupError) throw cause
+      const { explainWithFindings } = await import('../damage/remedies.js')
+      const directory = cliOptions.text('data')
+      if (directory !== undefined && explainWithFindings(cause, dataPaths(directory)).length > 0)
+        throw cause
       const diskMessage = describeDiskError(cause, cliOptions.text('data') ?? 'the data directory')
       throw diskMessage === undefined ? cause : new Error(diskMessage, { cause })
     }

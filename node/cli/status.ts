@@ -1,6 +1,8 @@
 /** The `status` and `health` commands, with output for people or as JSON. */
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { FormerAddressStatus } from '../addresses/former-address-status.js'
+import { readBackupRecord } from '../damage/records.js'
+import { describeDamage } from '../damage/remedies.js'
 import type { DataPaths } from '../keys/data-directory.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
@@ -27,7 +29,12 @@ export async function runStatusCommand(
   const inUse = running === undefined && isLockHeld(paths.lock)
   const fields = running
     ? { running: true, ...running }
-    : { running: false, ...(inUse && { inUse }), ...withReadOnlyStore(paths, readStoredStatus) }
+    : {
+        running: false,
+        ...(inUse && { inUse }),
+        ...withReadOnlyStore(paths, readStoredStatus),
+        ...storedWarnings(paths),
+      }
   if (json) terminal.data(JSON.stringify(fields))
   else printStatus(fields, terminal)
   if (inUse) terminal.notice(`rookery-node: ${inUseMessage}`)
@@ -41,6 +48,12 @@ export async function runStatusCommand(
 const inUseMessage =
   'Another process uses this data directory and does not answer yet: a node that is just starting or stopping, or ' +
   'an import.'
+
+function storedWarnings(paths: DataPaths) {
+  const damage = describeDamage(paths, { depth: 'quick' })
+  const warnings = damage.concat(readBackupRecord(paths)?.failure ?? [])
+  return warnings.length === 0 ? {} : { warnings }
+}
 
 function readStoredStatus(store: NameStore) {
   const [genesis, ...later] = verifyStoredChain(store.manifests(), nodeSignatures)
@@ -130,11 +143,12 @@ export async function runHealthCommand(
   terminal: Terminal,
 ): Promise<ExitCode> {
   const paths = requireInitialisedDataPaths(cliOptions)
-  const { healthy, reasons } = await queryHealth(paths, {
+  const { healthy, reasons, warnings } = await queryHealth(paths, {
     requiresQuorum: cliOptions.flag('require-quorum'),
   })
-  if (json) terminal.data(JSON.stringify({ healthy, reasons }))
+  if (json) terminal.data(JSON.stringify({ healthy, reasons, warnings }))
   else terminal.data(healthy ? 'healthy' : `unhealthy: ${reasons.join(' ')}`)
+  if (!json) for (const warning of warnings ?? []) terminal.notice(`warning: ${warning}`)
   return healthy ? exitCodes.done : exitCodes.failed
 }
 
@@ -149,8 +163,11 @@ async function queryHealth(
       return unhealthy(isLockHeld(lock) ? inUseMessage : 'The node is not running.')
     const reasons = Array.isArray(answer.reasons) ? answer.reasons.map(String) : []
     const quorumReason = requiresQuorum ? await queryQuorumReason(operatorSocket) : undefined
-    if (quorumReason !== undefined) return { healthy: false, reasons: [...reasons, quorumReason] }
-    return { healthy: answer.healthy === true, reasons }
+    return {
+      healthy: answer.healthy === true && quorumReason === undefined,
+      reasons: reasons.concat(quorumReason ?? []),
+      ...(Array.isArray(answer.warnings) && { warnings: answer.warnings.map(String) }),
+    }
   } catch (error) {
     if (error instanceof BusyNodeError) return unhealthy(error.message)
     throw error

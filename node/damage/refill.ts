@@ -48,7 +48,7 @@ export function refillNames({ paths, chain: given, withoutVote }: RefillOptions)
     const others = members.filter((one) => !equalBytes(one.nodeKey, nodeKey))
     if (others.length === 0) {
       throw new RepairError(
-        'This node is the only member, so no other member has its names. Nothing was changed.',
+        'This node is the only member, so no other member has its names. Nothing was changed. Run: rookery-node repair names.sqlite --backup FILE',
       )
     }
     const hasQuorum = others.filter((one) => one.votingKey !== undefined).length >= quorum

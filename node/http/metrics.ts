@@ -35,6 +35,23 @@ const metrics: Readonly<Record<string, MetricDefinition>> = {
     help: 'Number of warnings in /api/status',
     measure: ({ warnings }) => warnings.length,
   },
+  rookery_files_damaged: {
+    help: 'Number of files in the data directory that need a repair',
+    measure: ({ files }) => files.damaged.length,
+  },
+  rookery_files_lost: {
+    help: 'Number of files that were missing or empty when the node started',
+    measure: ({ files }) => files.lost.length,
+  },
+  rookery_backup_failed: {
+    help: 'Whether the last attempt at a backup failed',
+    measure: ({ backup }) => Number(backup.failure !== null),
+  },
+  rookery_backup_timestamp_seconds: {
+    help: 'Time of the last verified backup; missing if there is none',
+    measure: ({ backup }) =>
+      backup.madeAt === null ? undefined : Date.parse(backup.madeAt) / 1_000,
+  },
   rookery_info: {
     help: 'Version of the program',
     label: 'version',

@@ -42,6 +42,9 @@ export const Refusal = registerNamedObjectSchema('Refusal', 'An error', {
 export const Health = registerNamedObjectSchema('Health', 'Whether the node is healthy', {
   healthy: bool('Whether it runs normally and can be reached by clients and other members'),
   reasons: Type.Array(Type.String(), { description: 'Problems, if there are any' }),
+  warnings: Type.Optional(
+    Type.Array(Type.String(), { description: 'A failed backup or a lost file, if any' }),
+  ),
 })
 
 export const Readiness = registerNamedObjectSchema('Readiness', 'Whether the node is ready', {

@@ -42,6 +42,12 @@ export interface DataPaths {
   readonly memberAddresses: string
   /** The lists of mix nodes and gateways that members have added to the federation's own mixnet. */
   readonly nymNodes: string
+  /** The files that the node has had, by which it notices a missing one. */
+  readonly inventory: string
+  /** The outcome of the last backup. */
+  readonly lastBackup: string
+  /** The number of votes and certificates of a federation's only member. */
+  readonly lastVote: string
   readonly operatorSocket: string
 }
 
@@ -66,6 +72,9 @@ export function dataPaths(directory: string): DataPaths {
     mixnetAddress: join(directory, 'mixnet-address'),
     memberAddresses: join(directory, 'member-addresses.json'),
     nymNodes: join(directory, 'nym-nodes.json'),
+    inventory: join(directory, 'files.json'),
+    lastBackup: join(directory, 'last-backup.json'),
+    lastVote: join(directory, 'last-vote.json'),
     operatorSocket: join(directory, 'operator.sock'),
   }
 }
@@ -73,4 +82,14 @@ export function dataPaths(directory: string): DataPaths {
 /** Returns the mixnet address that the node had when it last ran, or undefined if it never had one. */
 export function lastMixnetAddress({ mixnetAddress }: DataPaths): string | undefined {
   return existsSync(mixnetAddress) ? readFileSync(mixnetAddress, 'utf8').trim() : undefined
+}
+
+/** Whether a node has ever been started in this directory, and so may have voted with its keys. */
+export function hasEverRun(paths: DataPaths): boolean {
+  const { inventory, lastVote, nymchatKey, mailboxes, mixnetAddress } = paths
+  const isFounderWithNextKey = existsSync(paths.votingKey(0)) && existsSync(paths.votingKey(1))
+  return (
+    isFounderWithNextKey ||
+    [inventory, lastVote, nymchatKey, mailboxes, mixnetAddress].some((path) => existsSync(path))
+  )
 }

@@ -79,7 +79,11 @@ export function createLiveFederation(
  * @throws FederationError if the keys belong to another node, or if a federation of one has lost its only voting key;
  *   KeyFileError
  */
-export function assertKeysMatchChain(federation: Federation, keys: VotingKeys): void {
+export function assertKeysMatchChain(
+  federation: Federation,
+  keys: VotingKeys,
+  { hasGivenUpVote = false } = {},
+): void {
   const { chain, current, nodeKey } = federation
   const [{ manifest: genesis }] = chain
   // Only a founder has a voting key for epoch 0. A node that joined later has keys for later epochs only.
@@ -89,7 +93,8 @@ export function assertKeysMatchChain(federation: Federation, keys: VotingKeys): 
     )
   }
   const fault = votingKeyFault(federation, keys)
-  if (fault !== undefined && current.members.length === 1) throw new FederationError(fault)
+  if (fault !== undefined && current.members.length === 1 && !hasGivenUpVote)
+    throw new FederationError(fault)
 }
 
 /**
@@ -102,7 +107,8 @@ export function votingKeyFault(federation: Federation, keys: VotingKeys): string
   const listed = ownMemberEntry(federation)?.votingKey
   if (listed === undefined) return undefined
   const onDisk = keys.signer(epoch)
-  if (onDisk === undefined) return `The voting key of epoch ${epoch} is not in this directory.`
+  if (onDisk === undefined)
+    return `The voting key of epoch ${epoch} is not in this directory. Its file is voting-${epoch}.key.`
   if (equalBytes(listed, onDisk.publicKey)) return undefined
   return `Manifest ${epoch} lists a different voting key for this node than the one on disk.`
 }

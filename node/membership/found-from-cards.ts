@@ -22,6 +22,7 @@ import { type Card, isFounderCard, signMemberCard } from './card.js'
 import { verifyStoredChain } from './federation.js'
 import { assertMembersCount, MembershipError } from './members-count.js'
 import {
+  assertNeverRun,
   createStoreAtomically,
   InitialiseError,
   prepareNewDataDirectory,
@@ -123,6 +124,7 @@ export function joinAsFounder(directory: string, genesis: CertifiedManifest): st
   if (existsSync(paths.store)) {
     throw new InitialiseError(`There is already a node in ${directory}. Nothing was changed.`)
   }
+  assertNeverRun(paths)
   requireFounderIndex(paths, genesis.manifest, {
     publicKey: readPublicKey(paths.nodeKey, 'node key'),
   })

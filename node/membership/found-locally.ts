@@ -12,11 +12,14 @@ import {
   signManifestApproval,
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import { storeName } from '../backup/content.js'
+import { inspectFiles } from '../damage/inspect.js'
+import { describeFinding } from '../damage/remedies.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { createKeyFile, type KeyKind, openKeyFile, readPublicKey } from '../keys/key-file.js'
 import { openNameStore } from '../store/store.js'
 import { assertMembersCount } from './members-count.js'
-import { createStoreAtomically, InitialiseError } from './new-data-directory.js'
+import { assertNeverRun, createStoreAtomically, InitialiseError } from './new-data-directory.js'
 
 export interface FoundOptions {
   /** The data directory of each member, in the order in which the genesis lists them. */
@@ -47,10 +50,11 @@ export function foundFederationIfMissing(options: FoundOptions): FoundingResult 
     throw new RangeError('Every member has its addresses')
   }
   const members = directories.map(dataPaths)
+  const unfinished = members.filter(({ store }) => !existsSync(store))
+  for (const paths of unfinished) assertNeverRun(paths)
   const genesis = findExistingGenesis(members)
   if (genesis === undefined)
     return { made: true, genesis: createKeysAndSignedGenesis(members, options) }
-  const unfinished = members.filter(({ store }) => !existsSync(store))
   for (const paths of members) assertListedInGenesis(paths, members.indexOf(paths), genesis)
   for (const paths of unfinished) createStoreAtomically(paths, [genesis])
   return { made: unfinished.length > 0, genesis }
@@ -59,9 +63,12 @@ export function foundFederationIfMissing(options: FoundOptions): FoundingResult 
 /** Returns the genesis that these directories were founded with, or undefined if none has a store yet. */
 function findExistingGenesis(members: readonly DataPaths[]): CertifiedManifest | undefined {
   let found: CertifiedManifest | undefined
-  for (const { directory, store: path } of members) {
-    if (!existsSync(path)) continue
-    const store = openNameStore(path, { readonly: true })
+  for (const paths of members) {
+    const { directory } = paths
+    if (!existsSync(paths.store)) continue
+    const [damage] = inspectFiles(paths, { depth: 'header', only: (file) => file === storeName })
+    if (damage !== undefined) throw new InitialiseError(describeFinding(paths, damage))
+    const store = openNameStore(paths.store, { readonly: true })
     const [genesis] = store.manifests()
     store.close()
     if (genesis === undefined)

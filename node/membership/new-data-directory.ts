@@ -20,7 +20,9 @@ import {
   signManifestApproval,
 } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { type DataPaths, dataPaths } from '../keys/data-directory.js'
+import { storeName } from '../backup/content.js'
+import { describeFinding } from '../damage/remedies.js'
+import { type DataPaths, dataPaths, hasEverRun } from '../keys/data-directory.js'
 import { writeDurably } from '../keys/durable-file.js'
 import { createKeyFile } from '../keys/key-file.js'
 import { openNameStore } from '../store/store.js'
@@ -115,6 +117,7 @@ export function prepareNewDataDirectory(directory: string, epoch: number): DataP
   if (pathExists(paths.store, '--data')) {
     throw new InitialiseError(`There is already a node in ${paths.directory}. Nothing was changed.`)
   }
+  assertNeverRun(paths)
   const files = [paths.nodeKey, paths.votingKey(0), paths.votingKey(epoch), paths.mirror]
   const unfinished = files.find((path) => existsSync(path))
   if (unfinished !== undefined) {
@@ -127,8 +130,18 @@ export function prepareNewDataDirectory(directory: string, epoch: number): DataP
   return paths
 }
 
+/**
+ * Checks that a directory without a store has not lost it. With a new store, its node would give every name away again.
+ * @throws InitialiseError
+ */
+export function assertNeverRun(paths: DataPaths): void {
+  if (hasEverRun(paths)) throw new InitialiseError(missingNodeMessage(paths))
+}
+
 /** Returns the error message for a directory without a store, which tells the operator what to do next. */
-export function missingNodeMessage({ directory, nodeKey }: DataPaths): string {
+export function missingNodeMessage(paths: DataPaths): string {
+  if (hasEverRun(paths)) return describeFinding(paths, { file: storeName, state: 'missing' })
+  const { directory, nodeKey } = paths
   const dataOption = `--data ${quoteForShell(directory)}`
   return existsSync(nodeKey)
     ? `${directory} has keys, but no genesis yet. When all founders have approved it, run: rookery-node join GENESIS ${dataOption}`

@@ -3,7 +3,7 @@
  * one, and a single rename puts it in place. After a crash at any point, the same call completes the work.
  */
 import { existsSync, linkSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { fsyncDirectory, renameFile } from '../../client/platform/system/file-system.js'
 import type { TurnWrites } from '../../cluster/ports.js'
 import { memberIndexOf } from '../../cluster/recovery/approve.js'
@@ -15,6 +15,7 @@ import { type ManifestChain, newestManifestOf } from '../../proto/members/manife
 import { newestRecoveryOf, type RecoveredManifest } from '../../proto/members/recovery.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import { noWrites } from '../damage/old-store.js'
+import { forgetFile } from '../damage/records.js'
 import type { DataPaths } from '../keys/data-directory.js'
 import { readPublicKey } from '../keys/key-file.js'
 import { nodeSignatures } from '../keys/signatures.js'
@@ -203,6 +204,7 @@ function replaceStore(
   }
   // Every key on this disk belongs to the old history, even one whose epoch has the number of the new epoch.
   new RecoveryDirectory(paths, before).stopVoting(Number.POSITIVE_INFINITY)
+  forgetFile(paths, basename(paths.approvals))
   rmSync(paths.approvals, { force: true })
   deletePollsFromEpoch(paths.polls, countCommonEpochs(before, after))
   onStage?.('stopped-voting')

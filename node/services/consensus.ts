@@ -44,13 +44,17 @@ export function buildConsensus(
     nodeKey,
     onCertified,
     overlay: late,
-    keys: votingKeys,
+    keys: {
+      signer: (epoch) => (data.files.areNamesDamaged ? undefined : votingKeys.signer(epoch)),
+      erase: (epoch) => votingKeys.erase(epoch),
+    },
     signatures: nodeSignatures,
     settings: settings.deciding,
     verification,
     isApprovedByOperator: (manifest) => data.approvals.has(manifest),
     onManifest(chain) {
       epochReport.begin()
+      runReportingFault(data.recordLastVote, onFault)
       runReportingFault(() => updateVotingKeys(chain), onFault)
       late.opened?.onKnownNodesChanged()
     },

@@ -16,17 +16,24 @@ export interface HealthInput {
   readonly hasOthers: boolean
   /** The time when another member was last heard from. Undefined if none has been since the start. */
   readonly memberHeardAtMs: number | undefined
+  /** The names of the damaged files. */
+  readonly damagedFiles?: readonly string[]
 }
 
 export interface Health {
   readonly healthy: boolean
   /** A message for each problem. */
   readonly reasons: readonly string[]
+  /** Problems with backups and files that do not keep the node from serving. Absent if there are none. */
+  readonly warnings?: readonly string[]
 }
 
 export function assessHealth(input: HealthInput): Health {
   const reasons = [
     describeStartingOrStopping(input),
+    input.damagedFiles?.map(
+      (file) => `${file} is damaged or missing: rookery-node status shows the remedy.`,
+    ),
     describeMixnetProblem(input),
     describeSilenceOfOtherMembers(input),
   ].flatMap((one) => one ?? [])

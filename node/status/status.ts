@@ -13,6 +13,8 @@ import type { MixnetAddresses } from '../addresses/mixnet-addresses.js'
 import type { ReplySender } from '../addresses/reply-sender.js'
 import type { BlobService } from '../blobs/blob-service.js'
 import type { BlobCounts } from '../blobs/blob-store.js'
+import type { FilesStatus, FileWatch } from '../damage/file-watch.js'
+import type { BackupRecord } from '../damage/records.js'
 import type { InvitationCodeStore, InvitationCounts } from '../invitations/invitations.js'
 import { type Federation, ownMemberEntry, votingKeyFault } from '../membership/federation.js'
 import type { MessageCounts, MessageService } from '../messages/message-service.js'
@@ -118,6 +120,9 @@ export interface NodeStatus {
   readonly peers: readonly PeerStatus[]
   /** The problems that need the operator's attention, with advice on what to do. */
   readonly warnings: readonly string[]
+  /** The result of the checks of the data directory. */
+  readonly files: FilesStatus
+  readonly backup: BackupRecord
   /** The current mixnet address. Empty until the node has connected to the mixnet. */
   readonly mixnetAddress: string
   /** The state of the mixnet connection: `connected` while the node's loop probes come back. */
@@ -189,6 +194,7 @@ export function reportedNodeState({ state }: NodeLifecycle, driver: Driver): Nod
 
 export interface StatusDeps extends OrderStatusDeps {
   readonly store: NameStore
+  readonly files: FileWatch
   readonly routes: ReplyRoutes
   readonly driver: Driver
   readonly frameHandler: FrameHandler
@@ -260,7 +266,10 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     ...(installed && { recovery: recoveryFingerprintOf(installed.id) }),
     ...(pendingRecovery && { pendingRecovery }),
     settled,
-    voting: driverStatus.voting === true ? true : driverStatus.voting.reason,
+    voting:
+      driverStatus.voting === true
+        ? true
+        : (damagedNamesReason(deps) ?? driverStatus.voting.reason),
     votingState: role === 'mirror' ? null : ownVotingState(driverStatus),
     synced: driverStatus.synced,
     divergingRange: driverStatus.divergingRange ?? null,
@@ -272,7 +281,11 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     evidence: store.evidence().length,
     multiaddrs: late.opened?.multiaddrs ?? [],
     peers,
+    files: deps.files.status,
+    backup: deps.files.backup,
     warnings: [
+      ...deps.files.damage,
+      ...deps.files.warnings,
       ...collectWarnings(deps, peers, assessment, ownMixnet),
       ...orderWarnings(deps),
       ...(checkpointWarning === undefined ? [] : [checkpointWarning]),
@@ -308,17 +321,23 @@ export function ownStatusReport({ driver: { status }, store }: StatusDeps): Stat
   return { kind: 'status-report', epoch: status.epoch, voting: ownVotingState(status), names }
 }
 
-function assessOwnQuorum(
-  { federation, driver }: StatusDeps,
-  peers: readonly PeerStatus[],
-): QuorumAssessment {
+function assessOwnQuorum(deps: StatusDeps, peers: readonly PeerStatus[]): QuorumAssessment {
+  const { federation, driver } = deps
   const members = federation.current.members.map((member) => {
     const nodeKey = bytesToHex(member.nodeKey)
     // Every member but this node is among the peers.
     const peer = peers.find((one) => one.nodeKey === nodeKey)
     return { nodeKey, voting: peer?.voting ?? ownVotingState(driver.status) }
   })
-  return assessQuorum(members, federation.current)
+  const assessment = assessQuorum(members, federation.current)
+  // The only member needs a repair of its names, not the recovery that a lost quorum calls for.
+  const reason = members.length === 1 ? damagedNamesReason(deps) : undefined
+  return reason === undefined ? assessment : { ...assessment, reason }
+}
+
+function damagedNamesReason({ files, federation }: StatusDeps): string | undefined {
+  const isAffected = files.areNamesDamaged && ownMemberEntry(federation) !== undefined
+  return isAffected ? 'This member does not vote while names.sqlite is damaged.' : undefined
 }
 
 function invitationAndVoucherCounts({ invitations, driver, clock }: StatusDeps) {
@@ -422,11 +441,13 @@ export function checkNodeHealth({
   presences,
   life: lifecycle,
   clock,
+  files,
 }: StatusDeps): Health {
   const { publicKey } = federation.nodeKey
   // The node is healthy if any one of its addresses works, so check the announced one.
   const { reachability } = addresses.announced.requestLoop
-  return assessHealth({
+  const { warnings } = files
+  const health = assessHealth({
     nowMs: clock(),
     state: reportedNodeState(lifecycle, driver),
     mixnet: reachability.state,
@@ -434,5 +455,7 @@ export function checkNodeHealth({
     mixnetReason: reachability.reason,
     hasOthers: federation.current.members.some(({ nodeKey }) => !equalBytes(nodeKey, publicKey)),
     memberHeardAtMs: presences.memberHeardAtMs,
+    damagedFiles: files.status.damaged,
   })
+  return warnings.length === 0 ? health : { ...health, warnings }
 }

@@ -1,5 +1,5 @@
 /** Locks a data directory against a second process. */
-import { existsSync } from 'node:fs'
+import { existsSync, statSync, truncateSync } from 'node:fs'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import { lockBusyTimeoutMs } from './limits.js'
 
@@ -24,6 +24,11 @@ export function acquireExclusiveFileLock(path: string): ExclusiveFileLock {
     database.exec('BEGIN EXCLUSIVE')
   } catch (cause) {
     database.close()
+    if (isDamaged(cause) && statSync(path).size > 0) {
+      // The file has no content of its own. Deleting it would let two processes lock two different files.
+      truncateSync(path)
+      return acquireExclusiveFileLock(path)
+    }
     if ((cause as { code?: unknown }).code !== 'SQLITE_BUSY') throw cause
     throw new LockedError(`${path} is locked: another process uses this data directory.`, { cause })
   }
@@ -39,8 +44,13 @@ export function isLockHeld(path: string): boolean {
     return false
   } catch (error) {
     if ((error as { code?: unknown }).code === 'SQLITE_BUSY') return true
+    if (isDamaged(error)) return false
     throw error
   } finally {
     database.close()
   }
+}
+
+function isDamaged(error: unknown): boolean {
+  return /^SQLITE_(NOTADB|CORRUPT)/.test(String((error as { code?: unknown }).code))
 }

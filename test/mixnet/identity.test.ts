@@ -108,7 +108,7 @@ t.test('a corrupt identity stops the transport, and its file is left unchanged',
     new Inbox(),
   )
   const error = await expectTransportError(opening, 'identity')
-  t.match(error.message, /corrupt: its checksum is wrong; restore a backup/)
+  t.match(error.message, /corrupt: its checksum is wrong; remove it/)
   t.match(await readFile(path, 'utf8'), /but not really/)
   await rm(folder, { recursive: true })
 })

@@ -1,13 +1,16 @@
 /** Tests a server's nightly backups: when they are made, which are kept, how a failure shows, and that they restore. */
-import { readdirSync, renameSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
+import { readBackupRecord } from '../../node/damage/records.js'
+import { dataPaths } from '../../node/keys/data-directory.js'
 import {
   createNightlyBackup,
   describeBackupProblem,
   listBackups,
 } from '../../tools/server/backups.js'
 import type { CleanUp } from '../node/support/directory.js'
+import { zeroPage } from '../support/damage.js'
 import { matches } from '../support/matches.js'
 import { emptyServer } from './support.js'
 
@@ -72,11 +75,12 @@ t.test('a failure deletes nothing, and shows until a later attempt succeeds', as
   const server = await serverWithBackups(t, 1)
   await server.runAt('01T03:00:00')
   const store = join(server.folders.data, 'names.sqlite')
-  renameSync(store, `${store}.away`)
-  writeFileSync(store, 'This is not a database.'.repeat(100))
+  copyFileSync(store, `${store}.away`)
+  zeroPage(store, 'certificates')
   await server.runAt('02T03:00:00')
   t.match(server.problemAt('02T03:00:01'), /backup of 2027-03-02T03:00:00.000Z failed.*names/)
   matches(t, server.logged, [/^Wrote/, /failed, and is retried hourly/])
+  t.match(readBackupRecord(dataPaths(server.folders.data))?.failure, /names\.sqlite is damaged/)
 
   renameSync(`${store}.away`, store)
   await server.runAt('02T03:59:59')

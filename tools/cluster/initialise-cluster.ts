@@ -7,7 +7,11 @@ import { nodeSignatures } from '../../node/keys/signatures.js'
 import { defaultPolicy } from '../../node/membership/default-policy.js'
 import { foundFederationIfMissing } from '../../node/membership/found-locally.js'
 import { readGenesisFile, writeGenesisFile } from '../../node/membership/genesis-file.js'
-import { buildInitialPolicy, initialiseFollower } from '../../node/membership/new-data-directory.js'
+import {
+  assertNeverRun,
+  buildInitialPolicy,
+  initialiseFollower,
+} from '../../node/membership/new-data-directory.js'
 import { usableSocketPath } from '../../node/operator/protocol.js'
 import type { CertifiedManifest, FederationPolicy } from '../../proto/members/manifest.js'
 import { usageError } from './cluster-error.js'
@@ -101,6 +105,7 @@ export function createMissingMirrors(
   for (const { name } of missing) {
     const mirror = dataPaths(paths.node(name))
     usableSocketPath(mirror.operatorSocket)
+    assertNeverRun(mirror)
     // Removes the leftovers of an interrupted start. That is safe, because no peer has seen this key.
     for (const file of [mirror.nodeKey, mirror.mirror]) rmSync(file, { force: true })
     initialiseFollower({ dataDirectory: paths.node(name), chain, role: 'mirror', passphrase })

@@ -22,6 +22,10 @@ tests:
       - { series: 'rookery_checkpoint_overdue{instance="a"}', values: "0x4 1x30" }
       - { series: 'rookery_checkpoint_overdue{instance="restarted"}', values: "0 0 1x30" }
       - { series: 'rookery_checkpoint_overdue{instance="not-upgraded"}', values: "0x30" }
+      - { series: 'rookery_files_damaged{instance="a"}', values: "0x4 1x10" }
+      - { series: 'rookery_files_lost{instance="a"}', values: "0x4 1x10" }
+      - { series: 'rookery_backup_failed{instance="a"}', values: "0x4 1x10" }
+      - { series: 'rookery_backup_timestamp_seconds{instance="a"}', values: "-93300x10" }
     alert_rule_test:
       - { eval_time: 6m, alertname: RookeryCheckpointOld }
       - eval_time: 7m
@@ -102,3 +106,35 @@ tests:
             exp_annotations:
               summary: 2 nodes of the federation's own mixnet do not answer a
               description: "`rookery-node mixnet list` says which, and why."
+      - { eval_time: 4m, alertname: RookeryFileDamaged }
+      - eval_time: 6m
+        alertname: RookeryFileDamaged
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: a }
+            exp_annotations:
+              summary: a has a damaged file
+              description: "`rookery-node status` names the file and its remedy."
+      - { eval_time: 4m, alertname: RookeryFileLost }
+      - eval_time: 6m
+        alertname: RookeryFileLost
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: a }
+            exp_annotations:
+              summary: a has started without one of its files
+              description: "`rookery-node status` names the file and its remedy."
+      - { eval_time: 4m, alertname: RookeryBackupFailed }
+      - eval_time: 6m
+        alertname: RookeryBackupFailed
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: a }
+            exp_annotations:
+              summary: The last backup of a failed
+              description: "`rookery-node status` says why. Keep the earlier backups."
+      - { eval_time: 4m, alertname: RookeryBackupOld }
+      - eval_time: 6m
+        alertname: RookeryBackupOld
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: a }
+            exp_annotations:
+              summary: The newest backup of a is over 26 hours old
+              description: "Check the job that runs `rookery-node backup`."

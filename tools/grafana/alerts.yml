@@ -112,3 +112,27 @@ groups:
         annotations:
           summary: "{{ $value }} nodes of the federation's own mixnet do not answer {{ $labels.instance }}"
           description: "`rookery-node mixnet list` says which, and why."
+      - alert: RookeryFileDamaged
+        expr: rookery_files_damaged > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} has a damaged file"
+          description: "`rookery-node status` names the file and its remedy."
+      - alert: RookeryFileLost
+        expr: rookery_files_lost > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has started without one of its files"
+          description: "`rookery-node status` names the file and its remedy."
+      - alert: RookeryBackupFailed
+        expr: rookery_backup_failed == 1
+        labels: { severity: warning }
+        annotations:
+          summary: "The last backup of {{ $labels.instance }} failed"
+          description: "`rookery-node status` says why. Keep the earlier backups."
+      - alert: RookeryBackupOld
+        expr: time() - rookery_backup_timestamp_seconds > 26 * 3600
+        labels: { severity: warning }
+        annotations:
+          summary: "The newest backup of {{ $labels.instance }} is over 26 hours old"
+          description: "Check the job that runs `rookery-node backup`."

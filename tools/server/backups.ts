@@ -3,8 +3,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { copyFile, open, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fsyncDirectory } from '../../client/platform/system/file-system.js'
-import { createBackupFile } from '../../node/backup/make-backup.js'
+import { assertReadsBack, createBackupFile } from '../../node/backup/make-backup.js'
 import { readExistingPassphrase } from '../../node/cli/options.js'
+import { withBackupRecord } from '../../node/damage/records.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { readPublicKey } from '../../node/keys/key-file.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -64,7 +65,9 @@ export function createNightlyBackup(options: NightlyBackupOptions): () => Promis
     if (Math.abs(nowMs - failedAtMs) < retryMs) return
     try {
       if (isBackupDue(folders, nowMs)) {
-        const name = await storeBackup(options, nowMs)
+        const name = await withBackupRecord({ paths: dataPaths(folders.data), nowMs, signal }, () =>
+          storeBackup(options, nowMs),
+        )
         deleteOldBackups(options, name)
         log(`Wrote the backup ${name}.`)
       }
@@ -126,10 +129,11 @@ async function storeBackup(
   rmSync(workFolder, { recursive: true, force: true })
   mkdirSync(workFolder, { recursive: true, mode: 0o700 })
   try {
+    const passphrase = readExistingPassphrase(nodeOptionsOf(folders))
     await createBackupFile({
       paths: dataPaths(folders.data),
       file: assembled,
-      passphrase: readExistingPassphrase(nodeOptionsOf(folders)),
+      passphrase,
       replace: false,
       nowMs,
       onProgress: () => {},
@@ -137,6 +141,7 @@ async function storeBackup(
       signal,
     })
     await copyDurably(assembled, partial)
+    await assertReadsBack(partial, { file: folders.backups, passphrase, signal })
     await rename(partial, join(folders.backups, name))
     fsyncDirectory(folders.backups)
     return name

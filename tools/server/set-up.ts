@@ -18,12 +18,14 @@ import {
 import { parseOverlayOptions } from '../../node/cli/overlay-options.js'
 import { parsePushOptions } from '../../node/cli/push-options.js'
 import { nodeSettingsFromOptions } from '../../node/cli/start.js'
+import { describeDamage } from '../../node/damage/remedies.js'
 import { type DataPaths, dataPaths } from '../../node/keys/data-directory.js'
 import { isKeyFileUnencrypted, KeyFileError, openKeyFile } from '../../node/keys/key-file.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { verifyStoredChain } from '../../node/membership/federation.js'
 import { GenesisFileError, readGenesisFile } from '../../node/membership/genesis-file.js'
 import {
+  assertNeverRun,
   foundSingleMemberFederation,
   initialiseFollower,
 } from '../../node/membership/new-data-directory.js'
@@ -55,10 +57,14 @@ export function setUpServer(environment: Environment, folders: ServerFolders): s
   const isNew = !existsSync(paths.store)
   const passphrase = Buffer.from(settings.passphrase.normalize('NFC'))
   if (isNew) {
+    assertNeverRun(paths)
     assertNoNodeToRestore(folders)
     assertRecoveryConfirmed(joining?.chain, options.text('recovery'))
     createNode(folders.data, passphrase, joining, options)
   } else {
+    const only = (file: string) => file === 'node.key' || file === 'names.sqlite'
+    const damage = describeDamage(paths, { depth: 'header', passphrase, only })
+    if (damage.length > 0) throw new Error(damage.join('\n'))
     assertPassphraseOpensKeys(paths, passphrase)
     if (joining !== undefined) assertHasJoined(paths, joining)
   }
@@ -83,6 +89,7 @@ export function prepareRestore(environment: Environment, folders: ServerFolders)
       'This server already has a node. A backup is restored only where there is none.',
     )
   }
+  assertNeverRun(dataPaths(folders.data))
   saveSecrets(folders, passphrase)
 }
 

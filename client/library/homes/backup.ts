@@ -1,7 +1,7 @@
 /** Makes a backup of an open home. It works alike for a home on disk, in a browser and in memory. */
 import { NothingSavedError } from '../../messaging/store/message-store.js'
 import { streamBackupPartsOf } from '../../store/backup.js'
-import { type BackupPart, encodeBackup } from '../../store/backup-content.js'
+import { type BackupPart, encodeVerifiedBackup } from '../../store/backup-content.js'
 import { sealBackupWith } from '../../store/backup-format.js'
 import { HomeError } from '../../store/errors.js'
 import { migrateReadMarks } from '../messenger/migrate-read-marks.js'
@@ -11,6 +11,7 @@ import type { HomeStorage } from './storage-location.js'
 export async function* streamBackupParts(
   storage: HomeStorage,
 ): AsyncGenerator<BackupPart, void, undefined> {
+  storage.checkIntegrity?.()
   for (const { name, publicKey } of await storage.keys.list()) {
     await migrateReadMarks(storage, name, await storage.messages(name, publicKey)).catch(
       ignoreDiskFull,
@@ -36,7 +37,11 @@ export async function* streamEncryptedBackup(
   passphrase: string,
 ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
   if (passphrase === '') throw new HomeError('passphrase', 'The passphrase is empty.')
-  const file = sealBackupWith(storage.cipher, encodeBackup(streamBackupParts(storage)), passphrase)
+  const file = sealBackupWith(
+    storage.cipher,
+    encodeVerifiedBackup(streamBackupParts(storage)),
+    passphrase,
+  )
   // Copy each chunk, because a Blob accepts only arrays that are backed by a plain ArrayBuffer.
   for await (const chunk of file) yield new Uint8Array(chunk)
 }

@@ -41,14 +41,14 @@ export async function createBackup(
   } = {},
 ): Promise<NewBackup> {
   const { streamBackupParts } = await import('./backup.js')
-  const { encodeBackup } = await import('../../store/backup-content.js')
+  const { encodeVerifiedBackup } = await import('../../store/backup-content.js')
   const { encryptBackupStream } = await import('../../store/backup-file.js')
   const { parts, told } = trackBackupSummary(streamBackupParts(home), (messages) => {
     throwIfAborted(signal)
     onProgress?.(messages)
   })
   return {
-    content: encryptBackupStream(encodeBackup(parts), passphrase, undefined, signal),
+    content: encryptBackupStream(encodeVerifiedBackup(parts), passphrase, undefined, signal),
     summary() {
       const { facts, messages } = told()
       const { ownerKeys, formerDevices, accounts, nymchat } = facts

@@ -106,7 +106,11 @@ async function removeStaleSocket(path: string): Promise<void> {
   const found = lstatSync(path, { throwIfNoEntry: false })
   if (found === undefined) return
   const isSocket = usesNamedPipes() ? readPipeFile(path) !== undefined : found.isSocket()
-  if (!isSocket) throw new HomeError('exists', `${path} exists, but is not a socket.`)
+  if (!isSocket)
+    throw new HomeError(
+      'exists',
+      `${path} exists, but is not a socket. Remove it, or move it away.`,
+    )
   const other = await connectIfListening(path)
   if (other !== undefined) {
     other.destroy()

@@ -1,5 +1,7 @@
 /** Writes a backup of a home to a file atomically. */
-import { existsSync, rmSync, statSync } from 'node:fs'
+
+import { createHash } from 'node:crypto'
+import { createReadStream, existsSync, rmSync, statSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { HomeError } from '../../library/helpers.js'
@@ -72,7 +74,7 @@ export async function writeTextFile(target: FileTarget, text: string): Promise<v
 }
 
 /**
- * Writes a file atomically: the content goes to a temporary file, which is synced and then renamed.
+ * Writes a file atomically: the content goes to a temporary file, which is synced, read back and then renamed.
  * @returns The number of bytes written.
  */
 async function writeFileAtomically(
@@ -82,16 +84,26 @@ async function writeFileAtomically(
 ): Promise<number> {
   const temporaryPath = temporaryPathOf(path, `.${process.pid}.part`)
   const file = await open(temporaryPath, 'wx', mode)
+  const written = createHash('sha256')
   let length = 0
   try {
     try {
       for await (const chunk of yieldEncodedText) {
         await file.writeFile(chunk)
+        written.update(chunk)
         length += chunk.length
       }
       await file.sync()
     } finally {
       await file.close()
+    }
+    const read = createHash('sha256')
+    for await (const chunk of createReadStream(temporaryPath)) read.update(chunk)
+    if (!read.digest().equals(written.digest())) {
+      throw new HomeError(
+        'backup',
+        `${path} was not written: its disk returns other data than it was given. Use another disk.`,
+      )
     }
     renameFile(temporaryPath, path)
   } catch (error) {
