@@ -91,6 +91,13 @@ export async function runRestoreCommand(
     ),
   )
   const { names, epoch, madeAtMs, isOnlyMember } = metadata
+  if (isOnlyMember) {
+    terminal.notice(
+      existsSync(dataPaths(directory).votingKey(epoch))
+        ? 'If the original node has run since this backup, this one would give the newer names away again. In that case restore with --without-vote instead.'
+        : withoutVoteNotice,
+    )
+  }
   if (json)
     terminal.data(JSON.stringify({ dataDirectory: directory, ...toPrintableMetadata(metadata) }))
   else {
@@ -103,11 +110,7 @@ export async function runRestoreCommand(
     terminal.notice(
       'It gets missing data from the other nodes. A restored member cannot vote at first: rookery-node status shows what to do.',
     )
-  } else if (existsSync(dataPaths(directory).votingKey(epoch))) {
-    terminal.notice(
-      'If the original node has run since this backup, do not start this one: it would give the newer names away again. Restore with --without-vote instead.',
-    )
-  } else terminal.notice(withoutVoteNotice)
+  }
   return exitCodes.done
 }
 

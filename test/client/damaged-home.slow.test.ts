@@ -81,7 +81,7 @@ t.test('a backup that a restore would refuse is not made', async (t) => {
     passphrase,
   })
   t.teardown(() => home.close())
-  const keys = { ...home.keys, privateKey: async () => Uint8Array.of(1) }
+  const keys = { ...home.keys, privateKey: async () => 'no bytes' as never }
   await t.rejects(Array.fromAsync(streamEncryptedBackup({ ...home, keys }, 'x')), {
     code: 'backup',
     message: /The new backup/,

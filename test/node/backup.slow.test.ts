@@ -15,6 +15,7 @@ import {
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
+import { fileIdentityStore } from '../../client/mixnet/file-identity-store.js'
 import { createBackupFile, type MakeBackupOptions } from '../../node/backup/make-backup.js'
 import { type RestoreOptions, restoreBackup } from '../../node/backup/restore-backup.js'
 import { type DataPaths, dataPaths } from '../../node/keys/data-directory.js'
@@ -139,7 +140,8 @@ t.test(
     const envelope = new Uint8Array(randomBytes(1_400))
     const receiptHash = new Uint8Array(createHash('sha256').update('receipt').digest())
     await caller.ask({ kind: 'send', recipient: 'ada', messageId, envelope, receiptHash })
-    writeFileSync(join(paths.directory, 'mixnet-identity'), 'an identity', { mode: 0o600 })
+    const identity = Uint8Array.of(1, 2, 3)
+    await fileIdentityStore(join(paths.directory, 'mixnet-identity')).save(identity)
 
     const file = join(directory, 'alone.backup')
     matches(t, await back(paths, file), { isOnlyMember: true, names: 1 })
@@ -150,7 +152,7 @@ t.test(
     t.notOk(existsSync(place))
     await node.close()
     await restore(file, place, { onlyMember: true })
-    t.equal(readFileSync(join(place, 'mixnet-identity'), 'utf8'), 'an identity')
+    t.strictSame(await fileIdentityStore(join(place, 'mixnet-identity')).load(), identity)
     t.equal(readFileSync(join(place, 'mixnet-address'), 'utf8').trim(), node.address)
     for (const name of readdirSync(place)) t.equal(statSync(join(place, name)).mode & 0o77, 0, name)
     t.ok(
