@@ -91,20 +91,18 @@ export async function runRestoreCommand(
     ),
   )
   const { names, epoch, madeAtMs, isOnlyMember } = metadata
-  if (isOnlyMember) {
-    terminal.notice(
-      existsSync(dataPaths(directory).votingKey(epoch))
-        ? 'If the original node has run since this backup, this one would give the newer names away again. In that case restore with --without-vote instead.'
-        : withoutVoteNotice,
-    )
-  }
-  if (json)
+  const hasVote = existsSync(dataPaths(directory).votingKey(epoch))
+  const voteNotices = isOnlyMember ? [hasVote ? keptVoteNotice : withoutVoteNotice] : []
+  if (json) {
     terminal.data(JSON.stringify({ dataDirectory: directory, ...toPrintableMetadata(metadata) }))
-  else {
-    terminal.notice(
-      `${countWithNoun(names, 'name')} up to epoch ${epoch}, as of ${new Date(madeAtMs).toISOString()}, in ${directory}. ` +
-        'Never run it at the same time as the original node. Start it: rookery-node start',
-    )
+    for (const notice of voteNotices) terminal.notice(notice)
+  } else {
+    const sentences = [
+      `${countWithNoun(names, 'name')} up to epoch ${epoch}, as of ${new Date(madeAtMs).toISOString()}, in ${directory}.`,
+      ...voteNotices,
+      'Never run it at the same time as the original node. Start it: rookery-node start',
+    ]
+    terminal.notice(sentences.join(' '))
   }
   if (!isOnlyMember) {
     terminal.notice(
@@ -113,6 +111,9 @@ export async function runRestoreCommand(
   }
   return exitCodes.done
 }
+
+const keptVoteNotice =
+  'If the original node has run since then, this one would give the newer names away again: restore with --without-vote instead.'
 
 export const withoutVoteNotice =
   'This member has given up its voting key, so names cannot change until you use rookery-node recover: see docs/when-things-go-wrong.md.'

@@ -103,6 +103,11 @@ t.test('a damaged rookery.db leaves the last backup alone, which restores the na
     t.match(stderr, /rookery --home NEW import FILE/)
     t.ok(readFileSync(backup).equals(good))
   }
+  const garbled = copyWith('rookery.db', (path) => garbleColumn(path, 'manifests', 'content'))
+  matches(t, await run('--home', garbled.home, 'export', backup, '--force'), {
+    exitCode: 1,
+    stderr: /from a backup.*rookery\.db/,
+  })
   const home = join(root, 'new')
   matches(t, await run('--home', home, 'import', backup, '--replace-device'), { exitCode: 0 })
   matches(t, await run('--home', home, 'login'), { exitCode: 0 })

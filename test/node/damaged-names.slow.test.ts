@@ -227,7 +227,7 @@ t.test('no command creates a new database beside used keys', async (t) => {
     { message },
   )
   for (const args of [['init'], ['status'], ['restore', backup, '--only-member']])
-    t.match((await runIn(paths, ...args)).stderr, message)
+    matches(t, await runIn(paths, ...args), { stderr: message })
   t.notOk(existsSync(paths.store))
 })
 

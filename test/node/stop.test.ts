@@ -103,7 +103,7 @@ t.test(
     const node = await startTestNode(t, { clock })
     const caller = new Caller(node, clock)
     const database = new Database(node.paths.store)
-    database.exec('DROP TABLE certificates')
+    database.exec('DROP TABLE evidence')
     database.close()
     await t.rejects(askOperatorJson(node.paths.operatorSocket, 'status'))
     matches(t, await node.faulted, { name: 'StoreFault' })

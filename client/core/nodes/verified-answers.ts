@@ -149,7 +149,7 @@ export async function loadStoredChain(
     return verifyAndExtendChain(undefined, manifests, federationId, signatures, 'memory', extend)
   } catch (error) {
     const message =
-      'The saved manifests are damaged, or belong to a different federation than the invite.'
+      'The saved manifests are damaged, or belong to a different federation than the invite. If the invite is right, make a new home from a backup: on disk, the damaged file is rookery.db.'
     throw new ClientError('memory', message, {}, { cause: error })
   }
 }

@@ -1,4 +1,7 @@
 /** Makes a backup of an open home. It works alike for a home on disk, in a browser and in memory. */
+
+import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
+import { loadStoredChain } from '../../core/nodes/verified-answers.js'
 import { NothingSavedError } from '../../messaging/store/message-store.js'
 import { streamBackupPartsOf } from '../../store/backup.js'
 import { type BackupPart, encodeVerifiedBackup } from '../../store/backup-content.js'
@@ -12,6 +15,10 @@ export async function* streamBackupParts(
   storage: HomeStorage,
 ): AsyncGenerator<BackupPart, void, undefined> {
   storage.checkIntegrity?.()
+  // Manifests are not sealed, so only their signatures reveal damage, with which a restored home could never connect.
+  const [genesis] = await storage.memory.loadManifests()
+  if (genesis)
+    await loadStoredChain(storage.memory, genesis.manifest.federationId, portableSignatures)
   for (const { name, publicKey } of await storage.keys.list()) {
     await migrateReadMarks(storage, name, await storage.messages(name, publicKey)).catch(
       ignoreDiskFull,
