@@ -148,10 +148,12 @@ function* checkFile(
         ? isFileError(error) || error instanceof SyntaxError
         : codes.every((code) => damageCodes.test(code))
     if (!isDamage) throw error
-    const detail = file.endsWith('.sqlite')
-      ? (error as Error).message.replace(/\.$/, '')
-      : undefined
-    return { file, state: 'damaged', detail }
+    // The errors of the other files give advice of their own, which would contradict the remedy.
+    if (read !== undefined) return { file, state: 'damaged' }
+    const reason = (error as Error).message
+      .replace(`${path} is damaged: `, '')
+      .replace(`${path}: `, '')
+    return { file, state: 'damaged', detail: reason.replace(path, 'it').replace(/\.$/, '') }
   }
 }
 
