@@ -31,6 +31,8 @@ import { defaultSettings, type NodeSettings } from './settings.js'
 import { type RunningNode, startNode } from './start-node.js'
 
 export type { CarrierConfiguration } from '../client/mixnet/open-carrier.js'
+export type { FilesStatus } from './damage/file-watch.js'
+export type { BackupRecord } from './damage/records.js'
 export type { LogLevel } from './log-levels.js'
 export type { NodeSettings } from './settings.js'
 export type { NodeStatus } from './status/status.js'

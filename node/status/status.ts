@@ -122,6 +122,7 @@ export interface NodeStatus {
   readonly warnings: readonly string[]
   /** The result of the checks of the data directory. */
   readonly files: FilesStatus
+  /** The outcome of the last backup. */
   readonly backup: BackupRecord
   /** The current mixnet address. Empty until the node has connected to the mixnet. */
   readonly mixnetAddress: string
