@@ -1,6 +1,6 @@
 /**
- * The last release (f24a687, version 0.2.0) runs beside the current build, as it does in every federation while operators
- * and users upgrade.
+ * Versions 0.3.0 (cc07c4f) and 0.2.0 (f24a687) each run beside the current build, as they do in a federation while
+ * operators and users upgrade.
  */
 import { join } from 'node:path'
 import { chromium } from 'playwright-core'
@@ -25,8 +25,6 @@ import { shareHomes } from './shared-home.js'
 import { checkStatusBesideOlderMembers } from './status-beside-older.js'
 import { untilReceived } from './texts.js'
 
-const earlier = await earlierVersion('f24a687')
-
 /**
  * Serves the chat page of a version with that version's server.
  * @returns Its URL.
@@ -39,7 +37,7 @@ async function servePage(t: Test, version: Version, configuration: siteFiles.Sit
   return site.url
 }
 
-t.test('a federation upgrades from f24a687', async (t) => {
+async function upgradeFederation(t: Test, earlier: Version): Promise<void> {
   // The test opens this data directory four times, so its passphrase is made cheap to check.
   const home = {
     home: join(t.testdir(), 'home'),
@@ -96,51 +94,56 @@ t.test('a federation upgrades from f24a687', async (t) => {
   await t.test('the upgraded members suspend a name and lift the suspension', (t) =>
     suspendAcrossVersions(t, federation, earlier),
   )
-})
+}
 
-t.test(
-  'the chat pages of both versions work together on a local mixnet',
-  { skip: noBrowser },
-  async (t) => {
-    const { node, apiUrl, close } = await startLocalFederation(1)
-    t.teardown(close)
-    const configuration = { invite: node.invite, mixnet: { kind: 'local', apiUrl } } as const
-    const browser = await chromium.launch(chromiumLaunchOptions())
-    t.teardown(() => browser.close())
-    const start = async (version: Version, name: string) => {
-      const url = await servePage(t, version, configuration)
-      const client = await version.library.openRookery({
-        ...configuration,
-        memory: true,
-        timeoutMs: 240_000,
-      })
-      t.teardown(() => client.close())
-      await client.register(name)
-      return { url, client, page: await ChatUser.open(browser, url) }
-    }
-    const [old, current] = await Promise.all([start(earlier, 'ben'), start(currentVersion, 'dan')])
-    await chatAcrossVersions(t, { earlier: old, current })
-
-    await t.test('a page is downgraded and upgraded again', async (t) => {
-      const urls = { earlier: old.url, current: current.url }
-      const petra = await downgradePage(t, browser, urls, current.page, {
-        name: 'petra',
-        chat: 'paul',
-      })
-      const paul = old.page
-      await paul.open('petra')
-      await paul.hears('downgraded')
-      await paul.hears('upgraded')
-      await paul.write('welcome back')
-      await petra.hears('welcome back')
+async function chatBetweenPages(t: Test, earlier: Version): Promise<void> {
+  const { node, apiUrl, close } = await startLocalFederation(1)
+  t.teardown(close)
+  const configuration = { invite: node.invite, mixnet: { kind: 'local', apiUrl } } as const
+  const browser = await chromium.launch(chromiumLaunchOptions())
+  t.teardown(() => browser.close())
+  const start = async (version: Version, name: string) => {
+    const url = await servePage(t, version, configuration)
+    const client = await version.library.openRookery({
+      ...configuration,
+      memory: true,
+      timeoutMs: 240_000,
     })
-  },
-)
+    t.teardown(() => client.close())
+    await client.register(name)
+    return { url, client, page: await ChatUser.open(browser, url) }
+  }
+  const [old, current] = await Promise.all([start(earlier, 'ben'), start(currentVersion, 'dan')])
+  await chatAcrossVersions(t, { earlier: old, current })
 
-t.test('a client of f24a687 needs an invitation, and can use one', async (t) => {
-  const { invited, existing } = await requireInvitations(t, earlier)
-  await t.rejects(existing.register('second-name'), { message: /invitation/ })
-  t.equal((await invited.register('eve')).changed, true)
-})
+  await t.test('a page is downgraded and upgraded again', async (t) => {
+    const urls = { earlier: old.url, current: current.url }
+    const petra = await downgradePage(t, browser, urls, current.page, {
+      name: 'petra',
+      chat: 'paul',
+    })
+    const paul = old.page
+    await paul.open('petra')
+    await paul.hears('downgraded')
+    await paul.hears('upgraded')
+    await paul.write('welcome back')
+    await petra.hears('welcome back')
+  })
+}
 
-t.test('f24a687 and the current build share a data directory', (t) => shareHomes(t, earlier))
+for (const earlier of await Promise.all([earlierVersion('cc07c4f'), earlierVersion('f24a687')])) {
+  const { commit } = earlier
+  t.test(`a federation upgrades from ${commit}`, (t) => upgradeFederation(t, earlier))
+
+  t.test(`the page of ${commit} chats with the current one`, { skip: noBrowser }, (t) =>
+    chatBetweenPages(t, earlier),
+  )
+
+  t.test(`a client of ${commit} needs an invitation, and can use one`, async (t) => {
+    const { invited, existing } = await requireInvitations(t, earlier)
+    await t.rejects(existing.register('second-name'), { message: /invitation/ })
+    t.equal((await invited.register('eve')).changed, true)
+  })
+
+  t.test(`${commit} and the current build share a data directory`, (t) => shareHomes(t, earlier))
+}

@@ -6,7 +6,7 @@ import t from 'tap'
 import { runProgram } from '../support/run-program.js'
 import { checkHelp, releasedCommands } from './released-commands.js'
 
-t.test('rookery-cluster has the commands and options of f24a687', async (t) => {
+t.test('rookery-cluster has the commands and options of cc07c4f', async (t) => {
   const commands = releasedCommands('tools/cluster/main.js')
   t.equal(commands.length, 31, 'the list is complete')
   for (const command of commands) {

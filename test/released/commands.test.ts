@@ -18,18 +18,18 @@ async function clientHelp(args: readonly string[]) {
   }
 }
 
-t.test('rookery has the commands and options of f24a687', async (t) => {
+t.test('rookery has the commands and options of cc07c4f', async (t) => {
   const commands = releasedCommands('client/cli/main.js')
-  t.equal(commands.length, 80, 'the list is complete')
+  t.equal(commands.length, 89, 'the list is complete')
   for (const command of commands) {
     const { exitCode, help } = await clientHelp(command.args)
     checkHelp(t, command, exitCode, help)
   }
 })
 
-t.test('rookery-node has the commands and options of f24a687', async (t) => {
+t.test('rookery-node has the commands and options of cc07c4f', async (t) => {
   const commands = releasedCommands('node/main.js')
-  t.equal(commands.length, 21, 'the list is complete')
+  t.equal(commands.length, 24, 'the list is complete')
   for (const command of commands) {
     const { exitCode, stdout } = await runNodeCommand(currentVersion, [...command.args, '--help'])
     checkHelp(t, command, exitCode, stdout)

@@ -51,11 +51,11 @@ export async function changePolicyAcrossVersions(
     exitCode: 0,
     stderr: /2 of 3 approvals/,
   })
-  // The notice of the second member carries the approval of the older one, which has sent none.
+  // The notice of the second member carries the approval of the older one, which may have sent none.
   let open: readonly ProposalSummary[] = []
   await until(async () => {
     open = JSON.parse((await run(currentVersion, third, 'proposals', '--json')).stdout).proposals
-    return open.length > 0
+    return open.some(({ approvedBy }) => approvedBy.length > 1)
   })
   t.equal(open[0]?.approvedBy.length, 2)
   matches(t, await run(currentVersion, third, 'approve', open[0]?.id ?? ''), { exitCode: 0 })

@@ -11,6 +11,8 @@ import { repositoryFile } from '../support/vectors.js'
 export { importFrom }
 
 export interface Version {
+  /** Undefined for the current build. */
+  readonly commit?: ReleasedCommit
   /** The folder of its package, which contains `dist`. */
   readonly folder: string
   /** The result of `import 'rookery'`. It has the current types, although an older version may offer less. */
@@ -21,5 +23,5 @@ export const currentVersion: Version = { folder: fileURLToPath(repositoryFile('.
 
 export async function earlierVersion(commit: ReleasedCommit): Promise<Version> {
   const folder = await installRelease(commit)
-  return { folder, library: await importFrom({ folder }, 'client/library/index.js') }
+  return { commit, folder, library: await importFrom({ folder }, 'client/library/index.js') }
 }

@@ -1,6 +1,6 @@
 /**
  * Everything that programs could import from released versions still exists: exported names, their members, and the options
- * of functions. test/fixtures/imports-f24a687.txt has a line for each, and includes all that earlier versions offered.
+ * of functions. test/fixtures/imports-cc07c4f.txt has a line for each, and includes all that earlier versions offered.
  */
 import { readFileSync } from 'node:fs'
 import t from 'tap'
@@ -29,7 +29,7 @@ function offered(): ReadonlySet<string> {
         .getCallSignatures()) {
         for (const parameter of signature.getParameters()) {
           const options = checker.getTypeOfSymbolAtLocation(parameter, source).getProperties()
-          for (const option of options.filter(isOurs)) found.add(`${name}(${option.name})`)
+          for (const option of options.filter(isOurs)) found.add(`${name}(${nameOf(option)})`)
         }
       }
     }
@@ -37,11 +37,11 @@ function offered(): ReadonlySet<string> {
   return found
 }
 
-t.test('everything that f24a687 exported can still be imported', async (t) => {
-  const list = readFileSync(repositoryFile('test/fixtures/imports-f24a687.txt'), 'utf8')
+t.test('everything that cc07c4f exported can still be imported', async (t) => {
+  const list = readFileSync(repositoryFile('test/fixtures/imports-cc07c4f.txt'), 'utf8')
   const before = list.trim().split('\n')
   const now = offered()
-  t.equal(before.length, 1_566, 'the list is complete')
+  t.equal(before.length, 3_037, 'the list is complete')
   t.strictSame(
     before.filter((one) => !now.has(one)),
     [],

@@ -1,5 +1,5 @@
 /**
- * Compares `--help` with the commands and options of the last release. test/fixtures/commands-f24a687.txt has a line for
+ * Compares `--help` with the commands and options of the last release. test/fixtures/commands-cc07c4f.txt has a line for
  * each, and includes all that earlier versions offered.
  */
 import { readFileSync } from 'node:fs'
@@ -17,7 +17,7 @@ export interface ReleasedCommand {
  * @param program The first word of its lines in the list, such as `node/main.js`.
  */
 export function releasedCommands(program: string): ReleasedCommand[] {
-  const list = readFileSync(repositoryFile('test/fixtures/commands-f24a687.txt'), 'utf8')
+  const list = readFileSync(repositoryFile('test/fixtures/commands-cc07c4f.txt'), 'utf8')
   const commands = new Map<string, string[]>()
   for (const line of list.split('\n').filter((one) => one.startsWith(`${program} `))) {
     const [command = '', option] = line.split(/ (?=--)/)

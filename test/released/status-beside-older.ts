@@ -16,17 +16,23 @@ export async function checkStatusBesideOlderMembers(
   earlier: Version,
 ): Promise<void> {
   const [first] = federation.nodes
+  // Members of f24a687 do not announce whether they can vote, and sign no checkpoints.
+  const areSilent = earlier.commit === 'f24a687'
   let status: Partial<NodeStatus> | undefined
   await until(async () => {
     status = await fetchNodeStatus(first.directory)
-    return status?.membersVoting === 2 && status.peers?.every((peer) => peer.connected) === true
+    return (
+      status?.membersVoting === (areSilent ? 2 : 4) &&
+      status.peers?.every((peer) => peer.connected) === true
+    )
   })
-  matches(t, status, {
+  const besideSilent = {
     quorumCanVote: 'unknown',
     peers: [{ voting: 'yes' }, { voting: 'unknown' }, { voting: 'unknown' }],
     checkpoint: { state: 'inactive', ageSeconds: null, note: /upgraded: 2 of 4, and 3 are needed/ },
-    warnings: [],
-  })
+  }
+  const allVoting = { quorumCanVote: 'yes', peers: Array(3).fill({ voting: 'yes' }) }
+  matches(t, status, { ...(areSilent ? besideSilent : allVoting), warnings: [] })
 
   const inviteOfFirst = async () => {
     const printed = await runInProcess(['invite', '--json', '--data', first.directory])

@@ -20,6 +20,7 @@ import { repositoryFile } from '../support/vectors.js'
 import { ChatUser } from '../web/chat-user.js'
 import {
   longChat,
+  newerVersions,
   type StoredData,
   type StoredVersion,
   storedVersions,
@@ -112,7 +113,7 @@ async function checkHomes(t: Test, version: StoredVersion, data: StoredData, api
     ])
     t.equal(exitCode, 0, 'a nymCHAT account logs in', { stderr })
   }
-  if (version === 'f24a687') {
+  if (newerVersions.includes(version)) {
     const poll = await bob.polls.open(data.text('poll.txt'))
     t.equal(poll.question, 'Where do we meet?')
     t.strictSame(poll.choices, ['Lake', 'Wood'])
@@ -123,7 +124,7 @@ async function checkHomes(t: Test, version: StoredVersion, data: StoredData, api
 }
 
 async function checkPages(t: Test, version: StoredVersion, data: StoredData, url: string) {
-  const isNewer = version === 'f24a687'
+  const isNewer = newerVersions.includes(version)
   const browser = await chromium.launch(chromiumLaunchOptions())
   t.teardown(() => browser.close())
   const open = async (name: string, locale: string) => {
@@ -131,7 +132,7 @@ async function checkPages(t: Test, version: StoredVersion, data: StoredData, url
     await fillStorage(context, url, readPageStorage(data.path(`page-${name}.json.gz`)))
     return ChatUser.open(context, url)
   }
-  // In f24a687, paula has chosen English. Her page would be German if that setting were lost.
+  // In the newer archives, paula has chosen English. Her page would be German if that setting were lost.
   const [paula, karl] = await Promise.all([
     open('paula', isNewer ? 'de' : 'en'),
     open('karl', 'en'),

@@ -9,7 +9,7 @@ import { openRookery, type Rookery, restoreHome } from '../../client/library/ind
 import { readDecidedRegistrations } from '../../tools/chaos/decided.js'
 import { currentVersion } from './earlier-version.js'
 import { runNodeCommand } from './node-command.js'
-import { type StoredData, storedVersions, unpack } from './stored-data.js'
+import { newerVersions, type StoredData, storedVersions, unpack } from './stored-data.js'
 import { textsIn } from './texts.js'
 
 const cheapScrypt = { costLog2: 4, blockSize: 8, parallelism: 1 }
@@ -22,6 +22,7 @@ const backedUpChats = {
   cc96a1a: { '@bob': ['Hello Bob, grüße ✓', 'Hello Alice'], Walks: ['To the lake?'] },
   '2cf1d87': { '@bob': ['Hello Bob, grüße ✓', 'Hello Alice.'], Lake: ['To the lake?'] },
   f24a687: { '@bob': ['Hello Bob, grüße ✓', 'Hello Alice.', 'The list'], Lake: ['To the lake?'] },
+  cc07c4f: { '@bob': ['Hello Bob, grüße ✓', 'Hello Alice.', 'The list'], Lake: ['To the lake?'] },
 }
 
 async function openOffline(t: Test, data: StoredData, home: string, name: string) {
@@ -73,7 +74,7 @@ for (const version of storedVersions) {
       const alice = await openOffline(t, data, 'home-alice', 'alice')
       const direct = [...chats['@bob'], 'This one waits for you.']
       t.strictSame(await chatsOf(alice), { ...chats, '@bob': direct })
-      if (version === 'f24a687') await checkNewerContent(t, data, alice)
+      if (newerVersions.includes(version)) await checkNewerContent(t, data, alice)
     })
 
     await t.test('restores the backup of a data directory', async (t) => {

@@ -7,8 +7,11 @@ import type { Test } from 'tap'
 import { temporaryFolder } from '../client/local-federation.js'
 import { repositoryFile } from '../support/vectors.js'
 
-export const storedVersions = ['cc96a1a', '2cf1d87', 'f24a687'] as const
+export const storedVersions = ['cc96a1a', '2cf1d87', 'f24a687', 'cc07c4f'] as const
 export type StoredVersion = (typeof storedVersions)[number]
+
+/** The versions whose archives also have files, profiles, polls and a search index. */
+export const newerVersions: readonly StoredVersion[] = ['f24a687', 'cc07c4f']
 
 export interface StoredData {
   /** Returns the path of a file or folder of the archive. */

@@ -1,5 +1,5 @@
 /**
- * The page's storage code reads what the chat page of f24a687 has stored in Chromium. test/fixtures/make-pages.ts wrote that
+ * The page's storage code reads what the chat page of a release has stored in Chromium. test/fixtures/make-pages.ts wrote that
  * data. It is loaded into fake-indexeddb here; stored-data.slow.test.ts opens it in a real browser.
  */
 import { text } from 'node:stream/consumers'
@@ -20,7 +20,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { readDatabases, readPageStorage, writeDatabases } from '../support/page-storage.js'
 import { useFakeBrowser } from './fake-browser.js'
-import { longChat, type StoredData, unpack } from './stored-data.js'
+import { longChat, newerVersions, type StoredData, unpack } from './stored-data.js'
 import { textsIn } from './texts.js'
 
 /**
@@ -87,58 +87,61 @@ async function checkSharedChats(t: Test, rookery: Rookery, contact: string): Pro
   t.strictSame(await textsIn(rookery, groups[0]?.key ?? ''), ['Who has the keys?', 'I have them.'])
 }
 
-t.test('reads browser storage without a passphrase', async (t) => {
-  const home = await loadBrowser(t, unpack(t, 'f24a687'), 'paula')
-  const storedIndex = await searchIndexRows()
-  t.equal(await isPassphraseProtected(home), false)
-  const { rookery, notes } = await openOffline(t, home)
-  t.equal(rookery.name, 'paula')
-  await checkSharedChats(t, rookery, 'karl')
-  const [, answer] = await rookery.history('@karl')
-  t.strictSame(answer?.reactions, [{ name: 'paula', emoji: '👍' }], 'a reaction')
-  const longHistory = await textsIn(rookery, '@carol')
-  t.strictSame(longHistory.toSorted(), longChat('f24a687'))
-  t.strictSame(await textsIn(rookery, '@dave'), ['You do not know me.'])
+for (const version of newerVersions) {
+  t.test(`reads browser storage of ${version} without a passphrase`, async (t) => {
+    const home = await loadBrowser(t, unpack(t, version), 'paula')
+    const storedIndex = await searchIndexRows()
+    t.equal(await isPassphraseProtected(home), false)
+    const { rookery, notes } = await openOffline(t, home)
+    t.equal(rookery.name, 'paula')
+    await checkSharedChats(t, rookery, 'karl')
+    const [, answer] = await rookery.history('@karl')
+    t.strictSame(answer?.reactions, [{ name: 'paula', emoji: '👍' }], 'a reaction')
+    const longHistory = await textsIn(rookery, '@carol')
+    t.strictSame(longHistory.toSorted(), longChat(version))
+    t.strictSame(await textsIn(rookery, '@dave'), ['You do not know me.'])
 
-  const contacts = (await rookery.contacts.list()).map(({ name, state }) => `${name}: ${state}`)
-  t.strictSame(contacts.sort(), ['carol: known', 'dave: known', 'karl: known'])
-  const pinned = (await rookery.conversations()).filter(({ isPinned }) => isPinned)
-  t.strictSame(
-    pinned.map(({ title }) => title),
-    ['Lake house'],
-  )
-  t.equal(new Draft(notes, '@karl').text.value, 'Half a thought')
-  t.strictSame(await loadPageValue('settings'), {
-    notifications: 'off',
-    isDirect: false,
-    language: 'en',
+    const contacts = (await rookery.contacts.list()).map(({ name, state }) => `${name}: ${state}`)
+    t.strictSame(contacts.sort(), ['carol: known', 'dave: known', 'karl: known'])
+    const pinned = (await rookery.conversations()).filter(({ isPinned }) => isPinned)
+    t.strictSame(
+      pinned.map(({ title }) => title),
+      ['Lake house'],
+    )
+    t.equal(new Draft(notes, '@karl').text.value, 'Half a thought')
+    t.strictSame(await loadPageValue('settings'), {
+      notifications: 'off',
+      isDirect: false,
+      language: 'en',
+    })
+
+    t.ok(storedIndex.length > 0, 'the browser has a search index')
+    t.strictSame(await indexedTexts(rookery, '@carol'), longHistory)
+    const rebuiltIndex = await searchIndexRows()
+    // `t.strictNotSame` would spend many seconds on a diff that it never shows.
+    t.equal(
+      !isDeepStrictEqual(rebuiltIndex, storedIndex),
+      version === 'f24a687',
+      'only an index without file names is rebuilt',
+    )
+    t.strictSame(await indexedTexts(rookery, '@carol'), longHistory)
+    // A block that cannot be read is rebuilt silently, and would then be encrypted with a new nonce.
+    t.strictSame(await searchIndexRows(), rebuiltIndex, 'it is rebuilt only once')
+    const { texts } = await rookery.texts('@karl')
+    t.strictSame(
+      texts.flatMap(({ fileName }) => fileName ?? []),
+      ['notes.txt'],
+    )
   })
 
-  t.ok(storedIndex.length > 0, 'the browser has a search index')
-  t.strictSame(await indexedTexts(rookery, '@carol'), longHistory)
-  const rebuiltIndex = await searchIndexRows()
-  // `t.strictNotSame` would spend many seconds on a diff that it never shows.
-  t.notOk(
-    isDeepStrictEqual(rebuiltIndex, storedIndex),
-    'the stored index had no file names, and was rebuilt',
-  )
-  t.strictSame(await indexedTexts(rookery, '@carol'), longHistory)
-  // A block that cannot be read is rebuilt silently, and would then be encrypted with a new nonce.
-  t.strictSame(await searchIndexRows(), rebuiltIndex, 'it is rebuilt only once')
-  const { texts } = await rookery.texts('@karl')
-  t.strictSame(
-    texts.flatMap(({ fileName }) => fileName ?? []),
-    ['notes.txt'],
-  )
-})
-
-t.test('reads browser storage with a passphrase', async (t) => {
-  const data = unpack(t, 'f24a687')
-  const home = await loadBrowser(t, data, 'karl')
-  t.equal(await isPassphraseProtected(home), true)
-  const { rookery } = await openOffline(t, home, data.text('pass.txt'))
-  t.equal(rookery.name, 'karl')
-  await checkSharedChats(t, rookery, 'paula')
-  t.equal((await rookery.profiles.own()).displayName, 'Karl Lake')
-  t.strictSame(await indexedTexts(rookery, '@paula'), await textsIn(rookery, '@paula'))
-})
+  t.test(`reads browser storage of ${version} with a passphrase`, async (t) => {
+    const data = unpack(t, version)
+    const home = await loadBrowser(t, data, 'karl')
+    t.equal(await isPassphraseProtected(home), true)
+    const { rookery } = await openOffline(t, home, data.text('pass.txt'))
+    t.equal(rookery.name, 'karl')
+    await checkSharedChats(t, rookery, 'paula')
+    t.equal((await rookery.profiles.own()).displayName, 'Karl Lake')
+    t.strictSame(await indexedTexts(rookery, '@paula'), await textsIn(rookery, '@paula'))
+  })
+}

@@ -7,7 +7,7 @@ import process from 'node:process'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 
-export type ReleasedCommit = '2cf1d87' | 'f24a687'
+export type ReleasedCommit = '2cf1d87' | 'f24a687' | 'cc07c4f'
 
 /**
  * Imports a module from an installed version.
