@@ -1,4 +1,5 @@
 /** Tests that running nodes make checkpoints, and prove their answers against them. */
+import { setTimeout as pause } from 'node:timers/promises'
 import t from 'tap'
 import type { RunningNode } from '../../node/start-node.js'
 import { openNameStore } from '../../node/store/store.js'
@@ -93,7 +94,11 @@ t.test(
     const { a, b, c, d } = await startFourMembers(t, settings)
     let isRunning = true
     const load = async (node: RunningNode, label: string) => {
-      for (let i = 0; isRunning; i++) await register(node, `${label}${i}`)
+      for (let i = 0; isRunning; i++) {
+        await register(node, `${label}${i}`)
+        // The simulated clock hardly advances in a process that is never idle.
+        await pause(20)
+      }
     }
     const loads = [load(a, 'ann'), load(b, 'ben'), load(c, 'cat')]
     const first = await provenAnswer(d, 'nobody')

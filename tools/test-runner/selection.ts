@@ -37,9 +37,14 @@ function isSlow(file: string): boolean {
   return /\.(slow|long)\.test\.js$/.test(file)
 }
 
-/** Whether a file gets its own process, with real timers. A fast file asks for one if it depends on the state of a fresh process. */
+/** Whether a file gets its own process. A fast file asks for one if it depends on the state of a fresh process. */
 export function needsOwnProcess(file: string): boolean {
   return /\.(slow|isolated)\.test\.js$/.test(file)
+}
+
+/** Whether a file's timers run on the simulated clock. Slow files mostly wait for other programs, which it cannot see. */
+export function usesIdleClock(file: string): boolean {
+  return !file.endsWith('.slow.test.js')
 }
 
 /**

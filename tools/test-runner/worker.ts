@@ -10,7 +10,7 @@ import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { type FileReport, failureSkipAndFigureLines } from './results.js'
 import { root } from './root.js'
-import { needsOwnProcess, usesNativeSignatures } from './selection.js'
+import { usesIdleClock, usesNativeSignatures } from './selection.js'
 
 const t = await importTapWithoutAsyncHooks()
 
@@ -51,7 +51,7 @@ process.once('exit', () => {
 async function runFile(file: string): Promise<void> {
   const before = { ...t.counts }
   const cpuMsBefore = cpuMsIncludingChildren()
-  if (!needsOwnProcess(file)) (await import('./idle-clock.js')).installIdleClock()
+  if (usesIdleClock(file)) (await import('./idle-clock.js')).installIdleClock()
   if (usesNativeSignatures(file)) teardowns.push(await useNativeSignatures())
   await import(pathToFileURL(resolve(root, 'dist/test', file)).href)
   while (!t.idle) await new Promise((done) => t.once('idle', done))
