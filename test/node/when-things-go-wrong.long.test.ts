@@ -1,7 +1,7 @@
 /**
  * Follows the procedures of docs/when-things-go-wrong.md. Other files cover the rest of that page: backup.slow.test.ts
- * a member that is restored, move.test.ts and move-network.slow.test.ts a dead gateway, quorum-status.test.ts the return
- * of an original data directory, recovery.long.test.ts a lost quorum, and test/cluster/overlay-drivers.test.ts members behind
+ * a member that is restored, move.long.test.ts and move-network.slow.test.ts a dead gateway, quorum-status.test.ts the return
+ * of an original data directory, recovery.long.test.ts a lost quorum, and test/cluster/overlay-drivers.long.test.ts members behind
  * NAT.
  */
 import t from 'tap'

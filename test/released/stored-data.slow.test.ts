@@ -1,6 +1,6 @@
 /**
  * The clusters that released versions have stored start with the current build, and their users continue to chat, from
- * data on disk and in a browser. stored-data.test.ts and stored-pages.test.ts check everything that needs no network.
+ * data on disk and in a browser. stored-data.long.test.ts and stored-pages.test.ts check everything that needs no network.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
