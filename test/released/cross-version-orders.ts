@@ -51,7 +51,12 @@ export async function suspendAcrossVersions(
   matches(t, await olive.lookup('mallory'), { status: 'held' }, 'the older client finds the name')
   mallory = await federation.open(earlier, home)
   const refused = (await mallory.login()).find(({ state }) => state === 'refused')
-  matches(t, refused, { reason: /have suspended 'mallory' \(reason: spam\)/ }, 'it shows why')
+  // f24a687 does not know suspensions, and shows the node's text.
+  const reason =
+    earlier.commit === 'f24a687'
+      ? /have suspended 'mallory' \(reason: spam\)/
+      : /have suspended your name 'mallory'/
+  matches(t, refused, { reason }, 'it shows why')
   await mallory.close()
 
   await issueOrder(0, 'lift', 'mallory')

@@ -1,6 +1,6 @@
 /**
  * Tests clients and nodes of 2cf1d87, the oldest version that the current build still works with, and the fallbacks for
- * features that it lacks. both-versions.slow.test.ts has the full scenario, with the last release.
+ * features that it lacks. both-versions.ts has the full scenario, with later releases.
  */
 import { join } from 'node:path'
 import t from 'tap'

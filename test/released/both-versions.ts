@@ -1,10 +1,7 @@
-/**
- * Versions 0.3.0 (cc07c4f) and 0.2.0 (f24a687) each run beside the current build, as they do in a federation while
- * operators and users upgrade.
- */
+/** Runs a release beside the current build, as in every federation while operators and users upgrade. */
 import { join } from 'node:path'
 import { chromium } from 'playwright-core'
-import t, { type Test } from 'tap'
+import type { Test } from 'tap'
 import type * as siteServer from '../../client/web/serve-site.js'
 import type * as siteFiles from '../../client/web/site-files.js'
 import { startLocalFederation } from '../client/local-federation.js'
@@ -17,7 +14,7 @@ import { changePolicyAcrossVersions } from './cross-version-membership.js'
 import { suspendAcrossVersions } from './cross-version-orders.js'
 import { voteAcross, voteAfterUpgrade } from './cross-version-polls.js'
 import { downgradeHome, downgradeNode, downgradePage } from './downgrade.js'
-import { currentVersion, earlierVersion, importFrom, type Version } from './earlier-version.js'
+import { currentVersion, importFrom, type Version } from './earlier-version.js'
 import { requireInvitations } from './invitation-only.js'
 import { startFederation } from './mixed-federation.js'
 import { replaceNodes } from './replace-nodes.js'
@@ -131,7 +128,7 @@ async function chatBetweenPages(t: Test, earlier: Version): Promise<void> {
   })
 }
 
-for (const earlier of await Promise.all([earlierVersion('cc07c4f'), earlierVersion('f24a687')])) {
+export function testBothVersions(t: Test, earlier: Version): void {
   const { commit } = earlier
   t.test(`a federation upgrades from ${commit}`, (t) => upgradeFederation(t, earlier))
 
