@@ -35,6 +35,7 @@ import type { CommandContext } from './command-context.js'
 import { mergeMixnetConfiguration, savedMixnetConfigOf } from './mixnet.js'
 import { createInviteErrors, recordErrorForProblemReport } from './open-home.js'
 import { createNoticePrinter, type NoticePrinter } from './standing-notices.js'
+import { askingForWords } from './typed-words.js'
 
 export interface HomeCallsOptions {
   /** The user's name to act as. If undefined, the home must have exactly one name. */
@@ -64,8 +65,11 @@ export interface HomeCallsOptions {
 export async function withHomeCalls<T>(
   context: CommandContext,
   needs: HomeCallsOptions,
-  work: (calls: HomeCalls) => Promise<T>,
+  command: (calls: HomeCalls) => Promise<T>,
 ): Promise<T> {
+  // A long-running command uses the terminal itself.
+  const work = (calls: HomeCalls) =>
+    command(needs.staysAs === undefined ? withWordsOnDemand(context, calls) : calls)
   // Refuse an invalid name before connecting.
   const as = needs.as === undefined ? undefined : normalizeName(needs.as)
   const asked = { ...needs, as }
@@ -85,6 +89,30 @@ export async function withHomeCalls<T>(
     )
   } finally {
     context.feedback.done()
+  }
+}
+
+/** The requests that need the owner key, and keep it. `paper-key.ts` handles those that replace it. */
+const ownerMethods: readonly Method[] = [
+  'register',
+  'retire',
+  'devices.add',
+  'devices.remove',
+  'homeNodes.add',
+  'homeNodes.remove',
+  'homeNodes.move',
+  'federationRecovery.repeatChanges',
+]
+
+/** Returns calls that ask the user for the 24 words, once per command, if the home lacks the owner key. */
+function withWordsOnDemand(context: CommandContext, calls: HomeCalls): HomeCalls {
+  const sheets: string[] = []
+  return {
+    ...calls,
+    ask(method, params) {
+      if (!ownerMethods.includes(method)) return calls.ask(method, params)
+      return askingForWords(context, sheets, (words) => calls.ask(method, { ...params, ...words }))
+    },
   }
 }
 

@@ -25,6 +25,7 @@ import { defineDevicesCommand } from './messaging/devices-definitions.js'
 import { defineGroupCommand } from './messaging/groups-definitions.js'
 import { defineHomeNodesCommand } from './messaging/home-nodes-definitions.js'
 import { defineProfileCommand } from './messaging/profile-definitions.js'
+import { paperOptions } from './paper-options.js'
 import { definePollAndPassCommands } from './polls/polls-definitions.js'
 import {
   defineWaitOption,
@@ -286,6 +287,12 @@ function defineRecoveryCommands(y: GlobalArgv, { running, run }: DefinitionConte
       'show the 24 recovery words of a name',
       (c) =>
         withOwnNameArgument(c)
+          .option(
+            'paper',
+            booleanFlagOption(
+              'create new words that no device stores, so that a thief cannot take the name',
+            ),
+          )
           .option('print', booleanFlagOption('print them even if the output is not a terminal'))
           .epilogue(
             'Write them on paper and keep them safe: anybody who has them can take over the name.',
@@ -298,11 +305,12 @@ function defineRecoveryCommands(y: GlobalArgv, { running, run }: DefinitionConte
       (c) =>
         c
           .positional('name', { type: 'string', describe: 'name to recover' })
+          .options(paperOptions)
           .example('$0 recover alice', 'asks for the words')
           .epilogue(
             'Without a terminal, the words are read from stdin. The name gets a new owner key, and with it new words.',
           ),
-      (o) => run(load().then((m) => m.recoverNameFromPhrase(running(o), o.name))),
+      (o) => run(load().then((m) => m.recoverNameFromPhrase(running(o), o.name, o))),
     )
 }
 

@@ -7,7 +7,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { ClientError, formatInvite, newestManifestOf, normalizeName } from '../library/helpers.js'
 import { defaultHome } from '../library/home.js'
-import type { FederationRecoveryStatus } from '../library/index.js'
+import type { FederationRecoveryStatus, OwnerKeyLocation } from '../library/index.js'
 import { presenceToJson } from '../rpc/answers/node-data.js'
 import { exclusiveAccessError, runLocallyOrRemotely } from '../rpc/connection/locked-home.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
@@ -28,6 +28,8 @@ import {
 } from './inviter.js'
 import { siteTimeoutMsMax } from './limits.js'
 import { withConnectedClient } from './open-home.js'
+import { paperConfirmedText, rotateOwnerKey } from './paper-key.js'
+import type { PaperOptions } from './paper-options.js'
 import { printLookupResult } from './print-lookup.js'
 import { publicNameNotice } from './public-name-notice.js'
 import { type LookupCommandOptions, lookUpAndSaveProof, proofTargetOf } from './save-proof.js'
@@ -132,6 +134,15 @@ async function fetchInviteFromSite(
 
 type NameAction = 'register' | 'rotate' | 'retire'
 
+interface NameActionOptions extends PaperOptions {
+  readonly invitation?: string | undefined
+}
+
+const paperRemarks: Readonly<Partial<Record<OwnerKeyLocation, string>>> = {
+  paper: ' (on paper only)',
+  pending: ' (a change is not confirmed: keep all sheets, and repeat the command)',
+}
+
 const doneTexts: Readonly<Record<NameAction, readonly [changed: string, unchanged: string]>> = {
   register: ['Registered.', 'You already have this name.'],
   rotate: ['The owner key was replaced.', 'Nothing to change.'],
@@ -140,19 +151,19 @@ const doneTexts: Readonly<Record<NameAction, readonly [changed: string, unchange
 
 /**
  * Registers, rotates or retires a name, and prints the resulting certificate.
- * @param invitation The invitation code or link, for `register`.
+ * @param options `invitation` is the code or link for `register`. The others are for `rotate`.
  */
 export function runNameAction(
   context: CommandContext,
   action: NameAction,
   nameInput: string,
-  invitation?: string,
+  options: NameActionOptions = {},
 ): Promise<ExitCode> {
   const name = normalizeName(nameInput)
   return withHomeCalls(context, { as: name, isNameless: true }, async (calls) => {
     if (action === 'register') showPublicNameNotice(context)
     const startedMs = performance.now()
-    const done = await requestNameChange(calls, action, name, invitation)
+    const done = await requestNameChange(context, calls, action, name, options)
     const ms = roundToTenth(performance.now() - startedMs)
     const { changed, regained, ...shown } = done
     const regainedField = regained ? { regained } : {}
@@ -160,12 +171,13 @@ export function runNameAction(
     context.print({ ok: true, ...shown, changed, ...regainedField, ms, connectMs }, [
       ...formatCertificateTable(done),
       regained ? 'You have the name again.' : doneTexts[action][changed ? 0 : 1],
+      ...(done.isOnPaper ? [paperConfirmedText] : []),
     ])
     if (action === 'register') {
       // Imported lazily, like all messaging code, so that other commands start faster.
       const { loginAndReportReachability } = await import('./messaging/reachability.js')
       await loginAndReportReachability(context, calls, name)
-      suggestFirstChat(context, name, invitation)
+      suggestFirstChat(context, name, options.invitation)
     }
     return exitCodes.ok
   })
@@ -179,15 +191,21 @@ function suggestFirstChat({ options, feedback }: CommandContext, own: string, li
   feedback.show(`Your link is from '${inviter}'. Say hello: rookery send ${inviter} Hello`)
 }
 
-type NameChangeResult = ResultOf<'rotate'>
+type NameChangeResult = ResultOf<'rotate'> & { readonly isOnPaper?: boolean }
 
 async function requestNameChange(
-  { ask }: HomeCalls,
+  context: CommandContext,
+  calls: HomeCalls,
   action: NameAction,
   name: string,
-  invitation: string | undefined,
+  { invitation, ...options }: NameActionOptions,
 ): Promise<NameChangeResult> {
-  if (action !== 'register') return ask(action, { name })
+  const { ask } = calls
+  if (action === 'retire') return ask(action, { name })
+  if (action === 'rotate') {
+    const { result, isOnPaper } = await rotateOwnerKey(context, calls, name, options)
+    return { ...result, ...(isOnPaper && { isOnPaper }) }
+  }
   // Skip the login, so that the result of the registration is printed before any home node is contacted.
   const { homes, ...registered } = await ask(action, {
     name,
@@ -269,7 +287,10 @@ export function whoAmI(context: CommandContext): Promise<ExitCode> {
         '',
         ...formatLabelValueTable([
           ['name', `${state.name}: ${state.status}`],
-          ['owner key', state.fingerprint ?? 'none'],
+          [
+            'owner key',
+            `${state.fingerprint ?? 'none'}${paperRemarks[state.ownerKeyLocation] ?? ''}`,
+          ],
           ['device key here', state.device ?? 'none'],
         ]),
       ]),

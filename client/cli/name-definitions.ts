@@ -7,6 +7,7 @@ import { UsageError } from '../rpc/failures.js'
 import { withNameArgument } from './command-line.js'
 import type { DefinitionContext } from './definition-context.js'
 import { booleanFlagOption, type GlobalArgv } from './global-options.js'
+import { paperOptions } from './paper-options.js'
 import { publicNameNotice } from './public-name-notice.js'
 import { ownNameOption } from './send-options.js'
 
@@ -95,7 +96,7 @@ function defineRegisterCommand(y: GlobalArgv, { running, run }: DefinitionContex
     ({ name, invitation, ...options }) =>
       run(
         importNameCommands().then((m) =>
-          m.runNameAction(running(options), 'register', name, invitation),
+          m.runNameAction(running(options), 'register', name, { invitation }),
         ),
       ),
   )
@@ -154,11 +155,11 @@ function defineOwnershipCommands(y: GlobalArgv, { running, run }: DefinitionCont
     .command(
       'rotate <name>',
       'replace the owner key of a name',
-      (y) => withNameArgument(y),
+      (y) => withNameArgument(y).options(paperOptions),
       (options) =>
         run(
           importNameCommands().then((m) =>
-            m.runNameAction(running(options), 'rotate', options.name),
+            m.runNameAction(running(options), 'rotate', options.name, options),
           ),
         ),
     )

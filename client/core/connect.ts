@@ -268,6 +268,11 @@ function readInvite(invite: string | FederationInvite): FederationInvite {
   }
 }
 
+/** The options with which the library lends a change of a name keys that are not stored, such as a paper key. */
+export interface CallWithKeys extends CallOptions {
+  readonly keys?: Keys
+}
+
 interface ClientDeps {
   readonly exchange: RequestExchange
   readonly until: (call?: CallOptions) => Deadline
@@ -282,6 +287,8 @@ function createClient(context: Context, { exchange, until, close }: ClientDeps):
   // Changes to one name run one at a time. Two concurrent registrations by the same owner would compete with each
   // other.
   const runExclusive = createKeyedMutex()
+  const contextFor = ({ keys }: CallWithKeys = {}): Context =>
+    keys ? { ...context, keys } : context
   const client: Client = {
     federationId: federation.id,
     get manifests() {
@@ -304,25 +311,30 @@ function createClient(context: Context, { exchange, until, close }: ClientDeps):
     register: async (text, call = {}) => {
       const name = normalizeName(text)
       return runExclusive(name, async () =>
-        (await loadNameChanges()).registerName(context, name, call, until(call)),
+        (await loadNameChanges()).registerName(contextFor(call), name, call, until(call)),
       )
     },
     update: async (text, call) => {
       const name = normalizeName(text)
       return runExclusive(name, async () =>
-        (await loadNameChanges()).updateDevicesAndHomeNodes(context, name, call, until(call)),
+        (await loadNameChanges()).updateDevicesAndHomeNodes(
+          contextFor(call),
+          name,
+          call,
+          until(call),
+        ),
       )
     },
     rotate: async (text, call = {}) => {
       const name = normalizeName(text)
       return runExclusive(name, async () =>
-        (await loadNameChanges()).rotateOwnerKey(context, name, call, until(call)),
+        (await loadNameChanges()).rotateOwnerKey(contextFor(call), name, call, until(call)),
       )
     },
     retire: async (text, call) => {
       const name = normalizeName(text)
       return runExclusive(name, async () =>
-        (await loadNameChanges()).retireName(context, name, until(call)),
+        (await loadNameChanges()).retireName(contextFor(call), name, until(call)),
       )
     },
     inviteFriends: async (name, call = {}) => {

@@ -96,6 +96,8 @@ export interface ClientErrorDetails {
   readonly suspension?: Suspension
   /** The key of a home node that was not removed from the name because it does not respond. */
   readonly silentNode?: Uint8Array
+  /** For `not-owner`: this home knows that the owner key is on paper, so the call needs its `words`. */
+  readonly isOnPaper?: boolean
   /**
    * For `federation-recovery`: a recovery waits to be accepted (`offered`), only an invite can vouch for it
    * (`needs-invite`), or the recovered directory contradicts the name's pinned registration (`conflict`).

@@ -20,7 +20,7 @@ export {
 } from '../core/errors.js'
 export type { ClientEvent } from '../core/events.js'
 export { fingerprintOf } from '../core/fingerprint.js'
-export type { ClaimWishes, ServiceWishes } from '../core/names/change-name.js'
+export type { ClaimWishes, NameChangeResult, ServiceWishes } from '../core/names/change-name.js'
 export type {
   ConfirmedFreshness,
   Freshness,
@@ -97,6 +97,7 @@ export type * from './interface/groups.js'
 export type * from './interface/home-nodes.js'
 export type * from './interface/messages.js'
 export type * from './interface/name-warnings.js'
+export type * from './interface/paper-keys.js'
 export type { CountOptions } from './polls/count-poll-file.js'
 export type * from './polls/passes.js'
 export type * from './polls/polls.js'

@@ -13,17 +13,20 @@ import type { Conversation } from '../messaging/events.js'
 import type { HomeState } from '../messaging/mail/mail.js'
 import type { Messenger } from '../messaging/messenger.js'
 import { historyPageMax } from '../messaging/runtime/limits.js'
+import { ownerKeyLocationOf } from '../store/paper-keys.js'
 import { createContactsApi } from './chats/contacts.js'
 import { createFileApi } from './chats/files.js'
 import { forwardMessage } from './chats/forward.js'
 import { createGroupsApi } from './chats/groups.js'
 import { MessageSender } from './chats/message-sender.js'
 import { createProfilesApi } from './chats/profiles.js'
+import { asOwner } from './devices/as-owner.js'
 import { createDevicesApi } from './devices/devices.js'
 import { createHomeNodeMaintenance } from './home-nodes/home-node-maintenance.js'
 import { createLazyHomeNodesApi } from './home-nodes/lazy-home-nodes.js'
 import { isTemporaryError, waitForHomeNodes } from './home-nodes/wait-for-home-nodes.js'
 import type { IncomingMessage } from './interface/messages.js'
+import type { WordsOptions } from './interface/paper-keys.js'
 import { ActiveName, type ActiveNameDeps } from './messenger/active-name.js'
 import { withMessengerWithin } from './messenger/call-limits.js'
 import { fetchAllWaiting } from './messenger/fetch-all.js'
@@ -88,6 +91,16 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
       storage,
       repairHomeNodes: homeNodeMaintenance.check,
     })
+  const changeName = (
+    action: 'register' | 'rotate' | 'retire',
+    text: string,
+    call: CallOptions & WordsOptions = {},
+  ) =>
+    asOwner(
+      { storage, client: activeName.requireClient(), name: normalizeName(text) },
+      call,
+      (owner) => owner.client[action](owner.name, { timeoutMs, ...call }),
+    )
   const rookery: Rookery = {
     get name() {
       return activeName.name
@@ -126,9 +139,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
       }),
     unsent: async () => (await activeName.getOrOpenMessaging()).pending.untried,
     async register(text, call = {}) {
-      const name = normalizeName(text)
-      const registering = activeName.requireClient().register(name, { timeoutMs, ...call })
-      const { certificate, changed } = await registering
+      const { name, certificate, changed } = await changeName('register', text, call)
       return {
         name,
         changed,
@@ -138,6 +149,19 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
           ? await loginAfterRegistration(rookery, call)
           : [],
       }
+    },
+    rotate: (name, call) => changeName('rotate', name, call),
+    retire: (name, call) => changeName('retire', name, call),
+    async ownerKeyLocation() {
+      activeName.assertOpen()
+      const name = activeName.requireName()
+      const location = await ownerKeyLocationOf(storage, name)
+      const conflict = client && contextOf(client).federation.recovery.conflicts.get(name)
+      const isUndone =
+        conflict &&
+        conflict.current?.registration.ownerKey.join() !==
+          conflict.pinned.registration.ownerKey.join()
+      return location === 'paper' && isUndone ? 'pending' : location
     },
     lookup: async (name, call) => activeName.requireClient().lookup(name, { timeoutMs, ...call }),
     send: (to, text, call) => sender.send(to, text, call),
@@ -188,7 +212,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
         await (await loadNameWarnings()).dismissWarning(storage, id)
       },
     },
-    homeNodes: createLazyHomeNodesApi(activeName, storage.keys),
+    homeNodes: createLazyHomeNodesApi(activeName, storage),
     federationRecovery: {
       status: async () => (await recoveries()).status(),
       check: async (call) => (await recoveries()).check(call),
@@ -260,24 +284,23 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     async recover(words, { name: input, ...call } = {}) {
       const onlineClient = activeName.requireClient()
       const { parseRecoveryPhrase } = await import('./devices/recovery-phrase.js')
-      const { nameOfKey, recoverNameAndRotateKey } = await import('./devices/recovery.js')
+      const { nameOfKey, recoverFromWords } = await import('./devices/recovery.js')
       const privateKey = parseRecoveryPhrase(words)
       const name = input === undefined ? await nameOfKey(storage, privateKey) : normalizeName(input)
       if (name === undefined)
         throw new ClientError('no-name', 'Missing name: which name do these words belong to?')
-      await recoverNameAndRotateKey(
-        storage,
-        onlineClient,
-        { name, privateKey },
-        { timeoutMs, ...call },
-      )
-      return { ...(await rookery.register(name, call)), changed: true }
+      const owner = { storage, client: onlineClient, name }
+      await recoverFromWords(owner, { words, privateKey }, { timeoutMs, ...call })
+      const { newWords = [], storesNewKey: _, ...timed } = call
+      return { ...(await rookery.register(name, { ...timed, words: newWords })), changed: true }
     },
-    async replaceDevices(call) {
+    async replaceDevices(call = {}) {
       const onlineClient = activeName.requireClient()
       const name = activeName.requireName()
       const { replaceBackedUpDevices } = await import('./devices/replace-devices.js')
-      await replaceBackedUpDevices(storage, onlineClient, name, { timeoutMs, ...call })
+      await asOwner({ storage, client: onlineClient, name }, call, (owner) =>
+        replaceBackedUpDevices(owner.storage, owner.client, name, { timeoutMs, ...call }),
+      )
       activeName.activateIfNoneActive(name)
     },
     async invite() {

@@ -49,6 +49,7 @@ export {
   loadAllNameStates,
   loginPublicKeyOf,
   type NameState,
+  registerWithoutLogin,
 } from './homes/home-names.js'
 export { parseStoredMixnet, type TransportFactories } from './homes/mixnet.js'
 export {

@@ -48,7 +48,12 @@ const sendingFile = {
   keepDetails: yesOrNo,
   album,
 }
-const changing = { ...timed, onRegistered: callback }
+const words: InputValidator = {
+  take: (value, name) => (Array.isArray(value) ? listValidator(text) : text).take(value, name),
+}
+const owning = { ...timed, words }
+const newKey = { newWords: text, storesNewKey: yesOrNo }
+const changing = { ...owning, onRegistered: callback }
 const leaving = { ...changing, leaveSilent: callback }
 const rights = listValidator(oneOfValidator(memberRights))
 
@@ -61,8 +66,10 @@ const optionsByCall = {
   reporting: { ...timed, wait: sending.wait, messages: listValidator(text), comment: text },
   changing,
   leaving,
+  owning,
+  rotating: { ...owning, ...newKey },
   registering: {
-    ...timed,
+    ...owning,
     devices: listValidator(bytes),
     homeNodes: listValidator(bytes),
     invitation: text,
@@ -75,10 +82,10 @@ const optionsByCall = {
   readingNew: { after: count, limit: count },
   readingTexts: { before: count },
   waiting: { signal },
-  recovering: { ...timed, name: text },
+  recovering: { ...timed, ...newKey, name: text },
   checkingRecovery: { ...timed, invite: text, name: text },
-  repeating: { ...timed, invitation: text },
-  losing: { ...changing, backup: object, passphrase: text },
+  repeating: { ...owning, invitation: text },
+  losing: { ...changing, ...newKey, backup: object, passphrase: text },
   profile: { displayName: text, picture: bytes },
   creatingGroup: { hasAdmins: yesOrNo },
   changingRoles: {

@@ -6,7 +6,7 @@ import type { Certificate } from '../../proto/names/certificate.js'
 import type { Verified } from '../../proto/signatures/signatures.js'
 import type { CallOptions, Client, LookupOptions } from '../core/connect.js'
 import type { ClientEvent } from '../core/events.js'
-import type { ClaimWishes } from '../core/names/change-name.js'
+import type { ClaimWishes, NameChangeResult } from '../core/names/change-name.js'
 import type { Freshness } from '../core/names/freshness.js'
 import type { Assurance } from '../core/names/lookup.js'
 import type { LookupResult } from '../core/names/lookup-result.js'
@@ -39,6 +39,7 @@ import type {
   SentMessage,
 } from './interface/messages.js'
 import type { NameWarningEvent, NameWarnings } from './interface/name-warnings.js'
+import type { NewKeyOptions, OwnerKeyLocation, WordsOptions } from './interface/paper-keys.js'
 import type { Passes } from './polls/passes.js'
 import type { PollEvent, Polls } from './polls/polls.js'
 import type { ProblemReport } from './report/report.js'
@@ -105,7 +106,7 @@ export interface Registered {
 }
 
 /** Options of `recover`. */
-export interface RecoveringOptions extends CallOptions {
+export interface RecoveringOptions extends CallOptions, NewKeyOptions {
   /** The name to recover. Required unless this home already knows a name with this owner key. */
   readonly name?: string
 }
@@ -154,7 +155,24 @@ export interface Rookery {
    * home nodes do not respond, the name is registered all the same, and `homes` in the result shows their state.
    * @throws ClientError `taken`, `invalid-name`, `refused`, `pending`, `timeout`, `unreachable`
    */
-  register(name: string, options?: CallOptions & ClaimWishes): Promise<Registered>
+  register(name: string, options?: CallOptions & ClaimWishes & WordsOptions): Promise<Registered>
+  /**
+   * Replaces the owner key of a name, and keeps its devices. With `newWords`, the new key is on paper only: no device or backup can
+   * change the name any more. Contacts must accept the new key.
+   * @throws ClientError `not-owner`, `invalid-input` (the words, or a device logs in with an owner key), `unknown-name`, `pending`,
+   *   `timeout`, `unreachable`
+   */
+  rotate(
+    name: string,
+    options?: CallOptions & WordsOptions & NewKeyOptions,
+  ): Promise<NameChangeResult>
+  /**
+   * Gives a name up. Its owner key can register it again at once, and others after the federation's quarantine.
+   * @throws ClientError `not-owner`, `unknown-name`, `pending`, `timeout`, `unreachable`
+   */
+  retire(name: string, options?: CallOptions & WordsOptions): Promise<NameChangeResult>
+  /** Returns where the owner key of the active name is kept. Makes no network request. */
+  ownerKeyLocation(): Promise<OwnerKeyLocation>
   /**
    * Looks up the owner of a name. The result's `status` is `held` (registered), `retired`, `absent` or `pending`. This
    * device verifies the answer, and does not take a node's word for it. `freshness` says whether it is known to be
@@ -413,7 +431,8 @@ export interface Rookery {
   /**
    * Recovers a name from its recovery phrase, and makes this home its only device. This replaces the owner key, so the
    * old phrase stops working and `words()` returns a new one. Messages can only be restored from a backup. In all other
-   * respects it works like `register`.
+   * respects it works like `register`. With `newWords`, the new key is on paper only. The typed phrase is never stored,
+   * so repeat the call if it was interrupted.
    *
    * The phrase may be in any letter case, its words may be numbered, and the first four letters of each word are
    * enough.
@@ -428,7 +447,7 @@ export interface Rookery {
    * @throws ClientError `not-owner` (this device does not have the owner key: add it on the device that does),
    *   `unknown-name`, `pending`, `timeout`, `unreachable`
    */
-  replaceDevices(options?: CallOptions): Promise<void>
+  replaceDevices(options?: CallOptions & WordsOptions): Promise<void>
 
   /**
    * Returns an invite with which others can join the federation. It lists up to four current members, as far as this

@@ -38,7 +38,11 @@ export {
 } from './chats/roles.js'
 export { type DeviceCode, parseDeviceCode } from './devices/device-code.js'
 export type { RecoveryPhraseProblem } from './devices/recovery-phrase.js'
-export { type CheckedRecoveryPhrase, checkRecoveryPhrase } from './devices/typed-recovery-phrase.js'
+export {
+  type CheckedRecoveryPhrase,
+  checkRecoveryPhrase,
+  createRecoveryPhrase,
+} from './devices/typed-recovery-phrase.js'
 export { needsFreshnessNotice } from './freshness-notice.js'
 export { parseEnteredInvite } from './homes/entered-invite.js'
 export { inputLimits } from './input-limits.js'

@@ -109,6 +109,7 @@ function errorDetailsToJson({ details }: ClientError) {
   const { refusal, statement, node, holder, quorum, silentNode, recovery } = details
   return {
     ...(recovery && { recovery }),
+    ...(details.isOnPaper && { isOnPaper: true }),
     ...(quorum && { quorum: quorumViewToJson(quorum) }),
     ...(node && { node }),
     ...suspensionField(details.suspension),

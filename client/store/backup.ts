@@ -19,6 +19,7 @@ import type {
   OwnerKey,
   ProfileBackup,
 } from './backup-content.js'
+import { paperKeysSettingOf } from './paper-keys.js'
 import type { PortableHome } from './portable-home.js'
 
 /** The settings that a backup includes, because they remain valid in another home. */
@@ -60,7 +61,7 @@ async function buildBackupHeader(home: PortableHome, nowMs: number): Promise<Bac
   return {
     madeAtMs: nowMs,
     settings: Object.fromEntries(
-      portableSettings.flatMap((key) => {
+      [...portableSettings, ...names.map(paperKeysSettingOf)].flatMap((key) => {
         const value = home.setting(key)
         return value === undefined ? [] : [[key, value]]
       }),

@@ -25,6 +25,7 @@ import type {
 } from './backup-content.js'
 import { HomeError } from './errors.js'
 import { saveFormerDevices } from './former-devices.js'
+import { ownerKeyLocationOf } from './paper-keys.js'
 import type { NymchatName, PortableHome } from './portable-home.js'
 
 /** The number of messages that are written at a time. */
@@ -44,6 +45,8 @@ export interface NewDevice {
    * add itself.
    */
   readonly isOwned: boolean
+  /** True if the owner key is on paper. This device can then add itself with the `words`. */
+  readonly isOnPaper?: boolean
 }
 
 /** The result of restoring a backup. */
@@ -123,11 +126,13 @@ async function restoreAllButMessages(home: PortableHome, facts: BackupHeader) {
     if (account !== undefined) await restoreAccount(home, account, publicKey)
     const former = formerDevices.filter((one) => one.name === name).map((one) => one.publicKey)
     if (former.length > 0) await saveFormerDevices(home, name, former)
+    const isOnPaper = (await ownerKeyLocationOf(home, name)) === 'paper'
     devices.push({
       name,
       publicKey,
       former,
-      isOwned: ownerKeys.some((one) => one.name === name),
+      isOwned: !isOnPaper && ownerKeys.some((one) => one.name === name),
+      ...(isOnPaper && { isOnPaper }),
     })
   }
   return { facts, devices }

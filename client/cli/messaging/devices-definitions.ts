@@ -3,6 +3,7 @@ import { backupPassphraseOption } from '../backup-options.js'
 import { requiredPositional, withAsOption, withNameArgument } from '../command-line.js'
 import type { DefinitionContext } from '../definition-context.js'
 import { booleanFlagOption, createNonEmptyPathCoercer, type GlobalArgv } from '../global-options.js'
+import { paperOptions } from '../paper-options.js'
 
 export function defineDevicesCommand(
   y: GlobalArgv,
@@ -77,6 +78,7 @@ export function defineDevicesCommand(
               describe: 'backup with the owner key, if this device does not have it',
             })
             .option('backup-passphrase-file', backupPassphraseOption(env))
+            .options(paperOptions)
             .option('yes', booleanFlagOption('do not ask for confirmation'))
             .epilogue(
               'Do this soon: somebody who has a lost device with the owner key can do the same. To add your other devices again, use rookery devices request.',

@@ -132,20 +132,22 @@ export interface ChangedDevices {
   readonly name: string
   readonly sequence: number
   readonly changed: boolean
+  /** True if the change has made a new paper key. */
+  readonly isOnPaper?: boolean
   /** The devices, each with its public key in hex. */
   readonly devices: readonly { readonly key: string }[]
 }
 
 export function printChangedDevices(
   context: CommandContext,
-  { name, sequence, changed, devices }: ChangedDevices,
+  { name, sequence, changed, devices, isOnPaper }: ChangedDevices,
   lines: readonly string[],
 ): ExitCode {
   context.feedback.done()
   const keys = devices.map(({ key }) => key)
-  context.print({ ok: true, name, sequence, changed, devices: keys }, [
-    ...formatLabelValueTable([['devices', keys.map(fingerprintOfHex)]]),
-    ...lines,
-  ])
+  context.print(
+    { ok: true, name, sequence, changed, devices: keys, ...(isOnPaper && { isOnPaper }) },
+    [...formatLabelValueTable([['devices', keys.map(fingerprintOfHex)]]), ...lines],
+  )
   return exitCodes.ok
 }

@@ -26,6 +26,7 @@ import { askYesOrNo } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withConnectedClient, withOfflineHome } from '../open-home.js'
 import { addHomeOption } from '../suggested-commands.js'
+import { askingForWords } from '../typed-words.js'
 
 export interface ImportOptions {
   readonly file: string
@@ -47,7 +48,9 @@ export async function importHomeFromBackup(
   })
   const { madeAtMs, devices } = restored
   context.feedback.show(`Restored the backup of ${showTime(madeAtMs)} to ${folder}.`)
-  const owned = devices.filter(({ isOwned, former }) => isOwned && former.length > 0)
+  const owned = devices.filter(
+    ({ isOwned, isOnPaper, former }) => (isOwned || isOnPaper) && former.length > 0,
+  )
   const shouldReplace =
     owned.length > 0 && (options.replaceDevice ?? (await askToReplace(context, owned)))
   const replaced = shouldReplace
@@ -136,7 +139,9 @@ function replaceLostDevicesWithThisOne(
     async ({ home, client }) => {
       for (const { name } of owned) {
         feedback.doing('Looking up the name')
-        await replaceFormerDevices(home, client, name, { timeoutMs, signal })
+        await askingForWords(context, [], (words) =>
+          replaceFormerDevices(home, client, name, { timeoutMs, signal, ...words }),
+        )
         feedback.done()
       }
       return owned.map(({ name }) => name)
@@ -155,11 +160,11 @@ async function printRestoredHome(
       devices.map(async ({ name }) => [name, await findRequestedDeviceCode(home, name)] as const),
     ),
   )
-  const lines = devices.flatMap(({ name, publicKey, isOwned }) => {
+  const lines = devices.flatMap(({ name, publicKey, isOwned, isOnPaper }) => {
     const code = codes.find(([one]) => one === name)?.[1] ?? ''
     const advice = replaced.includes(name)
       ? `This device was added to '${name}'. Next: rookery login ${name}`
-      : isOwned
+      : isOwned || isOnPaper
         ? `This device has not been added to '${name}' yet. Add it: rookery devices add ${code}`
         : `The backup does not have the owner key of '${name}'. On the device with that key, run: rookery devices add ${code}`
     return [
@@ -167,7 +172,7 @@ async function printRestoredHome(
         ['name', name],
         ['device key', fingerprintOf(publicKey)],
       ]),
-      isOwned || replaced.includes(name)
+      isOwned || isOnPaper || replaced.includes(name)
         ? addHomeOption(advice, context.options.typedHome)
         : advice,
       '',

@@ -1,11 +1,7 @@
 /** The `words` and `recover` commands: show the 24-word recovery phrase of a name, and recover a name from it. */
-import {
-  checkRecoveryPhrase,
-  HomeError,
-  inputLimits,
-  normalizeName,
-} from '../../library/helpers.js'
+import { HomeError, normalizeName } from '../../library/helpers.js'
 import { tryEachPassphraseReading } from '../../library/home.js'
+import type { NewKeyOptions } from '../../library/index.js'
 import { toReportableFailure, UsageError, withUsageErrors } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
@@ -13,61 +9,60 @@ import { type CommandContext, readHomePassphrase } from '../command-context.js'
 import { promptForLine as askPerson } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
+import {
+  assertMayShowWords,
+  findOwnerKeyLocation,
+  formatSheet,
+  paperConfirmedText,
+  replaceOwnerKey,
+  rotateOwnerKey,
+} from '../paper-key.js'
+import type { PaperOptions } from '../paper-options.js'
 import { addHomeOption } from '../suggested-commands.js'
+import { nameLine, promptForPhrase, requireTyped } from '../typed-words.js'
 import { printChangedDevices } from './devices.js'
 import { logInAndReportReachability } from './reachability.js'
 
-const wordsPerRow = 4
-
-export interface RecoveryPhraseOptions {
+export interface RecoveryPhraseOptions extends PaperOptions {
   /** The name whose phrase is shown. If undefined, the home's only name. */
   readonly name: string | undefined
-  /** Whether to print the phrase even if the output is not a terminal. */
-  readonly print: boolean
 }
 
 export async function showRecoveryPhrase(
   context: CommandContext,
-  { name: nameInput, print }: RecoveryPhraseOptions,
+  { name: nameInput, ...options }: RecoveryPhraseOptions,
 ): Promise<ExitCode> {
-  const { terminal, feedback } = context
-  if (!print && terminal.screen === undefined) {
-    const errorMessage =
-      'These words are secret, so they are only shown in a terminal. To print them anyway, add --print.'
-    throw new UsageError(errorMessage)
-  }
+  const { feedback } = context
+  assertMayShowWords(context, options)
+  if (options.paper) return moveKeyToPaper(context, nameInput, options)
   return withHomeCalls(context, { as: nameInput, uses: 'home' }, async ({ name, ask }) => {
     const homePassphrase = await readHomePassphrase(context)
     const { words } = await tryEachPassphraseReading(homePassphrase, (passphrase) =>
       ask('words', { passphrase }),
     )
-    context.print({ ok: true, name, words }, [
-      `name: ${name}`,
-      '',
-      ...formatNumberedWordRows(words.split(' ')),
-    ])
+    context.print({ ok: true, name, words }, formatSheet(name, words))
     feedback.show(
       'Write down the words and the name, and keep the paper safe: anybody who has the words can take over the name.',
     )
     feedback.show(
       `To recover the name on a new device: rookery recover ${name}. You get new words after that, and with each new owner key.`,
     )
+    feedback.show(
+      'A thief of this device has these words too. To prevent that: rookery words --paper',
+    )
     return exitCodes.ok
   })
 }
 
-/** Lays the numbered words out in rows, to be read from left to right. */
-function formatNumberedWordRows(words: readonly string[]): string[] {
-  const cells = words.map((word, i) => `${String(i + 1).padStart(2)} ${word.padEnd(10)}`)
-  return cells.flatMap((_, i) => {
-    return i % wordsPerRow === 0
-      ? [
-          cells
-            .slice(i, i + wordsPerRow)
-            .join('')
-            .trimEnd(),
-        ]
-      : []
+function moveKeyToPaper(
+  context: CommandContext,
+  as: string | undefined,
+  options: PaperOptions,
+): Promise<ExitCode> {
+  return withHomeCalls(context, { as }, async (calls) => {
+    const { result } = await rotateOwnerKey(context, calls, calls.name, options)
+    context.print({ ok: true, ...result, isOnPaper: true }, [paperConfirmedText])
+    return exitCodes.ok
   })
 }
 
@@ -79,20 +74,34 @@ function formatNumberedWordRows(words: readonly string[]): string[] {
 export function recoverNameFromPhrase(
   context: CommandContext,
   nameInput: string | undefined,
+  options: PaperOptions,
 ): Promise<ExitCode> {
   const as = nameInput === undefined ? undefined : normalizeName(nameInput)
   return withHomeCalls(context, { as, isNameless: true }, async (calls) => {
-    const recoveryInput = await readRecoveryInput(context)
-    const typed = as === undefined ? {} : { name: as }
-    const answer = await recoverPromptingForName(context, calls, { ...recoveryInput, ...typed })
+    const location = await findOwnerKeyLocation(calls, as)
+    const typed = await promptForRecoveryWords(context)
+    const change = { ...options, name: as, location, typed }
+    const { result: answer, isOnPaper } = await replaceOwnerKey(context, change, async (keys) => {
+      const stdin = typed === undefined ? await context.terminal.readAll() : ''
+      const { newWords } = keys
+      const endsPaper = newWords === undefined && (location === 'paper' || location === 'pending')
+      return recoverPromptingForName(context, calls, {
+        name: as ?? nameLine.exec(stdin)?.[1],
+        words: [keys.words ?? []].flat().at(-1) ?? (newWords ? '' : stdin.replace(nameLine, '')),
+        ...(newWords && { newWords }),
+        ...(endsPaper && { storesNewKey: true }),
+      })
+    })
     const { name, homes } = answer
     const devices = answer.devices.map((key) => ({ key }))
-    printChangedDevices(context, { ...answer, devices }, [
+    printChangedDevices(context, { ...answer, devices, isOnPaper }, [
       `Recovered '${name}'. It has a new owner key, and this is its only device.`,
-      addHomeOption(
-        'The old words no longer work. Write down the new ones: rookery words',
-        context.options.typedHome,
-      ),
+      isOnPaper
+        ? paperConfirmedText
+        : addHomeOption(
+            'The old words no longer work. Write down the new ones: rookery words',
+            context.options.typedHome,
+          ),
       'Earlier messages are only in your backups. Your contacts will be asked to accept the new key.',
     ])
     await logInAndReportReachability(context, name, async () => homes)
@@ -107,63 +116,43 @@ export function recoverNameFromPhrase(
 async function recoverPromptingForName(
   context: CommandContext,
   { ask }: Pick<HomeCalls, 'ask'>,
-  { name, words }: RecoveryInput,
+  { name, ...keys }: RecoveryInput,
 ): Promise<ResultOf<'recover'>> {
   context.feedback.doing('Recovering the name')
   try {
     return await withUsageErrors(() =>
-      ask('recover', { words, ...(name !== undefined && { name }) }),
+      ask('recover', { ...keys, ...(name !== undefined && { name }) }),
     )
   } catch (error) {
     if (name !== undefined || toReportableFailure(error)?.code !== 'no-name') throw error
   }
-  return recoverPromptingForName(context, { ask }, { name: await promptForName(context), words })
+  return recoverPromptingForName(context, { ask }, { name: await promptForName(context), ...keys })
 }
 
-interface RecoveryInput {
-  /** The name from the `name:` line that `rookery words` prints above the phrase. */
-  readonly name?: string
+interface RecoveryInput extends NewKeyOptions {
+  readonly name: string | undefined
   readonly words: string
 }
 
-const nameLine = /^\s*name:\s*(\S+)\s*$/im
-
 /**
- * Reads the recovery phrase from the terminal or from stdin.
+ * Prompts for the recovery phrase. Returns undefined without a terminal.
  * @throws UsageError, ClientError `aborted`
  */
-async function readRecoveryInput(context: CommandContext): Promise<RecoveryInput> {
-  const { terminal, feedback } = context
-  feedback.done()
-  const isInteractive = terminal.screen !== undefined
-  if (isInteractive && terminal.isLent) {
+async function promptForRecoveryWords(context: CommandContext): Promise<string | undefined> {
+  const { screen, isLent } = context.terminal
+  if (screen === undefined) return undefined
+  if (isLent) {
     const errorMessage =
       'rookery recover needs the home to itself. Stop the process that has it open.'
     throw new HomeError('locked', errorMessage)
   }
-  const text = isInteractive ? await promptForPhrase(context) : await terminal.readAll()
-  const name = nameLine.exec(text)?.[1]
-  return { ...(name && { name: normalizeName(name) }), words: text.replace(nameLine, '') }
-}
-
-/** Prompts for the phrase, any number of words per line. A line with an unknown word must be typed again. */
-async function promptForPhrase(context: CommandContext): Promise<string> {
-  const { recoveryPhraseLength } = inputLimits
-  context.feedback.show(
-    'Recovering removes all other devices. The words work only once: afterwards you get new ones.',
+  return requireTyped(
+    await promptForPhrase(
+      context,
+      'Recovering removes all other devices. The words work only once: afterwards you get new ones.',
+      'Type your 24 recovery words, on one or more lines.',
+    ),
   )
-  context.feedback.show(`Type your ${recoveryPhraseLength} recovery words, on one or more lines.`)
-  let accepted: readonly string[] = []
-  while (accepted.length < recoveryPhraseLength) {
-    const line = await askPerson(context, `From word ${accepted.length + 1}: `)
-    const { words, problem } = await checkRecoveryPhrase([...accepted, line].join(' '))
-    if (problem?.kind !== 'unknown') accepted = words
-    else
-      context.feedback.show(
-        `'${problem.word}' is not a recovery word. Did you mean '${problem.nearest}'?`,
-      )
-  }
-  return accepted.join(' ')
 }
 
 /**

@@ -14,7 +14,7 @@ import { discoverMemberAddresses } from '../nodes/discover-members.js'
 import { rethrowUnlessNextNodeHelps } from '../requests/failures.js'
 import { predatesRecovery } from './earlier-pins.js'
 import { describeRecovery, standingOffers } from './offers.js'
-import { lookupWithQuorumKeepingPins, withScratchPin } from './pins.js'
+import { canRepeatWith, lookupWithQuorumKeepingPins, withScratchPin } from './pins.js'
 import type { ConfirmedConflict } from './state.js'
 import type { FederationRecoveryStatus } from './types.js'
 
@@ -140,8 +140,8 @@ export async function repeatLostChanges(
   await comparePin(context, name, deadline)
   // An earlier attempt, or another device, has repeated the changes in the meantime.
   if (wasKnown && !context.federation.recovery.conflicts.has(name)) return
-  const { pinned, current, summary } = requireConflict(context, name)
-  if (!summary.canRepeat) {
+  const { pinned, current } = requireConflict(context, name)
+  if (!(await canRepeatWith(context.keys, pinned, current))) {
     const message = `This device cannot repeat the lost changes of '${name}'. That needs the owner key that the federation lists, and the one that this device knew.`
     throw new ClientError('not-owner', message)
   }

@@ -71,19 +71,29 @@ export async function lookupWithQuorumKeepingPins(
   return pinnedResult(pinned, found.node, 'conflict')
 }
 
+/** Whether these keys suffice to register the pinned state of a name again. */
+export async function canRepeatWith(
+  keys: Context['keys'],
+  { registration: { ownerKey, action } }: Certificate,
+  current: Certificate | undefined,
+): Promise<boolean> {
+  // A name that is missing cannot be retired again, and one that is retired need not be.
+  const isGone = current === undefined || current.registration.action === 'retire'
+  return (
+    !(action === 'retire' && isGone) &&
+    (await hasPrivateKey(keys, ownerKey)) &&
+    (await hasPrivateKey(keys, current?.registration.ownerKey ?? ownerKey))
+  )
+}
+
 async function recordConflict(
   context: Context,
   pinned: Certificate,
   current: Verified<Certificate> | undefined,
 ): Promise<void> {
   const { federation, keys, clock, tell } = context
-  const { name, ownerKey, action } = pinned.registration
-  // A name that is missing cannot be retired again, and one that is retired need not be.
-  const isGone = current === undefined || current.registration.action === 'retire'
-  const canRepeat =
-    !(action === 'retire' && isGone) &&
-    (await hasPrivateKey(keys, ownerKey)) &&
-    (await hasPrivateKey(keys, current?.registration.ownerKey ?? ownerKey))
+  const { name } = pinned.registration
+  const canRepeat = await canRepeatWith(keys, pinned, current)
   const summary = { ...describeConflict(pinned.registration, current?.registration), canRepeat }
   const { conflicts } = federation.recovery
   const isNew = JSON.stringify(conflicts.get(name)?.summary) !== JSON.stringify(summary)

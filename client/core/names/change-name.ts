@@ -257,6 +257,14 @@ export function rotateOwnerKey(
       areSameKeysInOrder(homeNodes, registration.homeNodes)
     if (resumed === 'rotate' && isAsRequested) return { name, certificate: previous, changed: true }
     const owner = await context.keys.create({ name, purpose: 'owner' })
+    // A caller that repeats a rotation to a paper key supplies the same key again.
+    if (equalBytes(owner.publicKey, registration.ownerKey)) {
+      if (isAsRequested) return { name, certificate: previous, changed: false }
+      throw new ClientError(
+        'invalid-input',
+        `The new key already owns '${name}'. Create another one.`,
+      )
+    }
     const intent = { action: 'rotate', name, previous, owner, previousOwner } as const
     const lists = { devices, homeNodes, homeNodeMode: manualIfChanged(homeNodes, registration) }
     return signAndSubmitRegistration(context, { ...intent, ...lists }, node, nodeDeadline)

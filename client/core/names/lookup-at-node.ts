@@ -159,7 +159,9 @@ export async function storeNewestCertificate(
   const isChanged =
     known !== undefined &&
     !equalBytes(known.registration.ownerKey, ownerKey) &&
-    !(await hasPrivateKey(keys, ownerKey))
+    !(await hasPrivateKey(keys, ownerKey)) &&
+    // A new paper key is not stored, but this client has signed the draft that introduces it.
+    (await memory.loadDraft(name))?.ownerKey.join() !== ownerKey.join()
   const formerHolder = isChanged ? holderOf(known) : undefined
   // Emit before saving: once the certificate is stored, the change cannot be detected again.
   if (formerHolder) tell({ kind: 'key-changed', name, formerHolder, holder: holderOf(certificate) })

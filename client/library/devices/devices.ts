@@ -15,6 +15,7 @@ import { deviceCheckDelayMsMax, deviceCheckDelayMsMin } from '../limits.js'
 import type { EventListenerSet } from '../listeners.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import { withMessengerWithin } from '../messenger/call-limits.js'
+import { asOwner } from './as-owner.js'
 import { parseDeviceCode } from './device-code.js'
 import {
   ensureDeviceKeyAndGetCode,
@@ -22,6 +23,7 @@ import {
   requestedDeviceCode,
 } from './device-requests.js'
 import { devicesInRegistration, withDeviceAdded, withDeviceRemoved } from './listed-devices.js'
+import type { Owner } from './paper-key.js'
 import { lookUpOwnedRegistration, lookUpRegistration } from './registrations.js'
 
 export interface DevicesDeps {
@@ -51,11 +53,11 @@ export function createDevicesApi({
   let lastRequest: Promise<unknown> = Promise.resolve()
 
   async function setRegisteredDevices(
-    name: string,
+    { client, name }: Owner,
     devices: readonly Uint8Array[],
     { onRegistered, ...call }: ChangeOptions,
   ): Promise<readonly Device[]> {
-    const updated = await activeName.requireClient().update(name, { ...call, devices })
+    const updated = await client.update(name, { ...call, devices })
     const { registration } = updated.certificate
     onRegistered?.(registration, updated.changed)
     return syncAndListDevices(registration, call.signal)
@@ -144,39 +146,42 @@ export function createDevicesApi({
       const client = activeName.requireClient()
       const { name, key } = parseDeviceCode(text, federationId)
       const call = withDefaultTimeout(given)
-      const registration = await lookUpOwnedRegistration(client, keys, name, call)
-      const devices = withDeviceAdded(name, keysAllowedToLogIn(registration), key)
-      if (devices !== undefined) return setRegisteredDevices(name, devices, call)
-      call.onRegistered?.(registration, false)
-      return devicesInRegistration(registration, await keys.list())
+      return asOwner({ storage, client, name }, call, async (owner) => {
+        const registration = await lookUpOwnedRegistration(owner, call)
+        const devices = withDeviceAdded(name, keysAllowedToLogIn(registration), key)
+        if (devices !== undefined) return setRegisteredDevices(owner, devices, call)
+        call.onRegistered?.(registration, false)
+        return devicesInRegistration(registration, await keys.list())
+      })
     },
     async remove(choice, given) {
       const name = activeName.requireName()
       const call = withDefaultTimeout(given)
-      const registration = await lookUpOwnedRegistration(
-        activeName.requireClient(),
-        keys,
-        name,
-        call,
-      )
-      const entries = await keys.list()
-      const key =
-        typeof choice === 'function' ? choice(devicesInRegistration(registration, entries)) : choice
-      return setRegisteredDevices(name, withDeviceRemoved(registration, key, entries), call)
+      return asOwner({ storage, client: activeName.requireClient(), name }, call, async (owner) => {
+        const registration = await lookUpOwnedRegistration(owner, call)
+        const entries = await keys.list()
+        const key =
+          typeof choice === 'function'
+            ? choice(devicesInRegistration(registration, entries))
+            : choice
+        return setRegisteredDevices(owner, withDeviceRemoved(registration, key, entries), call)
+      })
     },
     async lost({ backup, passphrase = '', onRegistered, ...given } = {}) {
       const client = activeName.requireClient()
       const name = activeName.requireName()
       const call = withDefaultTimeout(given)
       const { dropOtherDevices, importOwnerKey } = await import('./lost-device.js')
-      let current: Registration | undefined
-      if (backup !== undefined) {
-        const { readOwnerKeys } = await import('../homes/read-backup.js')
-        const found = await readOwnerKeys(storage.cipher, backup, passphrase, name)
-        current = await lookUpRegistration(client, name, call)
-        await importOwnerKey(storage, current, found, 'backup')
-      }
-      const registration = await dropOtherDevices(storage, client, name, call, current)
+      const registration = await asOwner({ storage, client, name }, given, async (owner) => {
+        let current: Registration | undefined
+        if (backup !== undefined) {
+          const { readOwnerKeys } = await import('../homes/read-backup.js')
+          const found = await readOwnerKeys(storage.cipher, backup, passphrase, name)
+          current = await lookUpRegistration(client, name, call)
+          await importOwnerKey(storage, current, found, 'backup')
+        }
+        return dropOtherDevices(owner.storage, owner.client, name, call, current)
+      })
       activeName.activateIfNoneActive(name)
       onRegistered?.(registration, true)
       return syncAndListDevices(registration, call.signal)

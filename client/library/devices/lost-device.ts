@@ -74,7 +74,7 @@ async function assertHasOwnerKey(
     (one) => one.name === name && one.purpose === 'owner',
   )
   const errorMessage = hadOwnerKey
-    ? `'${name}' has a new owner key, which this device does not have. If you replaced it yourself, use the device with the new key. Otherwise, somebody else took over the name.`
+    ? `'${name}' has a new owner key, which this device does not have. If you replaced it yourself, use the device with the new key, or its 24 words. Otherwise, somebody else took over the name.`
     : `This device does not have the owner key of '${name}'. Use the device that has it, a backup, or your 24 recovery words.`
   throw new ClientError('not-owner', errorMessage)
 }

@@ -8,8 +8,9 @@ import { entropyToMnemonic, mnemonicToEntropy } from '@scure/bip39'
 import { wordlist } from '@scure/bip39/wordlists/english.js'
 import { distance } from 'fastest-levenshtein'
 import { recoveryPhraseLength } from '../../../proto/limits.js'
-import { p256Signer } from '../../../proto/signatures/portable-signatures.js'
+import { p256PrivateKey, p256Signer } from '../../../proto/signatures/portable-signatures.js'
 import { ClientError } from '../../core/errors.js'
+import { systemRandom } from '../../core/ports.js'
 
 /** The number of letters that identify a word. No two words of the list begin with the same four letters. */
 const uniquePrefixLength = 4
@@ -34,6 +35,10 @@ export type RecoveryPhraseProblem =
  */
 export function formatRecoveryPhrase(privateKey: Uint8Array): string {
   return entropyToMnemonic(privateKey, wordlist)
+}
+
+export function randomRecoveryPhrase(): string {
+  return formatRecoveryPhrase(p256PrivateKey(systemRandom(48)))
 }
 
 /**

@@ -1,12 +1,14 @@
 /** Recovers a name from the recovery phrase of its owner key, and makes this home its only device. */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import type { Registration } from '../../../proto/names/registration.js'
-import { p256Signer } from '../../../proto/signatures/portable-signatures.js'
+import { isRotationBy, type Registration } from '../../../proto/names/registration.js'
+import { p256Signer, portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import { hasPrivateKey } from '../../core/names/own-keys.js'
+import { involvesPaper, ownerKeyLocationOf } from '../../store/paper-keys.js'
 import type { HomeStorage } from '../homes/storage-location.js'
+import type { NewKeyOptions } from '../interface/paper-keys.js'
 import {
   dropOtherDevices,
   importOwnerKey,
@@ -14,6 +16,7 @@ import {
   type KeyReplacementStorage,
 } from './lost-device.js'
 import { keyToReplace, localOwnerKey, saveKeyToReplace } from './owner-key.js'
+import { type Owner, withTypedKeys } from './paper-key.js'
 import { requireRegistration } from './registrations.js'
 
 /**
@@ -23,7 +26,7 @@ import { requireRegistration } from './registrations.js'
  * @throws ClientError `not-owner`, HomeError `passphrase`
  */
 export async function recoveryPhraseOf(
-  storage: Pick<HomeStorage, 'keys' | 'memory'>,
+  storage: Pick<HomeStorage, 'keys' | 'memory' | 'setting'>,
   name: string,
 ): Promise<string> {
   const key = await localOwnerKey(storage, name)
@@ -31,6 +34,10 @@ export async function recoveryPhraseOf(
     // Imported lazily, because the word list is large and few calls need it.
     const { formatRecoveryPhrase } = await import('./recovery-phrase.js')
     return formatRecoveryPhrase(key.privateKey)
+  }
+  if (involvesPaper(await ownerKeyLocationOf(storage, name))) {
+    const message = `The owner key of '${name}' is on paper only, so no device can show its words.`
+    throw new ClientError('not-owner', message, { isOnPaper: true })
   }
   const errorMessage = `This device does not have the owner key of '${name}'. Show the words on the device that has it.`
   throw new ClientError('not-owner', errorMessage)
@@ -47,14 +54,37 @@ export async function nameOfKey(
   if (stored !== undefined) return stored.name
   const names = new Set(entries.map(({ name }) => name))
   for (const name of names) {
-    const known = (await memory.loadCertificate(name))?.registration.ownerKey
-    if (known !== undefined && equalBytes(known, publicKey)) return name
+    const known = (await memory.loadCertificate(name))?.registration
+    if (known === undefined) continue
+    if (equalBytes(known.ownerKey, publicKey) || isRotationBy(known, publicKey, portableSignatures))
+      return name
   }
   return undefined
 }
 
 /**
- * Stores the recovered owner key, replaces it with a new one, and removes all other devices. A repeated call resumes an
+ * Recovers a name from typed words. They may be those of a paper key, which a new home cannot know, so they are never stored.
+ * @throws ClientError as `recoverNameAndRotateKey` and `withTypedKeys` do
+ */
+export async function recoverFromWords(
+  owner: Owner,
+  { words, privateKey }: { readonly words: string; readonly privateKey: Uint8Array },
+  call: CallOptions & NewKeyOptions,
+): Promise<void> {
+  const { name } = owner
+  const location = () => ownerKeyLocationOf(owner.storage, name)
+  const isForPaper = call.newWords !== undefined
+  const { storesNewKey = !isForPaper && !involvesPaper(await location()) } = call
+  await withTypedKeys(owner, { ...call, words, storesNewKey }, async ({ storage, client }) => {
+    const registration = await recoverNameAndRotateKey(storage, client, { name, privateKey }, call)
+    // Words that were used before change nothing, so they have not put the key on paper either.
+    if (isForPaper && (await location()) !== 'paper')
+      await importOwnerKey(storage, registration, [privateKey], 'words')
+  })
+}
+
+/**
+ * Replaces the recovered owner key with a new one, and removes all other devices. A repeated call resumes an
  * interrupted recovery, or changes nothing.
  * @param name The name, in normal form.
  * @param privateKey The key that the recovery phrase encodes.

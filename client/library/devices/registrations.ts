@@ -4,7 +4,7 @@ import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import type { LookupResult } from '../../core/names/lookup-result.js'
 import { hasPrivateKey } from '../../core/names/own-keys.js'
-import type { Keys } from '../../core/ports.js'
+import type { Owner } from './paper-key.js'
 
 /**
  * Looks up the current registration of a name.
@@ -37,15 +37,13 @@ export function requireRegistration(found: LookupResult): Registration {
  * @throws ClientError `not-owner`, and the errors of `lookUpRegistration`
  */
 export async function lookUpOwnedRegistration(
-  client: Pick<Client, 'lookup'>,
-  keys: Keys,
-  name: string,
+  { client, storage: { keys }, name }: Owner,
   call: CallOptions,
 ): Promise<Registration> {
   const registration = await lookUpRegistration(client, name, call)
   if (await hasPrivateKey(keys, registration.ownerKey)) return registration
   throw new ClientError(
     'not-owner',
-    `This device does not have the owner key of '${name}'. Run this command on the device that has it.`,
+    `This device does not have the owner key of '${name}'. Run this command on the device that has it, or give its 24 words.`,
   )
 }

@@ -1,4 +1,4 @@
-/** The public check of recovery words. It loads the word list on first use. */
+/** The public functions for recovery words. They load the word list on first use. */
 import type { RecoveryPhraseProblem } from './recovery-phrase.js'
 
 /** The result of `checkRecoveryPhrase`. */
@@ -13,4 +13,9 @@ export interface CheckedRecoveryPhrase {
 export async function checkRecoveryPhrase(text: string): Promise<CheckedRecoveryPhrase> {
   const { findRecoveryPhraseProblem, splitRecoveryPhrase } = await import('./recovery-phrase.js')
   return { words: splitRecoveryPhrase(text), problem: findRecoveryPhraseProblem(text) }
+}
+
+/** Returns the 24 words of a new random key, for the option `newWords`. It stores and changes nothing. */
+export async function createRecoveryPhrase(): Promise<string> {
+  return (await import('./recovery-phrase.js')).randomRecoveryPhrase()
 }

@@ -13,6 +13,7 @@ import {
 } from '../../core/federation-recovery/decisions.js'
 import { storeInvitation } from '../../core/names/invitation.js'
 import { normalizeName } from '../../core/names/lookup.js'
+import { asOwner } from '../devices/as-owner.js'
 import { isTemporaryError } from '../home-nodes/wait-for-home-nodes.js'
 import { currentInviteOf } from '../homes/current-invite.js'
 import { readInvite } from '../homes/read-invite.js'
@@ -81,7 +82,9 @@ export function createRecoveryApi(deps: RecoveryApiDeps): FederationRecoveries {
     async repeatChanges(text, { invitation, ...call } = {}) {
       const name = normalizeName(text)
       if (invitation !== undefined) await storeInvitation(storage.memory, invitation)
-      await repeatLostChanges(context(), name, until(call))
+      await asOwner({ storage, client: activeName.requireClient(), name }, call, (owner) =>
+        repeatLostChanges({ ...context(), keys: owner.storage.keys }, name, until(call)),
+      )
       await refreshMessenger(name)
       return recoveryStatusOf(context())
     },

@@ -5,9 +5,10 @@ import type { CallOptions, Client } from '../../core/connect.js'
 import { deadlineIn } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { UpdateOptions } from '../../core/names/change-name.js'
-import type { Keys } from '../../core/ports.js'
 import type { HomeState } from '../../messaging/mail/mail.js'
+import { asOwner } from '../devices/as-owner.js'
 import { lookUpOwnedRegistration, lookUpRegistration } from '../devices/registrations.js'
+import type { HomeStorage } from '../homes/storage-location.js'
 import type { HomeNodeChoice, HomeNodes, LeavingOptions } from '../interface/home-nodes.js'
 import type { ActiveName } from '../messenger/active-name.js'
 import { withMessengerWithin } from '../messenger/call-limits.js'
@@ -28,7 +29,7 @@ import { isTemporaryError, waitForHomeNodes } from './wait-for-home-nodes.js'
 type NodeKeys = readonly Uint8Array[]
 type ChooseHomeNodes = (pingContext: PingContext, before: NodeKeys) => NodeKeys | Promise<NodeKeys>
 
-export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNodes {
+export function createHomeNodesApi(activeName: ActiveName, storage: HomeStorage): HomeNodes {
   const withDefaultTimeout = (call: CallOptions = {}) => ({
     timeoutMs: activeName.timeoutMs,
     ...call,
@@ -49,7 +50,10 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
     const client = activeName.requireClient()
     const name = activeName.requireName()
     const call = withDefaultTimeout(given)
-    const { homeNodes: before } = await lookUpOwnedRegistration(client, keys, name, call)
+    const home = { storage, client, name }
+    const { homeNodes: before } = await asOwner(home, given, (owner) =>
+      lookUpOwnedRegistration(owner, call),
+    )
     const after = await choose(pingContextOf(client, call), before)
     const removed = before.find((node) => !includesNodeKey(after, node))
     let isRemovedSilent = false
@@ -61,7 +65,9 @@ export function createHomeNodesApi(activeName: ActiveName, keys: Keys): HomeNode
           ? modeAfterRandomChoice(client, removed, { isRemovedSilent })
           : 'manual'
         const update: UpdateOptions = { homeNodes: after, homeNodeMode }
-        const { certificate, changed } = await client.update(name, { ...call, ...update })
+        const { certificate, changed } = await asOwner(home, given, (owner) =>
+          owner.client.update(name, { ...call, ...update }),
+        )
         onRegistered?.(certificate.registration, changed)
         return changed
       },

@@ -16,6 +16,7 @@ import { homeNodeModeOf } from '../../core/names/home-node-mode.js'
 import { hasPrivateKey } from '../../core/names/own-keys.js'
 import { pickHomeNodes } from '../../core/names/pick-home-nodes.js'
 import type { Messenger } from '../../messaging/messenger.js'
+import { involvesPaper, ownerKeyLocationOf } from '../../store/paper-keys.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import { homeNodeRepairDelays } from '../limits.js'
 import { fetchAllWaiting } from '../messenger/fetch-all.js'
@@ -43,22 +44,21 @@ export async function repairHomeNodes(deps: RepairDeps): Promise<void> {
   if (continuation || conflicts.has(name)) return
   const registration = await storedRegistration(deps)
   if (registration === undefined) return
+  const isOnPaper = involvesPaper(await ownerKeyLocationOf(storage, name))
+  const how = isOnPaper ? 'with your 24 words' : 'on the device with the owner key'
   try {
     if (!isRepairWanted(client, registration)) return
     if (await hasPrivateKey(storage.keys, registration.ownerKey)) {
       if (await isOtherChangePending(deps, registration)) return
       if (await recordAttemptIfDue(deps, registration)) await replaceAndFill(deps, registration)
     } else if (registration.homeNodes.length === 1 && !hasFormerMember(client, registration)) {
-      warn(
-        'home-nodes',
-        `'${name}' has only one home node. Add more on the device with the owner key: rookery home add`,
-      )
+      warn('home-nodes', `'${name}' has only one home node. Add more ${how}: rookery home add`)
     }
   } finally {
     for (const node of formerMembersOf(client, (await storedRegistration(deps)) ?? registration)) {
       warn(
         'home-nodes',
-        `A home node of '${name}' has left the federation. Replace it on the device with the owner key: rookery home move ${bytesToHex(node).slice(0, 16)}`,
+        `A home node of '${name}' has left the federation. Replace it ${how}: rookery home move ${bytesToHex(node).slice(0, 16)}`,
       )
     }
   }

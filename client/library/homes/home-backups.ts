@@ -6,6 +6,8 @@ import type { BackupHeader, BackupPart } from '../../store/backup-content.js'
 import type { Home } from '../../store/home.js'
 import { type PassphraseReadings, tryEachPassphraseReading } from '../../store/passphrase.js'
 import type { PassphraseSource } from '../../store/sealed-keys.js'
+import { asOwner } from '../devices/as-owner.js'
+import type { WordsOptions } from '../interface/paper-keys.js'
 import type { RestoredHome } from './read-backup.js'
 
 /** A summary of the contents of a backup. */
@@ -151,8 +153,10 @@ export async function replaceFormerDevices(
   home: Home,
   client: Client,
   name: string,
-  options: CallOptions,
+  options: CallOptions & WordsOptions,
 ): Promise<void> {
   const { replaceBackedUpDevices } = await import('../devices/replace-devices.js')
-  await replaceBackedUpDevices(home, client, name, options)
+  await asOwner({ storage: home, client, name }, options, (owner) =>
+    replaceBackedUpDevices(owner.storage, owner.client, name, options),
+  )
 }

@@ -2,11 +2,17 @@
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
+import type { CallOptions, Client } from '../../core/connect.js'
 import { fingerprintOf } from '../../core/fingerprint.js'
+import type { ClaimWishes, NameChangeResult } from '../../core/names/change-name.js'
+import { normalizeName } from '../../core/names/lookup.js'
 import type { LookupResult } from '../../core/names/lookup-result.js'
 import type { KeyEntry } from '../../core/ports.js'
 import type { Home } from '../../store/home.js'
+import { type OwnerKeyLocation, ownerKeyLocationOf } from '../../store/paper-keys.js'
+import { asOwner } from '../devices/as-owner.js'
 import type { Device } from '../interface/devices.js'
+import type { WordsOptions } from '../interface/paper-keys.js'
 import { federationIdOf } from './choose-invite.js'
 
 /** Returns the sorted names for which the home has a key. */
@@ -46,13 +52,16 @@ export interface NameState {
   readonly device: string | undefined
   /** The action of a registration that is signed but not confirmed yet. */
   readonly underWay: Registration['action'] | undefined
+  readonly ownerKeyLocation: OwnerKeyLocation
 }
 
 async function loadNameState(
-  { memory }: Home,
+  home: Home,
   keys: readonly KeyEntry[],
   name: string,
 ): Promise<NameState> {
+  const { memory } = home
+  const ownerKeyLocation = await ownerKeyLocationOf(home, name)
   const draft = await memory.loadDraft(name)
   const registration = (await memory.loadCertificate(name))?.registration
   const hexes = new Set(keys.map(({ publicKey }) => bytesToHex(publicKey)))
@@ -65,6 +74,7 @@ async function loadNameState(
     sequence: registration?.sequence,
     device: device && registration?.action !== 'retire' ? fingerprintOf(device) : undefined,
     underWay: draft?.action,
+    ownerKeyLocation,
   }
 
   function deriveNameStatus(): NameStatus {
@@ -73,7 +83,7 @@ async function loadNameState(
     if (registration.action !== 'retire') return isOwner || device !== undefined ? 'held' : 'lost'
     const wasOwner = keys.some((key) => key.name === name && key.purpose === 'owner')
     // A linked device never had the owner key, so its absence does not mean that the name was taken over.
-    return isOwner || !wasOwner ? 'retired' : 'lost'
+    return isOwner || !wasOwner || ownerKeyLocation === 'paper' ? 'retired' : 'lost'
   }
 }
 
@@ -102,4 +112,19 @@ export async function devicesFromLookup(
   const registration = requireRegistration(found)
   const { name, sequence } = registration
   return { name, sequence, devices: devicesInRegistration(registration, await home.keys.list()) }
+}
+
+/**
+ * Registers a name like `register` of a Rookery, but does not log in.
+ * @throws ClientError as `register` does
+ */
+export function registerWithoutLogin(
+  home: Home,
+  client: Client,
+  name: string,
+  options: CallOptions & ClaimWishes & WordsOptions,
+): Promise<NameChangeResult> {
+  return asOwner({ storage: home, client, name: normalizeName(name) }, options, (owner) =>
+    owner.client.register(name, options),
+  )
 }

@@ -3,6 +3,7 @@ import type { Certificate } from '../../../proto/names/certificate.js'
 import type { CallOptions } from '../../core/connect.js'
 import type { HistoryProgress } from '../../messaging/events.js'
 import type { BackupFile } from '../homes/read-backup.js'
+import type { NewKeyOptions, WordsOptions } from './paper-keys.js'
 
 /** A device of a name: a home on disk or in a browser, which can act as the name with a key of its own. */
 export interface Device {
@@ -27,7 +28,7 @@ export interface DeviceRequest {
 }
 
 /** Options of the calls that change the devices or home nodes of a name. */
-export interface ChangeOptions extends CallOptions {
+export interface ChangeOptions extends CallOptions, WordsOptions {
   /**
    * Called with the resulting registration, before conversations or mailboxes are updated. `changed` is false if the
    * registration needed no change.
@@ -35,8 +36,8 @@ export interface ChangeOptions extends CallOptions {
   readonly onRegistered?: (registration: Certificate['registration'], changed: boolean) => void
 }
 
-/** Options of `devices.lost`. If this device does not have the owner key, they supply it from a backup. */
-export interface LossOptions extends ChangeOptions {
+/** Options of `devices.lost`. If this device does not have the owner key, they supply it from a backup or as `words`. */
+export interface LossOptions extends ChangeOptions, NewKeyOptions {
   /** A backup that was made on a device with the owner key. */
   readonly backup?: BackupFile
   /** The passphrase of the backup. */
@@ -98,7 +99,7 @@ export interface Devices {
    * Secures the active name after a device was lost or stolen: replaces the owner key, and removes all devices except
    * this one. The removed devices, including any that a thief has added, receive no further messages and cannot add
    * devices. Earlier backups and recovery phrases no longer control the name. A thief who has a device with the owner
-   * key can do the same, and may be first.
+   * key can do the same, and may be first. A paper key prevents that.
    * @throws ClientError `not-owner` (neither this device nor the backup has the owner key, or the key was replaced
    *   first by someone else), `superseded` (the key was replaced after the backup was made); HomeError `passphrase`,
    *   `backup`

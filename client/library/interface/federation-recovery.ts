@@ -1,6 +1,7 @@
 /** The part of the library's interface that concerns a federation which was recovered after it lost its quorum. */
 import type { CallOptions } from '../../core/connect.js'
 import type { FederationRecoveryStatus } from '../../core/federation-recovery/types.js'
+import type { WordsOptions } from './paper-keys.js'
 
 export type * from '../../core/federation-recovery/types.js'
 
@@ -46,11 +47,11 @@ export interface FederationRecoveries {
   /**
    * Resolves a conflict of one of the user's names in favour of the pin: registers its owner key, devices and home nodes
    * again. Contacts then need no decision.
-   * @throws ClientError `invalid-input` (nothing was lost), `not-owner` (see `canRepeat`), `not-invited`, `taken`,
+   * @throws ClientError `invalid-input` (nothing was lost), `not-owner` (see `canRepeat`; paper keys need `words`), `not-invited`, `taken`,
    *   `no-quorum`, `pending`, `timeout`
    */
   repeatChanges(
     name: string,
-    options?: CallOptions & { readonly invitation?: string },
+    options?: CallOptions & WordsOptions & { readonly invitation?: string },
   ): Promise<FederationRecoveryStatus>
 }

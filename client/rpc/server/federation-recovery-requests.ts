@@ -1,4 +1,6 @@
 /** The methods with which the user decides about a recovery of the federation. Each returns the new state. */
+
+import { ownerParameters } from './common-parameters.js'
 import { defineMethod } from './define-method.js'
 import { optionalParameter, text, timeoutMs } from './parameters.js'
 
@@ -19,7 +21,7 @@ export const federationRecoveryRequests = {
     rookery.federationRecovery.acceptName(name),
   ),
   'federationRecovery.repeatChanges': defineMethod(
-    { name: text, invitation: optionalParameter(text), timeoutMs },
+    { name: text, invitation: optionalParameter(text), ...ownerParameters },
     ({ name, ...options }, { rookery }) => rookery.federationRecovery.repeatChanges(name, options),
   ),
 }

@@ -2,6 +2,7 @@
 import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
 import {
   ClientError,
+  createRecoveryPhrase,
   fingerprintOf,
   normalizeName,
   parseDeviceCode,
@@ -18,6 +19,7 @@ import { conversationToJson, joinRequestData, sentMessageToJson } from '../answe
 import { certificateToJson } from '../answers/name-data.js'
 import { loadNameStatuses } from '../answers/own-states.js'
 import { chatRequests } from './chat-requests.js'
+import { newKeyParameters, ownerParameters } from './common-parameters.js'
 import { defineMethod } from './define-method.js'
 import { federationRecoveryRequests } from './federation-recovery-requests.js'
 import { streamFileLazily } from './files.js'
@@ -54,7 +56,7 @@ import {
 import { trafficRequests } from './traffic-requests.js'
 
 const group = text
-const removalParameters = { leaveSilent: optionalParameter(yesOrNo), timeoutMs }
+const removalParameters = { leaveSilent: optionalParameter(yesOrNo), ...ownerParameters }
 
 export const requests = {
   ...nameRequests,
@@ -79,8 +81,9 @@ export const requests = {
     await home.keys.verifyPassphrase(passphrase)
     return { name: rookery.name, words: await rookery.words() }
   }),
+  newWords: defineMethod({}, async () => ({ newWords: await createRecoveryPhrase() })),
   recover: defineMethod(
-    { words: text, name: optionalParameter(text), timeoutMs },
+    { words: text, name: optionalParameter(text), ...newKeyParameters, timeoutMs },
     async ({ words, ...options }, { rookery }) => {
       const { certificate, changed, homes } = await rookery.recover(words, options)
       const shown = certificateToJson(certificate, requireClient(rookery).manifests)
@@ -101,15 +104,20 @@ export const requests = {
     return { name, code, key: bytesToHex(key), fingerprint: fingerprintOf(key) }
   }),
   'devices.add': defineMethod(
-    { code: text, timeoutMs },
+    { code: text, ...ownerParameters },
     async ({ code, ...options }, { rookery }) => addDevice(rookery, code, options),
   ),
   'devices.remove': defineMethod(
-    { device: text, timeoutMs },
+    { device: text, ...ownerParameters },
     async ({ device, ...options }, { rookery }) => removeDevice(rookery, device, options),
   ),
   'devices.lost': defineMethod(
-    { backup: optionalParameter(text), passphrase: optionalParameter(text), timeoutMs },
+    {
+      backup: optionalParameter(text),
+      passphrase: optionalParameter(text),
+      ...newKeyParameters,
+      ...ownerParameters,
+    },
     async ({ backup: file, ...options }, { rookery }) => {
       const backup = file === undefined ? {} : { backup: streamFileLazily(file) }
       return runDeviceChangeAndSummarise((callbacks) =>
@@ -142,7 +150,7 @@ export const requests = {
     homes: (await rookery.homeNodes.list(options)).map(homeNodeData),
   })),
   'homeNodes.add': defineMethod(
-    { nodes: optionalParameter(texts), timeoutMs },
+    { nodes: optionalParameter(texts), ...ownerParameters },
     async ({ nodes = [], ...options }, { rookery }) => addHomeNodes(rookery, nodes, options),
   ),
   'homeNodes.remove': defineMethod(

@@ -7,8 +7,13 @@ import {
   newestManifestOf,
   normalizeName,
 } from '../../library/helpers.js'
-import { fetchFederationNodes, fetchLabelsIfPossible, proofFileOf } from '../../library/home.js'
-import type { CallOptions, Rookery } from '../../library/index.js'
+import {
+  fetchFederationNodes,
+  fetchLabelsIfPossible,
+  proofFileOf,
+  registerWithoutLogin,
+} from '../../library/home.js'
+import type { NameChangeResult, Rookery } from '../../library/index.js'
 import { settledHomeData } from '../answers/json-results.js'
 import { certificateToJson, lookupResultToJson } from '../answers/name-data.js'
 import {
@@ -17,20 +22,26 @@ import {
   membersWithoutPresence,
   missingMemberData,
 } from '../answers/node-data.js'
+import { newKeyParameters, ownerParameters } from './common-parameters.js'
 import { defineMethod } from './define-method.js'
 import { enumParameter, optionalParameter, text, timeoutMs, yesOrNo } from './parameters.js'
 import { requireClient } from './registration-changes.js'
 
 const nameParameters = { name: text, timeoutMs }
+const changeParameters = { name: text, ...ownerParameters }
 const noHomes: readonly ReturnType<typeof settledHomeData>[] = []
 
 export const nameRequests = {
   register: defineMethod(
-    { ...nameParameters, invitation: optionalParameter(text), login: optionalParameter(yesOrNo) },
-    async (params, { rookery }) => {
+    { ...changeParameters, invitation: optionalParameter(text), login: optionalParameter(yesOrNo) },
+    async (params, { rookery, home }) => {
       const { name, login = true, ...options } = params
       if (!login) {
-        const registered = await registerRotateOrRetireName(rookery, 'register', name, options)
+        rookery.traffic?.noteActivity()
+        const registered = nameChangeToJson(
+          rookery,
+          await registerWithoutLogin(home, requireClient(rookery), name, options),
+        )
         await syncHomeNodes(rookery, name)
         return { ...registered, homes: noHomes }
       }
@@ -46,11 +57,13 @@ export const nameRequests = {
     rookery.traffic?.noteActivity()
     return client.inviteFriends(name, options)
   }),
-  rotate: defineMethod(nameParameters, ({ name, ...options }, { rookery }) =>
-    registerRotateOrRetireName(rookery, 'rotate', name, options),
+  rotate: defineMethod(
+    { ...changeParameters, ...newKeyParameters },
+    async ({ name, ...options }, { rookery }) =>
+      nameChangeToJson(rookery, await rookery.rotate(name, options)),
   ),
-  retire: defineMethod(nameParameters, ({ name, ...options }, { rookery }) =>
-    registerRotateOrRetireName(rookery, 'retire', name, options),
+  retire: defineMethod(changeParameters, async ({ name, ...options }, { rookery }) =>
+    nameChangeToJson(rookery, await rookery.retire(name, options)),
   ),
   lookup: defineMethod(
     {
@@ -91,17 +104,13 @@ export const nameRequests = {
   }),
 }
 
-async function registerRotateOrRetireName(
-  rookery: Rookery,
-  action: 'register' | 'rotate' | 'retire',
-  name: string,
-  options: CallOptions & { readonly invitation?: string },
-) {
-  const client = requireClient(rookery)
-  rookery.traffic?.noteActivity()
-  const { certificate, changed, regained } = await client[action](name, options)
+function nameChangeToJson(rookery: Rookery, { certificate, changed, regained }: NameChangeResult) {
   const regainedField: { regained?: boolean } = regained ? { regained } : {}
-  return { ...certificateToJson(certificate, client.manifests), changed, ...regainedField }
+  return {
+    ...certificateToJson(certificate, requireClient(rookery).manifests),
+    changed,
+    ...regainedField,
+  }
 }
 
 /**

@@ -87,7 +87,7 @@ export function formatRecoveryStatus(status: FederationRecoveryStatus, command: 
     ...formatConflict(conflict),
     conflict.canRepeat
       ? `Register your lost changes again: ${command} repeat ${conflict.name}`
-      : 'The owner can repeat the lost changes, which ends this warning.',
+      : `The owner can repeat the lost changes, which ends this warning. With the 24 words: rookery federation repeat ${conflict.name}`,
     `Or use what the federation has: ${command} accept-name ${conflict.name}`,
   ])
   const unverified = [

@@ -18,6 +18,7 @@ import {
   type Suspension,
   type TransportState,
   type Vault,
+  type WordsOptions,
 } from '../../../library/browser.js'
 import { connectTimeoutMs } from '../limits.js'
 import { ConnectionMonitor, type ConnectionStatus } from './connection-status.js'
@@ -196,11 +197,11 @@ export class Account {
   }
 
   /**
-   * Makes this browser a device of the name again, using the owner key that it still has.
+   * Makes this browser a device of the name again, using the owner key that it still has, or its words.
    * @throws ClientError as `replaceDevices` does.
    */
-  async readdThisDeviceToName(): Promise<void> {
-    await (await this.waitForOnlineRookery()).replaceDevices()
+  async readdThisDeviceToName(options: WordsOptions): Promise<void> {
+    await (await this.waitForOnlineRookery()).replaceDevices(options)
     this.hurry()
   }
 

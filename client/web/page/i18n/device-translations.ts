@@ -47,7 +47,7 @@ const english = {
     text: 'This removes all devices except this browser, including any that a thief has added, and gives your name a new key. Your 24 words stop working, and you get new ones. You can add your own devices again afterwards. Your contacts will be asked to trust the new key.',
     thief: 'Do this soon, before a thief does.',
     elsewhere:
-      'The key to your name is on another device. You need a backup from that device, or your 24 words.',
+      'The key to your name is not on this device. You need a backup that has it, or your 24 words.',
     drop: 'Remove all other devices',
     running: 'Creating a new key for your name …',
     done: 'Done. Write down your new 24 words, and save a new backup. Old backups still have your messages, but cannot recover your name.',
@@ -68,7 +68,9 @@ const english = {
     scan: 'Scan code',
     asking: 'Updating …',
     elsewhere:
-      'You can only do this on the device where you claimed your name or last got it back.',
+      'You can only do this on the device where you claimed your name or last got it back, or with your 24 words.',
+    wordsElsewhere:
+      'This device does not have your words. They are on the device where you claimed your name or last got it back, or on paper only.',
   },
   bringing: {
     question: 'Transfer your chats?',
@@ -118,6 +120,7 @@ const english = {
     ownerText: (name: string) =>
       `This browser was removed from ${name}. Your messages are still here, and you can add it again. If one of your devices was lost or stolen, remove all other devices in the settings afterwards.`,
     comeBack: 'Add this browser again',
+    withWords: 'Add it with your 24 words',
   },
 }
 
@@ -162,7 +165,7 @@ const german: typeof english = {
     text: 'Das entfernt alle Geräte außer diesem Browser, auch solche, die ein Dieb hinzugefügt hat, und gibt deinem Namen einen neuen Schlüssel. Deine 24 Wörter gelten dann nicht mehr, und du bekommst neue. Deine eigenen Geräte kannst du danach wieder hinzufügen. Deine Kontakte werden gebeten, dem neuen Schlüssel zu vertrauen.',
     thief: 'Mach das bald, bevor es ein Dieb tut.',
     elsewhere:
-      'Der Schlüssel deines Namens ist auf einem anderen Gerät. Du brauchst eine Sicherung von dort oder deine 24 Wörter.',
+      'Der Schlüssel deines Namens ist nicht auf diesem Gerät. Du brauchst eine Sicherung, die ihn enthält, oder deine 24 Wörter.',
     drop: 'Alle anderen Geräte entfernen',
     running: 'Dein Name bekommt einen neuen Schlüssel …',
     done: 'Fertig. Schreib deine neuen 24 Wörter auf, und speichere eine neue Sicherung. Alte Sicherungen enthalten weiter deine Nachrichten, holen aber deinen Namen nicht zurück.',
@@ -184,7 +187,9 @@ const german: typeof english = {
     scan: 'Code scannen',
     asking: 'Wird aktualisiert …',
     elsewhere:
-      'Das geht nur auf dem Gerät, auf dem du deinen Namen registriert oder zuletzt zurückgeholt hast.',
+      'Das geht nur auf dem Gerät, auf dem du deinen Namen registriert oder zuletzt zurückgeholt hast, oder mit deinen 24 Wörtern.',
+    wordsElsewhere:
+      'Dieses Gerät hat deine Wörter nicht. Sie sind auf dem Gerät, auf dem du deinen Namen registriert oder zuletzt zurückgeholt hast, oder nur auf Papier.',
   },
   bringing: {
     question: 'Deine Chats übertragen?',
@@ -235,6 +240,7 @@ const german: typeof english = {
     ownerText: (name) =>
       `Dieser Browser gehört nicht mehr zu ${name}. Deine Nachrichten sind noch hier, und du kannst ihn wieder hinzufügen. Wenn eines deiner Geräte verloren gegangen ist oder gestohlen wurde, entferne danach in den Einstellungen alle anderen Geräte.`,
     comeBack: 'Diesen Browser wieder hinzufügen',
+    withWords: 'Mit deinen 24 Wörtern hinzufügen',
   },
 }
 

@@ -419,7 +419,8 @@ export const english = {
     silent: 'not responding',
     left: 'has left the community',
     loss: 'Messages that wait at this node may be lost.',
-    advice: 'Check your home nodes in Settings, on the device where you claimed your name.',
+    advice:
+      'Check your home nodes in Settings. A change needs the device with your key, or your 24 words.',
     move: 'Replace',
     remove: 'Stop using',
     add: 'Add a node',

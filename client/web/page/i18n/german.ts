@@ -408,7 +408,7 @@ export const german: Translations = {
     left: 'hat die Community verlassen',
     loss: 'Nachrichten, die bei diesem Knoten warten, können verloren gehen.',
     advice:
-      'Prüfe deine Heimatknoten in den Einstellungen, auf dem Gerät, auf dem du deinen Namen registriert hast.',
+      'Prüfe deine Heimatknoten in den Einstellungen. Für eine Änderung brauchst du das Gerät mit deinem Schlüssel oder deine 24 Wörter.',
     move: 'Ersetzen',
     remove: 'Entfernen',
     add: 'Knoten hinzufügen',

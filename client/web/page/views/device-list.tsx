@@ -2,7 +2,12 @@
 
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import { type Device, parseDeviceCode, type Rookery } from '../../../library/browser.js'
+import {
+  type Device,
+  parseDeviceCode,
+  type Rookery,
+  type WordsOptions,
+} from '../../../library/browser.js'
 import { isTransferActive } from '../account/history-transfers.js'
 import { deviceTranslations } from '../i18n/device-translations.js'
 import type { AccountSession } from '../page.js'
@@ -13,7 +18,7 @@ import { HistoryTransferOffer, HistoryTransferProgress } from './history-transfe
 import { RemoveLostDevicesForm } from './lost-device.js'
 import { ErrorAlert } from './problem.js'
 import { QrScanner } from './qr-scanner.js'
-import { runAsOwner } from './run-as-owner.js'
+import { runAsOwner, useOwnerKeyLocation } from './run-as-owner.js'
 import { useAsyncTaskState } from './use-task.js'
 
 export function DeviceList({ session }: { readonly session: AccountSession }) {
@@ -27,11 +32,14 @@ export function DeviceList({ session }: { readonly session: AccountSession }) {
   const [offered, setOffered] = useState<Uint8Array | undefined>(undefined)
   const task = useAsyncTaskState()
   const { run } = task
+  const location = useOwnerKeyLocation(account, task)
   const change = useCallback(
-    (work: (devices: Rookery['devices']) => Promise<readonly Device[]>) =>
+    (work: (devices: Rookery['devices'], options: WordsOptions) => Promise<readonly Device[]>) =>
       run(async () =>
         setDevices(
-          await runAsOwner(async () => work((await account.waitForOnlineRookery()).devices)),
+          await runAsOwner(async (options) =>
+            work((await account.waitForOnlineRookery()).devices, options),
+          ),
         ),
       ),
     [account, run],
@@ -44,14 +52,16 @@ export function DeviceList({ session }: { readonly session: AccountSession }) {
     void run(async () => {
       const key = publicKeyFromDeviceCode(code, session)
       setDevices(
-        await runAsOwner(async () => (await account.waitForOnlineRookery()).devices.add(code)),
+        await runAsOwner(async (options) =>
+          (await account.waitForOnlineRookery()).devices.add(code, options),
+        ),
       )
       setOffered(key)
     })
   }
   const handleCode = (code: string) => {
     setScanning(false)
-    if (keeping.isRecoverable.value) return add(code)
+    if (keeping.isRecoverable.value || location === 'paper') return add(code)
     // The code is validated before the user is asked about a backup.
     void run(async () => {
       publicKeyFromDeviceCode(code, session)
@@ -85,7 +95,7 @@ export function DeviceList({ session }: { readonly session: AccountSession }) {
                     question={labels.removeSure(fingerprint)}
                     action={labels.remove}
                     isDisabled={task.isRunning}
-                    onConfirm={() => change((all) => all.remove(key))}
+                    onConfirm={() => change((all, options) => all.remove(key, options))}
                   >
                     {labels.remove}
                   </ConfirmButton>

@@ -4,6 +4,7 @@ import type { Account } from '../account/account.js'
 import { deviceTranslations } from '../i18n/device-translations.js'
 import { CopyButton } from './copy-button.js'
 import { ErrorAlert } from './problem.js'
+import { runAsOwner } from './run-as-owner.js'
 import { useAsyncTaskState } from './use-task.js'
 
 /** The way to add this browser to the name again: by a device code, or directly if it has the owner key. */
@@ -31,26 +32,24 @@ export function DeviceRemovedBanner({ account }: { readonly account: Account }) 
       )
   }, [account, name, account.turn.value])
   if (method === undefined) return null
-  if (method === 'owner-key') {
-    return (
-      <aside class="banner">
-        <p role="status">{dropped.ownerText(name)}</p>
-        <ErrorAlert text={task.problem} />
+  const isOwner = method === 'owner-key'
+  return (
+    <aside class="banner">
+      <p role="status">{isOwner ? dropped.ownerText(name) : dropped.text(name)}</p>
+      {!isOwner && <p class="code">{method.code}</p>}
+      <ErrorAlert text={task.problem} />
+      <p class="buttons">
+        {!isOwner && <CopyButton text={method.code} />}
         <button
           type="button"
           disabled={task.isRunning}
-          onClick={() => task.run(() => account.readdThisDeviceToName())}
+          onClick={() =>
+            task.run(() => runAsOwner((options) => account.readdThisDeviceToName(options)))
+          }
         >
-          {dropped.comeBack}
+          {isOwner ? dropped.comeBack : dropped.withWords}
         </button>
-      </aside>
-    )
-  }
-  return (
-    <aside class="banner">
-      <p role="status">{dropped.text(name)}</p>
-      <p class="code">{method.code}</p>
-      <CopyButton text={method.code} />
+      </p>
     </aside>
   )
 }

@@ -11,6 +11,7 @@ import { federationRecoveryTranslations } from '../i18n/federation-recovery-tran
 import { ConfirmButton } from './confirm-button.js'
 import { Modal } from './modal.js'
 import { ErrorAlert } from './problem.js'
+import { runAsOwner } from './run-as-owner.js'
 import { useAsyncTaskState } from './use-task.js'
 
 interface BannerProps {
@@ -82,6 +83,7 @@ export function FederationRecoveryBanner({ account, link }: BannerProps) {
           ))}
           {conflicts.map((one) => (
             <ConflictDetails
+              isOwn={conflict.name === account.name.value}
               key={one.name}
               conflict={one}
               isRunning={isRunning}
@@ -156,9 +158,10 @@ function RecoveryDetails({
 
 function ConflictDetails({
   conflict: { name, kind, extraDevices, canRepeat },
+  isOwn,
   isRunning,
   onDecide,
-}: DecisionProps & { readonly conflict: NameConflict }) {
+}: DecisionProps & { readonly conflict: NameConflict; readonly isOwn: boolean }) {
   const labels = federationRecoveryTranslations.value
   return (
     <section aria-label={name}>
@@ -177,12 +180,16 @@ function ConflictDetails({
         {labels.keeps} {!canRepeat && labels.ownerCan}
       </p>
       <div class="buttons">
-        {canRepeat && (
+        {(canRepeat || isOwn) && (
           <button
             type="button"
             class="primary"
             disabled={isRunning}
-            onClick={() => onDecide((recoveries) => recoveries.repeatChanges(name))}
+            onClick={() =>
+              onDecide((recoveries) =>
+                runAsOwner((options) => recoveries.repeatChanges(name, options)),
+              )
+            }
           >
             {labels.repeat}
           </button>

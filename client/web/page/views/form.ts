@@ -1,5 +1,5 @@
 /** The text values of a form, by field name. */
-type FormValues = Readonly<Record<string, string | undefined>>
+export type FormValues = Readonly<Record<string, string | undefined>>
 
 /** Returns an `onSubmit` handler that prevents navigation and passes the form's values to `work`. */
 export function createSubmitHandler(

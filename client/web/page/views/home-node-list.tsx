@@ -1,7 +1,12 @@
 /** Lists the home nodes, which store the name's messages, shows whether they respond, and lets the user change them. */
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
-import { type HomeNode, inputLimits, type Rookery } from '../../../library/browser.js'
+import {
+  type HomeNode,
+  inputLimits,
+  type Rookery,
+  type WordsOptions,
+} from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { ConfirmButton } from './confirm-button.js'
@@ -15,10 +20,10 @@ export function HomeNodeList({ session: { account } }: { readonly session: Accou
   const task = useAsyncTaskState()
   const { run } = task
   const change = useCallback(
-    (work: (nodes: Rookery['homeNodes']) => Promise<unknown>) =>
+    (work: (nodes: Rookery['homeNodes'], options: WordsOptions) => Promise<unknown>) =>
       run(async () => {
         const { homeNodes } = await account.waitForOnlineRookery()
-        await runAsOwner(() => work(homeNodes))
+        await runAsOwner((options) => work(homeNodes, options))
         setNodes(await homeNodes.list())
       }),
     [account, run],
@@ -31,7 +36,8 @@ export function HomeNodeList({ session: { account } }: { readonly session: Accou
     action: 'move' | 'remove',
     { node, answers }: Pick<HomeNode, 'node' | 'answers'>,
   ) => {
-    const leave = () => change((all) => all[action](node, { leaveSilent: () => !answers }))
+    const leave = () =>
+      change((all, options) => all[action](node, { ...options, leaveSilent: () => !answers }))
     return answers ? (
       <button type="button" disabled={task.isRunning} onClick={leave}>
         {labels[action]}
@@ -66,7 +72,11 @@ export function HomeNodeList({ session: { account } }: { readonly session: Accou
       <ErrorAlert text={task.problem} />
       {task.isRunning && <p role="status">{labels.asking}</p>}
       {nodes !== undefined && nodes.length < inputLimits.homeNodesMax && (
-        <button type="button" disabled={task.isRunning} onClick={() => change((all) => all.add())}>
+        <button
+          type="button"
+          disabled={task.isRunning}
+          onClick={() => change((all, options) => all.add(options))}
+        >
           {labels.add}
         </button>
       )}

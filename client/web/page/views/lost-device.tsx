@@ -1,13 +1,17 @@
 /** The form for a lost or stolen device: it gives the name a new owner key and removes all other devices. */
 
-import { useEffect, useState } from 'preact/hooks'
-import type { Device, LossOptions } from '../../../library/browser.js'
+import { useState } from 'preact/hooks'
+import type { Device, LossOptions, NewKeyOptions } from '../../../library/browser.js'
 import { deviceTranslations } from '../i18n/device-translations.js'
+import { paperKeyTranslations } from '../i18n/paper-key-translations.js'
 import type { AccountSession } from '../page.js'
 import { BackupFields } from './backup-fields.js'
+import { createPaperKey } from './paper-key-dialogs.js'
 import { ErrorAlert } from './problem.js'
 import { RecoverNameForm } from './recover-name.js'
+import { runAsOwner, useOwnerKeyLocation } from './run-as-owner.js'
 import { useAsyncTaskState } from './use-task.js'
+import { PaperChoice, requireValidWords, WordsField } from './words-fields.js'
 
 interface LostDeviceProps {
   readonly session: AccountSession
@@ -18,26 +22,34 @@ interface LostDeviceProps {
 export function RemoveLostDevicesForm({ session, onDropped }: LostDeviceProps) {
   const { loss } = deviceTranslations.value
   const { account, reminders: keeping } = session
-  const [isOwner, setOwner] = useState(true)
-  const [isDone, setDone] = useState(false)
+  const labels = paperKeyTranslations.value
+  const [doneText, setDoneText] = useState<string | undefined>(undefined)
   const task = useAsyncTaskState()
-  useEffect(() => {
-    void keeping.words().then((phrase) => setOwner(phrase !== undefined))
-  }, [keeping])
-  const removeOtherDevices = (options: LossOptions) =>
+  const location = useOwnerKeyLocation(account, task)
+  const isElsewhere = location === 'elsewhere'
+  const submit = (form: HTMLFormElement) =>
     task.run(async () => {
-      onDropped(await (await account.waitForOnlineRookery()).devices.lost(options))
+      setDoneText(undefined)
+      const values = new FormData(form)
+      const backup = values.get('file')
+      const words = values.has('words')
+        ? [await requireValidWords(String(values.get('words')))]
+        : []
+      const drop = async (options: LossOptions) =>
+        onDropped(await (await account.waitForOnlineRookery()).devices.lost(options))
+      const change = (newKey: NewKeyOptions) =>
+        backup instanceof File
+          ? drop({ ...newKey, backup, passphrase: String(values.get('passphrase')) })
+          : runAsOwner((options) => drop({ ...options, ...newKey }), words)
+      if (!values.has('paper')) await change({ storesNewKey: true })
+      else if (
+        !(await createPaperKey(account.name.value ?? '', (newWords) => change({ newWords })))
+      )
+        return
+      form.reset()
       await keeping.recordKeyReplaced()
-      setOwner(true)
-      setDone(true)
+      setDoneText(values.has('paper') ? labels.done : loss.done)
     })
-  const submit = (form: HTMLFormElement) => {
-    if (isOwner) return removeOtherDevices({})
-    const formData = new FormData(form)
-    const backup = formData.get('file')
-    const passphrase = String(formData.get('passphrase'))
-    return backup instanceof File ? removeOtherDevices({ backup, passphrase }) : undefined
-  }
   return (
     <details>
       <summary>{loss.title}</summary>
@@ -48,23 +60,24 @@ export function RemoveLostDevicesForm({ session, onDropped }: LostDeviceProps) {
         }}
       >
         <p>{loss.text}</p>
-        <p>{loss.thief}</p>
-        {!isOwner && (
+        {location === 'paper' ? <WordsField label={labels.present} /> : <p>{loss.thief}</p>}
+        {isElsewhere && (
           <>
             <p>{loss.elsewhere}</p>
             <BackupFields />
           </>
         )}
+        <PaperChoice isDefault={location === 'paper' || location === 'pending'} />
         <ErrorAlert text={task.problem} />
-        <p role="status" class={isDone ? 'good' : ''}>
+        <p role="status" class={doneText ? 'good' : ''}>
           {task.isRunning && loss.running}
-          {isDone && loss.done}
+          {doneText}
         </p>
         <button type="submit" class="danger" disabled={task.isRunning}>
           {loss.drop}
         </button>
       </form>
-      {!isOwner && <RecoverNameForm session={session} name={account.name.value} />}
+      {isElsewhere && <RecoverNameForm session={session} name={account.name.value} />}
     </details>
   )
 }

@@ -1,31 +1,38 @@
 import type { ComponentChildren } from 'preact'
-import { useRef } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { translations } from '../i18n/translations.js'
 import { Icon } from './icon.js'
 import { useModalDialog } from './use-modal-dialog.js'
+
+/** Makes the ids of titles unique, because one dialog can open above another. */
+let openedCount = 0
 
 /** A modal dialog. The browser keeps the focus inside it, and Escape closes it. */
 export function Modal({
   title,
   onClose,
   children,
+  ignoresOutsideClicks = false,
 }: {
   readonly title: string
   readonly onClose: () => void
   readonly children: ComponentChildren
+  /** Set for content that cannot be shown again. */
+  readonly ignoresOutsideClicks?: boolean
 }) {
   const dialog = useRef<HTMLDialogElement>(null)
+  const [titleId] = useState(() => `modal-title-${++openedCount}`)
   const handleClose = useModalDialog(dialog, onClose)
   return (
     <dialog
       ref={dialog}
-      aria-labelledby="modal-title"
+      aria-labelledby={titleId}
       onClose={handleClose}
       // A click outside the dialog closes it too.
-      closedby="any"
+      closedby={ignoresOutsideClicks ? 'closerequest' : 'any'}
     >
       <div class="modal">
-        <h2 id="modal-title">{title}</h2>
+        <h2 id={titleId}>{title}</h2>
         {children}
         {/* The close button comes last, so that the initial focus goes to the dialog's content. */}
         <button

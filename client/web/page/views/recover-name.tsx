@@ -1,14 +1,15 @@
 /** The form that recovers a name from its recovery phrase, and makes this browser its only device. */
 
-import { useSignal } from '@preact/signals'
-import { ClientError, checkRecoveryPhrase } from '../../../library/browser.js'
+import { ClientError, type NewKeyOptions } from '../../../library/browser.js'
 import { deviceTranslations } from '../i18n/device-translations.js'
 import type { AccountSession } from '../page.js'
 import { parseTypedName, requirePossibleName } from '../typed-names.js'
-import { createSubmitHandler } from './form.js'
+import { createSubmitHandler, type FormValues } from './form.js'
 import { ExistingNameInput } from './name-field.js'
+import { createPaperKey } from './paper-key-dialogs.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
+import { PaperChoice, requireValidWords, WordsField } from './words-fields.js'
 
 interface RecoverNameProps {
   readonly session: AccountSession
@@ -22,43 +23,32 @@ export function RecoverNameForm({
 }: RecoverNameProps) {
   const { recovering } = deviceTranslations.value
   const task = useAsyncTaskState()
-  const text = useSignal('')
-  const recover = async (typed: string) => {
-    const name = requirePossibleName(parseTypedName(typed))
-    const { problem } = await checkRecoveryPhrase(text.value)
-    if (problem !== undefined) throw new Error(recovering.fault(problem))
+  const recover = async (name: string, words: string, options: NewKeyOptions) => {
     const rookery = await account.waitForOnlineRookery()
     try {
-      await rookery.recover(text.value, { name })
+      await rookery.recover(words, { name, ...options })
     } catch (error) {
       const code = error instanceof ClientError ? error.code : undefined
       if (code === 'not-owner') throw new Error(recovering.otherName(name))
       if (code === 'superseded') throw new Error(recovering.replaced(name))
       throw error
     }
+  }
+  const submit = async ({ name: typed = '', words: text, paper }: FormValues) => {
+    const name = requirePossibleName(parseTypedName(typed))
+    const words = await requireValidWords(text)
+    if (paper === undefined) await recover(name, words, { storesNewKey: true })
+    else if (!(await createPaperKey(name, (newWords) => recover(name, words, { newWords })))) return
     await keeping.recordKeyReplaced()
     account.setActiveName(name)
   }
   return (
-    <form onSubmit={createSubmitHandler(({ name }) => task.run(() => recover(name ?? '')))}>
+    <form onSubmit={createSubmitHandler((values) => task.run(() => submit(values)))}>
       <h2>{recovering.title}</h2>
       <p>{recovering.text}</p>
       <ExistingNameInput account={account} label={recovering.name} name="name" known={known} />
-      <label>
-        {recovering.words}
-        <textarea
-          rows={5}
-          required
-          autocomplete="off"
-          autocapitalize="none"
-          spellcheck={false}
-          lang="en"
-          value={text.value}
-          onInput={(event) => {
-            text.value = event.currentTarget.value
-          }}
-        />
-      </label>
+      <WordsField label={recovering.words} />
+      <PaperChoice isDefault />
       <ErrorAlert text={task.problem} />
       {task.isRunning && <p role="status">{recovering.running}</p>}
       <button type="submit" disabled={task.isRunning}>

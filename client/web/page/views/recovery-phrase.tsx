@@ -3,10 +3,16 @@
 import { useEffect, useState } from 'preact/hooks'
 import { checkRecoveryPhrase, inputLimits } from '../../../library/browser.js'
 import { deviceTranslations } from '../i18n/device-translations.js'
+import { paperKeyTranslations } from '../i18n/paper-key-translations.js'
 import type { AccountSession } from '../page.js'
 import { createSubmitHandler } from './form.js'
 import { formatListWithAnd } from './format-text.js'
 import { Modal } from './modal.js'
+import { askForWords, createPaperKey } from './paper-key-dialogs.js'
+import { ErrorAlert } from './problem.js'
+import { runAsOwner, useOwnerKeyLocation } from './run-as-owner.js'
+import { useAsyncTaskState } from './use-task.js'
+import { WordsSheet } from './words-fields.js'
 
 interface PhraseDialogProps {
   readonly session: AccountSession
@@ -27,28 +33,56 @@ function useRecoveryPhrase({ reminders: keeping }: AccountSession): readonly str
 
 export function RecoveryPhraseDialog({ session, onClose }: PhraseDialogProps) {
   const { paper, devices } = deviceTranslations.value
-  const phrase = useRecoveryPhrase(session)
-  const name = session.account.name.value ?? ''
-  if (phrase?.length === 0) {
-    return (
-      <Modal title={paper.title} onClose={onClose}>
-        <p>{devices.elsewhere}</p>
-      </Modal>
+  const labels = paperKeyTranslations.value
+  const { account, reminders } = session
+  const task = useAsyncTaskState()
+  const location = useOwnerKeyLocation(account, task)
+  const name = account.name.value ?? ''
+  const moveToPaper = async () => {
+    const words = location === 'paper' ? await askForWords({ isRepeated: false }) : []
+    if (words === undefined) return
+    const isDone = await createPaperKey(name, (newWords) =>
+      runAsOwner(
+        async (options) =>
+          (await account.waitForOnlineRookery()).rotate(name, { ...options, newWords }),
+        [words].flat(),
+      ),
     )
+    if (!isDone) return
+    await reminders.recordKeyReplaced()
+    onClose()
+  }
+  const texts = {
+    device: labels.offer,
+    paper: labels.onPaper,
+    pending: labels.pending,
+    elsewhere: devices.wordsElsewhere,
   }
   return (
     <Modal title={paper.title} onClose={onClose}>
+      {/* The stored words are hidden while new ones are shown, so that the user cannot mix them up. */}
+      {location === 'device' && !task.isRunning && (
+        <StoredPhrase session={session} onClose={onClose} />
+      )}
+      {location === 'device' && <h3>{labels.offerTitle}</h3>}
+      {location && <p>{texts[location]}</p>}
+      <ErrorAlert text={task.problem} />
+      {location && location !== 'elsewhere' && (
+        <button type="button" disabled={task.isRunning} onClick={() => task.run(moveToPaper)}>
+          {location === 'device' ? labels.start : labels.renew}
+        </button>
+      )}
+    </Modal>
+  )
+}
+
+function StoredPhrase({ session, onClose }: PhraseDialogProps) {
+  const { paper } = deviceTranslations.value
+  const phrase = useRecoveryPhrase(session)
+  return (
+    <>
       <p>{paper.text}</p>
-      <p class="paper-name">
-        <strong>{name}</strong> {location.host}
-        {location.pathname.replace(/\/$/, '')}
-      </p>
-      <ol class="words" lang="en" translate={false}>
-        {phrase?.map((word, i) => (
-          <li key={i}>{word}</li>
-        ))}
-      </ol>
-      <p class="hint">{paper.secret}</p>
+      <WordsSheet name={session.account.name.value ?? ''} words={phrase ?? []} />
       <button
         type="button"
         class="primary"
@@ -57,7 +91,7 @@ export function RecoveryPhraseDialog({ session, onClose }: PhraseDialogProps) {
       >
         {paper.written}
       </button>
-    </Modal>
+    </>
   )
 }
 
