@@ -269,7 +269,7 @@ function readInvite(invite: string | FederationInvite): FederationInvite {
 }
 
 /** The options with which the library lends a change of a name keys that are not stored, such as a paper key. */
-export interface CallWithKeys extends CallOptions {
+interface CallWithKeys extends CallOptions {
   readonly keys?: Keys
 }
 

@@ -76,7 +76,10 @@ export interface Message {
    * a different person.
    */
   readonly isDoubtful: boolean
-  /** True if the message arrived within 15 minutes after its sender's device was removed from the name or the group. */
+  /**
+   * True if the message or an edit of it arrived, or may have arrived, after its sender's device was removed from the name or the
+   * group. If this device learns of the removal later, it sets the mark then, and emits `message-changed`.
+   */
   readonly isAfterRemoval?: boolean
   /**
    * True if the message was copied from another of our devices by a history transfer. Only that device vouches for who

@@ -19,6 +19,7 @@ import {
   type WriteOptions,
 } from './calls.js'
 import { createOwnTokenStore } from './contacts/contact-tokens.js'
+import { applyRetirement } from './contacts/late-removals.js'
 import type { ProfileChange } from './contacts/own-profile.js'
 import { syncSuspensions } from './contacts/sync-suspensions.js'
 import { createHistoryTransferState, type HasTransfers } from './conversations/history-transfers.js'
@@ -481,6 +482,7 @@ async function createMessengerDeps(
     clock,
     wasUnlisted: (contact, key) =>
       transactions.find('contacts', contact)?.unlistedAtMs?.[bytesToHex(key)] !== undefined,
+    onRetired: (name, retirement) => applyRetirement(deps, name, retirement),
     onAnswer: (addressee) => handleLookupResult(deps, addressee),
   })
   const engine = await createDeviceMlsEngine({

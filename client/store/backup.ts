@@ -153,7 +153,8 @@ async function* streamUnexpiredMessages(
         if ((await Promise.all(later.map((one) => wasDeleted(one, row)))).includes(true)) continue
         if (hasExpired(row, Date.now())) continue
         const isNew = (await memory.get('news', row.key)) !== undefined
-        yield { name, row, isNew }
+        const { arrivals: _, ...portable } = row
+        yield { name, row: portable, isNew }
       }
     }
   }

@@ -14,6 +14,8 @@ import { temporaryFolder } from './local-federation.js'
 
 type Place = Awaited<ReturnType<typeof fourMembers>>
 
+type Stdin = string | ((stdout: string) => string)
+
 export interface CommandResult {
   readonly exitCode: ExitCode
   readonly stdout: string
@@ -24,8 +26,8 @@ export interface CommandResult {
 
 export interface Commands {
   run(...words: readonly string[]): Promise<CommandResult>
-  /** Runs a command with the given text on stdin. */
-  pipe(stdin: string, ...words: readonly string[]): Promise<CommandResult>
+  /** Runs a command with the given text on stdin, or with a reply to its output. */
+  pipe(stdin: Stdin, ...words: readonly string[]): Promise<CommandResult>
   /**
    * Starts a long-running command.
    * @returns A function that stops the command, as soon as the command is online.
@@ -48,7 +50,7 @@ export function commandsOf(
   t.teardown(() => created.finally(folder.remove))
   let isLost = (_: RequestBody) => false
 
-  function start(words: readonly string[], onOutput: (text: string) => void, stdin = '') {
+  function start(words: readonly string[], onOutput: (text: string) => void, stdin: Stdin = '') {
     const stop = new AbortController()
     const asked: RequestBody[] = []
     const openCarrier = async (events: TransportEvents) => {
@@ -72,7 +74,7 @@ export function commandsOf(
       terminal: {
         folder: folder.path,
         screen: undefined,
-        readAll: async () => stdin,
+        readAll: async () => (typeof stdin === 'string' ? stdin : stdin(stdout)),
         passphrase: async () => name,
         written: async () => {},
         write: (text) => {

@@ -9,12 +9,12 @@ export const noTerminal =
 
 /** A Python script that types each answer once its prompt has been shown, and exits when the program does. */
 const driver = `
-import json, os, pty, sys
+import json, os, pty, re, sys
 words, steps = json.loads(sys.argv[1]), json.loads(sys.argv[2])
 pid, screen = pty.fork()
 if pid == 0:
     os.execvp(words[0], words)
-shown = b''
+shown = everything = b''
 while True:
     try:
         part = os.read(screen, 65536)
@@ -23,9 +23,11 @@ while True:
     if not part:
         break
     shown += part
+    everything += part
     while steps and steps[0][0].encode() in shown:
         shown = shown.split(steps[0][0].encode(), 1)[1]
-        os.write(screen, steps.pop(0)[1].encode())
+        sheet = b' '.join(re.findall(rb'[0-9]+ ([a-z]+)(?=  |\\r)', everything)[-24:])
+        os.write(screen, steps.pop(0)[1].encode().replace(b'{sheet}', sheet))
     sys.stdout.buffer.write(part)
 sys.stdout.buffer.flush()
 sys.exit(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))
@@ -33,6 +35,7 @@ sys.exit(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))
 
 export interface TerminalStep {
   readonly when: string
+  /** `{sheet}` stands for the last 24 numbered words that the program has shown. */
   readonly type: string
 }
 

@@ -28,8 +28,20 @@ t.test('a name is recovered from its recovery phrase', async (t) => {
       { when: 'From word 1: ', type: 'abandom\n' },
       { when: 'From word 1: ', type: `${now.slice(0, 12).join(' ')}\n` },
       { when: 'From word 13: ', type: `${now.slice(12).join(' ')}\n` },
+      { when: 'on paper only? [Y/n] ', type: '\n' },
+      { when: 'Press Enter to hide', type: '\n' },
+      { when: 'From word 1: ', type: `${now.join(' ')}\n` },
+      { when: 'Press Enter to hide', type: '\n' },
+      { when: 'From word 1: ', type: '{sheet}\n' },
     ])
     matches(t, typed, { exitCode: 0, shown: /Did you mean 'abandon'\?/ })
     matches(t, await phone('login'), { exitCode: 4 })
+    t.match(typed.shown, /Those were other words[\s\S]+The new owner key is on paper only/)
+    const sheet = typed.shown.match(/(?:[a-z]+ ){23}[a-z]+/g)?.at(-1)
+    const retired = await inTerminal(['retire', 'alice', '--yes', '--home', home], env, [
+      { when: 'From word 1: ', type: `${now.join(' ')}\n` },
+      { when: 'From word 1: ', type: `${sheet}\n` },
+    ])
+    matches(t, retired, { exitCode: 0, shown: /do not belong to 'alice'[\s\S]+is retired/ })
   })
 })

@@ -1,6 +1,7 @@
 /** Tests users of a federation that real nodes recover with the real procedure, in this process. */
 import t, { type Test } from 'tap'
 import { fingerprintOf } from '../../client/core/fingerprint.js'
+import { createRecoveryPhrase } from '../../client/library/helpers.js'
 import { openInPlace } from '../../client/library/homes/open-in-place.js'
 import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
 import type { Rookery, RookeryEvent } from '../../client/library/rookery.js'
@@ -221,3 +222,31 @@ t.test('a successor has lost a revocation, which its owner repeats', async (t) =
   await dan.federationRecovery.accept(fingerprint)
   matches(t, await dan.register('dan'), { changed: true })
 })
+
+t.test(
+  'a recovery that has lost a paper key ends its protection, until the words repeat it',
+  async (t) => {
+    const operators = fourOperators(t)
+    const nodes = await operators.start(operators.directories)
+    const users = [await operators.open(nodes[0].invite), await operators.open(nodes[0].invite)]
+    for (const [i, { rookery }] of users.entries()) await rookery.client?.register(`ann${i}`)
+    await until(() => nodes.every((node) => node.status().certificates === 2))
+    const backups = await Promise.all(nodes.map(restoreElsewhere))
+    const words = await createRecoveryPhrase()
+    for (const [i, { rookery }] of users.entries())
+      await rookery.rotate(`ann${i}`, { newWords: words })
+    await Promise.all([...users.map(({ rookery }) => rookery), ...nodes].map((one) => one.close()))
+    const { fingerprint } = await recoverDirectories(backups)
+    const [{ invite }] = await operators.start(backups)
+    for (const [i, { place }] of users.entries()) {
+      const { federationRecovery, ownerKeyLocation } = (await operators.open(invite, place)).rookery
+      await federationRecovery.accept(fingerprint)
+      t.equal(await ownerKeyLocation(), 'pending')
+      await t.rejects(federationRecovery.repeatChanges(`ann${i}`), { details: { isOnPaper: true } })
+      await (i === 0
+        ? federationRecovery.repeatChanges('ann0', { words })
+        : federationRecovery.acceptName('ann1'))
+      t.equal(await ownerKeyLocation(), i === 0 ? 'paper' : 'device')
+    }
+  },
+)

@@ -8,6 +8,7 @@ import { files } from './stories/files.js'
 import { historyTransfer } from './stories/history-transfer.js'
 import { interruptedRecovery } from './stories/interrupted.js'
 import { lockedProfile } from './stories/lock.js'
+import { paperKey } from './stories/paper-key.js'
 import { recoveryPhrase } from './stories/recovery-phrase.js'
 import { unsentTexts } from './stories/unsent-messages.js'
 
@@ -18,6 +19,7 @@ t.test('storage and recovery in Chromium', { skip }, (t) =>
     {
       'a new browser gets the chats of the other one': historyTransfer,
       'a recovery phrase restores a name': recoveryPhrase,
+      'a key is kept on paper only': paperKey,
       'a browser has the key of a name, but is not its device': interruptedRecovery,
       'a copied profile cannot open locked storage': lockedProfile,
       'messages survive before they are saved': unsentTexts,

@@ -6,11 +6,10 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { keysAllowedToLogIn } from '../../../proto/names/registration.js'
 import { p256Signer } from '../../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
-import type { CallOptions, CallWithKeys, Client } from '../../core/connect.js'
+import type { CallOptions, Client } from '../../core/connect.js'
 import { ClientError } from '../../core/errors.js'
 import type { NameChangeResult, ServiceWishes } from '../../core/names/change-name.js'
 import { hasPrivateKey, isOwnName } from '../../core/names/own-keys.js'
-import { isRefusedFor } from '../../core/requests/failures.js'
 import {
   involvesPaper,
   isPaperKey,
@@ -97,21 +96,21 @@ function holdInMemory(keys: HomeKeys, held: readonly Signer[]): HomeKeys {
 
 /** Registers a name. The user's own paper key does not count as another owner's. */
 async function registerUnlessOnPaper(
-  { storage, client, name }: Owner,
-  call: CallWithKeys,
+  owner: Owner,
+  call: CallOptions & { readonly keys: HomeKeys },
 ): Promise<NameChangeResult> {
-  try {
-    return await client.register(name, call)
-  } catch (error) {
-    const isTaken = error instanceof ClientError && error.code === 'taken'
-    if (!isTaken && !isRefusedFor(error, 'quarantined')) throw error
-    if ((await ownerKeyLocationOf(storage, name)) !== 'paper') throw error
-    const found = await client.lookup(name, call)
-    if (found.status === 'held' && (await isOwnName(storage, name))) {
-      return { name, certificate: found.certificate, changed: false }
-    }
-    throw new ClientError('not-owner', `The owner key of '${name}' is on paper.`)
+  const { storage, client, name } = owner
+  const lacksWords = async () =>
+    (await ownerKeyLocationOf(storage, name)) === 'paper' &&
+    !(await hasCurrentKey(owner, call.keys))
+  const found = (await lacksWords()) ? await client.lookup(name, call) : undefined
+  // The lookup may have found another owner key.
+  if (found === undefined || !(await lacksWords())) return client.register(name, call)
+  if (found.status === 'held' && (await isOwnName(storage, name))) {
+    return { name, certificate: found.certificate, changed: false }
   }
+  // A new claim of a retired name would get a stored key, and end the protection unnoticed.
+  throw new ClientError('not-owner', `The owner key of '${name}' is on paper.`)
 }
 
 interface Rotation {

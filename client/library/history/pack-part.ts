@@ -150,7 +150,7 @@ async function contactsToTransfer(memory: Reader): Promise<readonly TransferredC
 async function toTransferredRow(
   memory: Reader,
   name: string,
-  { upload: _, editDeliveries: __, isBrought: ___, ...row }: HistoryRow,
+  { upload: _, editDeliveries: __, isBrought: ___, arrivals: ____, ...row }: HistoryRow,
 ): Promise<HistoryRow | undefined> {
   // The transfer format has no field to mark a message that arrived after its sender was removed.
   if (row.isAfterRemoval) return undefined

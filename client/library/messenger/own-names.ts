@@ -4,6 +4,8 @@ import { keysAllowedToLogIn, type Registration } from '../../../proto/names/regi
 import type { CallOptions, Client } from '../../core/connect.js'
 import { deviceKeysOrOwnerKey, isOwnName } from '../../core/names/own-keys.js'
 import type { Keys, Memory } from '../../core/ports.js'
+import { ownerKeyLocationOf } from '../../store/paper-keys.js'
+import type { PortableHome } from '../../store/portable-home.js'
 
 interface KeysAndMemory {
   readonly keys: Pick<Keys, 'list'>
@@ -11,12 +13,14 @@ interface KeysAndMemory {
 }
 
 /** Returns the names as which this home has a key to act, now or once a pending change completes. */
-export async function listNamesWithUsableKey({
-  keys,
-  memory,
-}: KeysAndMemory): Promise<readonly string[]> {
-  const names = [...new Set((await keys.list()).map(({ name }) => name))].sort()
-  const areOwn = await Promise.all(names.map((name) => isOwnName({ keys, memory }, name)))
+export async function listNamesWithUsableKey(
+  storage: Pick<PortableHome, 'keys' | 'memory' | 'setting'>,
+): Promise<readonly string[]> {
+  const names = [...new Set((await storage.keys.list()).map(({ name }) => name))].sort()
+  // A restored home is not listed yet, but the words of its paper key can add it.
+  const isUsable = async (name: string) =>
+    (await isOwnName(storage, name)) || (await ownerKeyLocationOf(storage, name)) === 'paper'
+  const areOwn = await Promise.all(names.map(isUsable))
   return names.filter((_, i) => areOwn[i])
 }
 

@@ -18,6 +18,7 @@ import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { deleteDisplayNameAndPicture } from './drop-profile.js'
 import { classifyKeyChange } from './key-changes.js'
+import { markMessagesOfRemovedDevices } from './late-removals.js'
 import { suspensionFieldsOf } from './suspended-names.js'
 import { pruneUpdateSupport } from './update-support.js'
 
@@ -75,6 +76,7 @@ export async function applyContactRegistration(
       ...pruneUpdateSupport(before, devices),
       ...unlistedTimesFieldAfter(before, devices, Math.min(issuedAtMs, deps.timeMs())),
       ...withLostEarlier(before, addressee),
+      ...(await markMessagesOfRemovedDevices(deps, transaction, before, addressee)),
       ...(devicesSinceMs !== undefined && { devicesSinceMs }),
       ...(!equalBytes(ownerKey, before.ownerKey) && {
         keyChange: classifyKeyChange(before, addressee),

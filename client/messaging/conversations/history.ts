@@ -130,6 +130,7 @@ export interface NewMessage extends Presentation {
   readonly deliveries?: Readonly<Record<string, Delivery>>
   readonly isDoubtful?: boolean
   readonly isAfterRemoval?: boolean
+  readonly arrivals?: Readonly<Record<string, number>>
   /** Set if the message first arrives in an edit. */
   readonly versions?: readonly MessageVersion[]
   readonly lifetime?: MessageLifetime | undefined
@@ -266,10 +267,15 @@ export async function recordDeliveryReport(
   reporter: Reporter = 'node',
 ): Promise<void> {
   const row = await transaction.get('history', key)
-  const before = row?.deliveries?.[name]
+  const before = deliveryTo(row, name)
   const next = before && deliveryAfterReport(before, reported, reporter)
   if (row === undefined || next === undefined) return
   await putDeliveries(transaction, row, { ...row.deliveries, [name]: next })
+}
+
+/** Returns the state of our message for one of its recipients. `constructor` is a valid name, so only own properties count. */
+export function deliveryTo(row: HistoryRow | undefined, name: string): Delivery | undefined {
+  return Object.hasOwn(row?.deliveries ?? {}, name) ? row?.deliveries?.[name] : undefined
 }
 
 /** Replaces the delivery states of our own message, and announces the change. */

@@ -24,7 +24,7 @@ import { sameEventMs, wasDeleted } from './deleted-for-me.js'
 import { deliveryAfterReport } from './delivery-states.js'
 import { consumeEarlyUpdates } from './early-message-updates.js'
 import { deliveryFromEarlyReceipt } from './early-receipts.js'
-import { putChangedMessage } from './history.js'
+import { deliveryTo, putChangedMessage } from './history.js'
 import { mergeMarks } from './marks.js'
 import { lifetimeMsOf, putWithExpiry } from './message-expiry.js'
 import { eraseDeletedMessage } from './message-removal.js'
@@ -371,7 +371,7 @@ function mergeTransferredRow(before: HistoryRow, transferred: HistoryRow): Histo
 function withFurtherDeliveries(before: HistoryRow, { deliveries = {} }: HistoryRow): HistoryRow {
   let after = before
   for (const [name, reported] of Object.entries(deliveries)) {
-    const known = after.deliveries?.[name]
+    const known = deliveryTo(after, name)
     const next = known && deliveryAfterReport(known, reported, 'node')
     if (next !== undefined) after = { ...after, deliveries: { ...after.deliveries, [name]: next } }
   }

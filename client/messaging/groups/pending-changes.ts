@@ -33,6 +33,14 @@ export function pendingChangeRowKey(group: string, { want, name, deviceKey }: Gr
 }
 
 /**
+ * Whether a change counts towards the group's limit. The registrations of the members bound the changes of single devices already.
+ * If those counted, a few members who list unused devices could block every invitation and removal.
+ */
+function isLimited({ want, deviceKey, request }: GroupChange): boolean {
+  return deviceKey === undefined || request !== undefined || (want !== 'add' && want !== 'remove')
+}
+
+/**
  * Queues a change to a group, unless the same change is queued already.
  * @throws ClientError `refused` if too many changes are waiting
  */
@@ -45,10 +53,10 @@ export function queueGroupChange(
   const { want, name, deviceKey, request, delayMs = 0 } = requested
   const key = pendingChangeRowKey(group, requested)
   if (transaction.find('wishes', key) !== undefined) return
-  if (
-    transaction.list('wishes').filter((change) => change.group === group).length >=
-    changesPerGroupMax
-  ) {
+  const waiting = transaction
+    .list('wishes')
+    .filter((change) => change.group === group && isLimited(change))
+  if (isLimited(requested) && waiting.length >= changesPerGroupMax) {
     throw new ClientError('refused', { code: 'too-many-group-changes' })
   }
   transaction.put('wishes', {

@@ -5,6 +5,7 @@
  */
 
 import { applyContactRegistration, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
+import { recordDevicesListed } from '../contacts/late-removals.js'
 import type { RecipientInfo } from '../mail/mail.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -29,6 +30,7 @@ export async function handleLookupResult(
 ): Promise<void> {
   await takeOverMessages(deps, addressee)
   await applyContactRegistration(deps, addressee)
+  await recordDevicesListed(deps, addressee.name)
   const { transactions } = deps
   if (!hasUncheckedDevices(transactions, addressee.name)) return
   await transactions.step(async (transaction) =>

@@ -106,7 +106,8 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
     }
     if (found.status !== 'held') {
       names.cacheAsUnregistered(name)
-      throw new ClientError('unknown-name', { code: 'name-not-registered', name })
+      const details = found.status === 'retired' ? { holder: found.holder } : {}
+      throw new ClientError('unknown-name', { code: 'name-not-registered', name }, details)
     }
     return cacheRegistration(found, { isUnconfirmed })
   }

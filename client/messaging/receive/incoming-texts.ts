@@ -1,6 +1,7 @@
 /** Handles an incoming text message or an edit of one. */
 
 import { hasKeyChanged } from '../contacts/contacts.js'
+import { authorshipFieldsOf, recordIfBackdated } from '../contacts/late-removals.js'
 import { suspensionOf } from '../contacts/suspended-names.js'
 import type { EditContent, TextContent } from '../content/content.js'
 import { presentationOf } from '../content/message-presentation.js'
@@ -86,12 +87,10 @@ export async function handleText(
     if (isNewVersion) {
       // If the original came as a fallback, its first line was the only sign that it was forwarded.
       const marked = content.isForwarded ? { ...edited, isForwarded: true as const } : edited
-      return putChangedMessage(transaction, markIfKeyChanged(transaction, context, marked))
+      return putNewVersion(deps, transaction, context, marked)
     }
     const checked = isOwn || isEdit ? undefined : withAuthenticatedContent(before, content)
-    return (
-      checked && putChangedMessage(transaction, markIfKeyChanged(transaction, context, checked))
-    )
+    return checked && putNewVersion(deps, transaction, context, checked)
   }
   if (isDeleted) return
   // This copy of our own message was still in transit when the user deleted the conversation.
@@ -117,7 +116,7 @@ function handleEditedPoll(
 ): void {
   if (before !== undefined && content.kind === 'text') {
     const { versions: _, ...original } = before
-    putChangedMessage(transaction, { ...original, text: content.text })
+    putNewVersion(deps, transaction, context, { ...original, text: content.text })
   }
   if (context.sender.name === deps.name) return
   const answer = content.kind === 'text' ? scheduleReceipt : scheduleRefusedReceipt
@@ -156,22 +155,30 @@ async function isEditStoredAsMessage(
   )
 }
 
-function markIfKeyChanged(
+/** Stores the changed text of a message, with the marks that its sender's key or device calls for. */
+function putNewVersion(
+  deps: MessengerDeps,
   transaction: Transaction,
-  { sender }: MessageContext,
+  context: MessageContext,
   row: HistoryRow,
-): HistoryRow {
-  const contact = transaction.find('contacts', sender.name)
-  return contact && hasKeyChanged(contact) ? { ...row, isDoubtful: true } : row
+): void {
+  const contact = transaction.find('contacts', context.sender.name)
+  putChangedMessage(transaction, {
+    ...row,
+    ...(contact && hasKeyChanged(contact) && { isDoubtful: true }),
+    ...authorshipFieldsOf(deps, transaction, context, row),
+  })
+  recordIfBackdated(transaction, row, context.arrivedAtMs)
 }
 
 async function putNewText(
   deps: MessengerDeps,
   transaction: Transaction,
-  { group, audience, conversation, sender, arrivedAtMs, isAfterRemoval }: MessageContext,
+  context: MessageContext,
   content: TextContent | EditContent,
   edit: MessageVersion | undefined,
 ): Promise<void> {
+  const { group, audience, conversation, sender, arrivedAtMs, isAfterRemoval } = context
   const { text, sentAtMs, replyTo, file } = content
   // The conversation's lifetime is the fallback, because older clients and new members state none.
   const {
@@ -221,7 +228,9 @@ async function putNewText(
     ...(edit && { versions: [edit] }),
     ...(isOwn && { deliveries }),
     ...(contact && hasKeyChanged(contact) && { isDoubtful: true }),
+    ...authorshipFieldsOf(deps, transaction, context),
     ...(isAfterRemoval && { isAfterRemoval }),
   })
+  recordIfBackdated(transaction, row, arrivedAtMs)
   if (isOwn && !isAfterRemoval) await startExpiryOnReply(deps, transaction, row)
 }

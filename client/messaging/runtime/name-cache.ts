@@ -38,6 +38,11 @@ export interface NameCacheDeps {
   readonly wasUnlisted: (name: string, deviceKey: Uint8Array) => boolean
   /** Called with each lookup result, before any other code acts on it. */
   readonly onAnswer: (addressee: RecipientInfo) => Promise<void>
+  /** Called when a lookup finds that a name is retired. */
+  readonly onRetired?: (
+    name: string,
+    retirement: Pick<RecipientInfo, 'sequence' | 'issuedAtMs'>,
+  ) => Promise<void>
 }
 
 export class NameCache {
@@ -146,7 +151,14 @@ export class NameCache {
       await onAnswer(addressee)
       return addressee
     } catch (error) {
-      if (error instanceof ClientError && error.code === 'unknown-name') recordLookup()
+      if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error
+      recordLookup()
+      const { holder } = error.details
+      if (holder)
+        await this.#deps.onRetired?.(name, {
+          sequence: holder.sequence,
+          issuedAtMs: holder.sinceMs,
+        })
       throw error
     }
   }

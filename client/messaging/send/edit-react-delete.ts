@@ -106,7 +106,9 @@ function remainingRecipientsOf(
   transaction: Transaction,
   { conversation, deliveries = {} }: HistoryRow,
 ): readonly string[] {
-  return requireRecipients(deps, transaction, conversation).filter((name) => name in deliveries)
+  return requireRecipients(deps, transaction, conversation).filter((name) =>
+    Object.hasOwn(deliveries, name),
+  )
 }
 
 export function editOwnMessage(

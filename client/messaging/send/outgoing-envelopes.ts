@@ -3,7 +3,9 @@
  * group.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { RefusedError } from '../../../proto/errors.js'
 import { devicesMax, receiptKeyBytes } from '../../../proto/limits.js'
+import { p256PrivateKey, p256Signer } from '../../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import { ClientError } from '../../core/errors.js'
 import { createEnvelopeId } from '../contacts/contact-tokens.js'
@@ -11,11 +13,26 @@ import { encodeInner, type InnerKind } from '../content/inner-message.js'
 import { sealEnvelope } from '../envelope/envelope.js'
 import { hasKey } from '../groups/group-states.js'
 import type { OutgoingEnvelope } from '../mail/mail.js'
+import { uncompressedKey } from '../mls/device-signatures.js'
 import { type MessengerDeps, queueTimeMs } from '../runtime/messenger-deps.js'
 import { randomBelow } from '../runtime/timings.js'
 import type { OutboxRow, StoredEnvelope } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { nextCopyDueAtMs, ownCopyQueueNameOf } from './own-copies.js'
+
+/**
+ * Nodes accept any 33 bytes as a device key. A key that is not on the curve is replaced by one whose secret is discarded, so that
+ * it acts like a device that never reads, and the name's other devices still get the envelope.
+ */
+function usableKeyFor(deviceKey: Uint8Array, random: MessengerDeps['random']): Uint8Array {
+  try {
+    uncompressedKey(deviceKey)
+    return deviceKey
+  } catch (error) {
+    if (!(error instanceof RefusedError)) throw error
+    return p256Signer(p256PrivateKey(random(48))).publicKey
+  }
+}
 
 /**
  * Seals a message for the given devices of one name.
@@ -34,7 +51,7 @@ export async function sealEnvelopeFor(
     const envelope = await sealEnvelope({
       federationId,
       name: recipient,
-      deviceKeys,
+      deviceKeys: deviceKeys.map((key) => usableKeyFor(key, random)),
       inner,
       random,
     })

@@ -5,7 +5,7 @@
 
 import { describeReason } from '../../../proto/reasons.js'
 import { deliveryFromReceipt } from '../conversations/early-receipts.js'
-import { readHistoryRows, recordDeliveryReport } from '../conversations/history.js'
+import { deliveryTo, readHistoryRows, recordDeliveryReport } from '../conversations/history.js'
 import { groupForSendingReceipts } from '../groups/group-states.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
@@ -71,7 +71,7 @@ export async function handleResendRequest(
   for (const id of ids) {
     const text = await transaction.get('history', messageKeyOf(conversation, deps.name, id))
     // Only an original recipient gets the message, so a member cannot request messages from before it joined.
-    const before = text?.deliveries?.[name]
+    const before = deliveryTo(text, name)
     const group = groupForSendingReceipts(transaction, conversation)
     if (text === undefined || before === undefined || group === undefined) continue
     if (before.state === 'held' || isWaitingToSend(transaction, text.key, name)) continue

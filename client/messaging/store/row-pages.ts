@@ -1,5 +1,6 @@
 /** Reads a whole partition of a table, page by page. */
 import type { MessageStore, Table, Tables } from './message-store.js'
+import type { Row } from './rows/row.js'
 
 const pageRowsMax = 200
 
@@ -9,19 +10,32 @@ const pageRowsMax = 200
  * @param pageRows The number of rows that are read at a time.
  * @param start Only rows with a lower position are yielded.
  */
-export async function* iteratePartitionDescending<T extends Table>(
+export function iteratePartitionDescending<T extends Table>(
   store: Pick<MessageStore, 'page'>,
   table: T,
   partition: string,
   pageRows = pageRowsMax,
   start = Number.MAX_SAFE_INTEGER,
 ): AsyncGenerator<Tables[T], void, undefined> {
+  return iterateDescending(
+    (before, limit) => store.page(table, partition, before, limit),
+    pageRows,
+    start,
+  )
+}
+
+/** Like `iteratePartitionDescending`, for any source of pages. */
+export async function* iterateDescending<One extends Row>(
+  readPage: (before: number, limit: number) => Promise<readonly One[]>,
+  pageRows = pageRowsMax,
+  start = Number.MAX_SAFE_INTEGER,
+): AsyncGenerator<One, void, undefined> {
   let before = start
   /** The keys of the rows already yielded at the position where the last page ended. */
   let yieldedKeys = new Set<string>()
   let limit = pageRows
   for (;;) {
-    const page = await store.page(table, partition, before, limit)
+    const page = await readPage(before, limit)
     const added = page.filter(({ key }) => !yieldedKeys.has(key))
     yield* added
     if (page.length < limit) return

@@ -70,7 +70,9 @@ export function formatStatusRemarks(message: MessageStatusFields): string {
   const state = formatDeliveryState(
     edited?.state === undefined ? message : { ...edited, isDoubtful },
   )
-  const removal = message.isAfterRemoval ? 'from a device that had just been removed' : undefined
+  const removal = message.isAfterRemoval
+    ? 'from a device that was removed, possibly before it wrote this'
+    : undefined
   const remarks = [edited && 'edited', removal, state, formatUploadState(upload)]
   return remarks.filter((one) => one !== undefined).join(', ')
 }

@@ -19,15 +19,20 @@ export async function interruptedRecovery(
   const { carol, kim } = await register('carol', 'kim')
 
   await t.test(
-    'finishes a recovery after the page closed right after saving the owner key',
+    'the same words finish a recovery after the page closed right after saving the new key',
     async (t) => {
       await carol.send('kim', 'hello')
       const found = await ChatUser.open(browser, site.url)
-      await found.page.getByText('Already have a name?').click()
-      await found.fill('Name on your paper', 'kim')
-      await found.fill('Your 24 words, in order', await kim.words())
+      const recover = async () => {
+        await found.page.locator('details.others').evaluate((one) => one.setAttribute('open', ''))
+        await found.fill('Name on your paper', 'kim')
+        await found.fill('Your 24 words, in order', await kim.words())
+        await found.page.getByLabel(/^Keep the new key on paper only/).uncheck()
+        await found.button('Get the name back')
+      }
       await endWithOwnerKey(found.page)
-      await found.button('Get the name back')
+      await Promise.all([found.page.waitForEvent('load'), recover()])
+      await recover()
       await found.isHere('kim')
       await found.see(/^Your name has a new key/)
       matches(t, await carol.contacts.check('kim'), { keyChange: 'devices-dropped' })

@@ -77,6 +77,7 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
     await found.see('Word 5, “abandom”, is not on the list. Did you mean “abandon”?')
     await isUsable(found, 'the words of a name')
     await found.fill('Your 24 words, in order', words.join(' '))
+    await found.page.getByLabel(/^Keep the new key on paper only/).uncheck()
     await found.button('Get the name back')
     await found.isHere('pam')
     await found.see(/^Your name has a new key/)
@@ -107,10 +108,12 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
     await pam.button('Settings')
     await pam.button('Remove')
     await pam.page.locator('.confirm').getByRole('button', { name: 'Remove' }).click()
+    await pam.see('This change needs your 24 words')
+    await pam.page.keyboard.press('Escape')
     await pam.see(elsewhere)
     await pam.button('Show the 24 words')
     await pam.see('Your name on paper')
-    await pam.see(elsewhere)
+    await pam.see(/^This device does not have your words/)
     await pam.button('Close')
 
     // Now the newly added browser is the one that remains.

@@ -173,6 +173,15 @@ async function fetchPackagesForChanges(
     const isIn = members.some((leaf) => matchesDevice(leaf, name, deviceKey))
     if (want === 'renew' ? !isIn : want !== 'add' || isIn) continue
     if (addable.some((one) => matchesDevice(one, name, deviceKey))) continue
+    // A name whose home nodes are silent delays the other changes by one timeout, however many devices it lists.
+    const silent = failed.find(
+      ({ change: one, error }) =>
+        one.name === name && error instanceof ClientError && error.code === 'timeout',
+    )
+    if (silent !== undefined) {
+      failed.push({ change, error: silent.error })
+      continue
+    }
     try {
       addable.push(...(await fetchKeyPackagesOf(deps, name, newRequestDeadline(deps), deviceKey)))
     } catch (error) {
@@ -247,6 +256,12 @@ async function createPendingCommit(
     throw new ClientError('invalid-input', 'The group would have no admin.')
   }
   if (staying.length + added.length > groupDevicesMax) {
+    // The devices that a member lists must not make the other changes fail with them.
+    const others = changes.filter(
+      ({ want, deviceKey }) => want !== 'add' || deviceKey === undefined,
+    )
+    if (others.length > 0 && others.length < changes.length)
+      return createPendingCommit(deps, transaction, key, others, gathered)
     throw new ClientError('invalid-input', {
       code: 'group-too-large',
       limit: String(groupDevicesMax),

@@ -26,6 +26,12 @@ export interface ContactRow extends Row {
   readonly unlistedAtMs?: Readonly<Record<string, number>>
   /** The devices in `unlistedAtMs` that may have been lost at any earlier time. */
   readonly lostEarlier?: readonly Uint8Array[]
+  /** The earliest time at which each removed device (hex) may have been removed (`../../contacts/late-removals.ts`). */
+  readonly earliestRemovalMs?: Readonly<Record<string, number>>
+  /** The latest time at which `devices` is known to have been current, by the nodes' clocks. */
+  readonly listedAtMs?: number
+  /** The lowest history position that the name's recent edits and backdated messages have reached, and their latest arrival. */
+  readonly backdated?: { readonly place: number; readonly atMs: number }
   readonly firstSeenMs: number
   /** The contact's mixnet addresses for direct mode, by device key (hex). */
   readonly addresses: Readonly<Record<string, { address: string; untilMs: number }>>

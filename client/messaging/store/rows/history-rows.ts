@@ -147,8 +147,10 @@ export interface HistoryRow extends Row, Presentation {
   readonly deliveries?: Readonly<Record<string, Delivery>>
   /** True if the message arrived while its sender had a changed key that the user had not accepted. */
   readonly isDoubtful?: boolean
-  /** True if the message arrived shortly after its sender's device was removed. */
+  /** True if the message or an edit of it arrived, or may have arrived, after its sender's device was removed. */
   readonly isAfterRemoval?: boolean
+  /** The latest arrival of the message or an edit from each device, by a prefix of its key. It stays on this device. */
+  readonly arrivals?: Readonly<Record<string, number>>
   readonly reactions?: Reactions
   /** The versions of an edited message, oldest first. The last is the current one. */
   readonly versions?: readonly MessageVersion[]

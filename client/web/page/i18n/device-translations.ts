@@ -120,6 +120,8 @@ const english = {
     ownerText: (name: string) =>
       `This browser was removed from ${name}. Your messages are still here, and you can add it again. If one of your devices was lost or stolen, remove all other devices in the settings afterwards.`,
     comeBack: 'Add this browser again',
+    paperText: (name: string) =>
+      `This browser is not a device of ${name}. Your messages are here. To send and receive, add it with the words on your paper.`,
     withWords: 'Add it with your 24 words',
   },
 }
@@ -240,6 +242,8 @@ const german: typeof english = {
     ownerText: (name) =>
       `Dieser Browser gehört nicht mehr zu ${name}. Deine Nachrichten sind noch hier, und du kannst ihn wieder hinzufügen. Wenn eines deiner Geräte verloren gegangen ist oder gestohlen wurde, entferne danach in den Einstellungen alle anderen Geräte.`,
     comeBack: 'Diesen Browser wieder hinzufügen',
+    paperText: (name) =>
+      `Dieser Browser ist kein Gerät von ${name}. Deine Nachrichten sind hier. Um zu senden und zu empfangen, füge ihn mit den Wörtern auf deinem Zettel hinzu.`,
     withWords: 'Mit deinen 24 Wörtern hinzufügen',
   },
 }

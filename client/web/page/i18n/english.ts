@@ -239,7 +239,7 @@ export const english = {
     tooLong: (length: number, most: number) =>
       `Too long: ${length} characters, the limit is ${most}. Send it in parts.`,
     doubtful: 'This may be from someone else: the sender’s key had changed.',
-    afterRemoval: 'This came from a device that had just been removed.',
+    afterRemoval: 'This came from a device that was removed, possibly before it wrote this.',
   },
   files: {
     attach: 'Attach',

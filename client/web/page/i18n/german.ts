@@ -232,7 +232,8 @@ export const german: Translations = {
     tooLong: (length, most) =>
       `Zu lang: ${length} Zeichen, erlaubt sind ${most}. Teile die Nachricht auf.`,
     doubtful: 'Vielleicht von jemand anderem: Der Schlüssel des Absenders hatte sich geändert.',
-    afterRemoval: 'Das kam von einem Gerät, das gerade entfernt worden war.',
+    afterRemoval:
+      'Das kam von einem Gerät, das entfernt wurde, möglicherweise schon vor dieser Nachricht.',
   },
   files: {
     attach: 'Anhängen',

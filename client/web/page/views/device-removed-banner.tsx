@@ -4,7 +4,7 @@ import type { Account } from '../account/account.js'
 import { deviceTranslations } from '../i18n/device-translations.js'
 import { CopyButton } from './copy-button.js'
 import { ErrorAlert } from './problem.js'
-import { runAsOwner } from './run-as-owner.js'
+import { runAsOwner, useOwnerKeyLocation } from './run-as-owner.js'
 import { useAsyncTaskState } from './use-task.js'
 
 /** The way to add this browser to the name again: by a device code, or directly if it has the owner key. */
@@ -19,6 +19,7 @@ export function DeviceRemovedBanner({ account }: { readonly account: Account }) 
   const { dropped } = deviceTranslations.value
   const [method, setMethod] = useState<RelistMethod | undefined>(undefined)
   const task = useAsyncTaskState()
+  const isOnPaper = useOwnerKeyLocation(account, task) === 'paper'
   useEffect(() => {
     void account
       .rookery()
@@ -35,11 +36,17 @@ export function DeviceRemovedBanner({ account }: { readonly account: Account }) 
   const isOwner = method === 'owner-key'
   return (
     <aside class="banner">
-      <p role="status">{isOwner ? dropped.ownerText(name) : dropped.text(name)}</p>
-      {!isOwner && <p class="code">{method.code}</p>}
+      <p role="status">
+        {isOwner
+          ? dropped.ownerText(name)
+          : isOnPaper
+            ? dropped.paperText(name)
+            : dropped.text(name)}
+      </p>
+      {!isOwner && !isOnPaper && <p class="code">{method.code}</p>}
       <ErrorAlert text={task.problem} />
       <p class="buttons">
-        {!isOwner && <CopyButton text={method.code} />}
+        {!isOwner && !isOnPaper && <CopyButton text={method.code} />}
         <button
           type="button"
           disabled={task.isRunning}

@@ -83,7 +83,7 @@ export function FederationRecoveryBanner({ account, link }: BannerProps) {
           ))}
           {conflicts.map((one) => (
             <ConflictDetails
-              isOwn={conflict.name === account.name.value}
+              isOwn={one.name === account.name.value}
               key={one.name}
               conflict={one}
               isRunning={isRunning}
