@@ -14,7 +14,7 @@ const { createInMemoryStorage } = await import('../../client/library/homes/stora
 const { nodeSignatures: signatures } = await import('../../node/keys/signatures.js')
 const town = await startSimulatedFederation(t.testdir(), 1, time)
 const run = <Result>(promise: Promise<Result>) => time.outcome(promise)
-t.teardown(() => run(Promise.all(town.nodes.map((node) => node.stop()))))
+t.teardown(() => town.nodes[0]?.stop())
 
 async function register(name: string): Promise<Rookery> {
   const openCarrier = (events: TransportEvents) => town.network.open(events)
@@ -56,10 +56,12 @@ for (const [i, [title, wishesOf]] of Object.entries(registrations).entries()) {
     `a group works although its former creator and a member list ${title}`,
     async (t) => {
       const users: Rookery[] = []
-      for (const name of ['creator', 'member', 'bob', 'dave'])
+      for (const name of ['creator', 'member', 'bob', 'dave', 'eve'])
         users.push(await register(`${name}${i}`))
       const [creator, member, bob, dave] = users as [Rookery, Rookery, Rookery, Rookery]
-      const { key } = await run(creator.groups.create('Walks', [`bob${i}`, `member${i}`]))
+      const { key } = await run(
+        creator.groups.create('Walks', [`bob${i}`, `member${i}`, `eve${i}`]),
+      )
       await time.pass(10_000)
       for (const one of [bob, member]) await run(one.groups.accept(key))
       await run(creator.groups.changeRoles(key, { promote: [`bob${i}`] }))
@@ -75,13 +77,18 @@ for (const [i, [title, wishesOf]] of Object.entries(registrations).entries()) {
       }
       await run((await run(bob.messenger())).invite(key, [`dave${i}`]))
       await time.pass(180_000)
+      // A sequencer that does not exist is replaced like a silent one, after a day.
+      if (title.endsWith('unknown home nodes')) {
+        await time.leap(25 * 3_600_000)
+        await time.pass(600_000)
+      }
       // A creator who leaves the sequencer makes the members continue in a new group.
       const [joined] = await run(dave.groups.list())
       t.equal(joined?.title, 'Walks', 'dave is invited')
       await run(bob.groups.send(joined?.key ?? key, 'Welcome', { wait: 'written' }))
       await time.pass(60_000)
       t.equal((await textsOf(dave, joined?.key ?? key)).at(-1)?.text, 'Welcome')
-      await run(Promise.all([bob.close(), dave.close()]))
+      await run(Promise.all(users.map((one) => one.close())))
     },
   )
 }

@@ -85,5 +85,22 @@ export async function paperKey(t: Test, { browser, site, register }: Stage): Pro
   await confirm(found, await writeDownNewWords(found))
   await found.isHere('petra')
   t.equal(await sequence(), 4)
-  t.strictSame([...petra.faults, ...found.faults], [], 'no page had an error')
+
+  const newWords = await createRecoveryPhrase()
+  await quinn.rotate('quinn', { newWords })
+  const buffer = Buffer.concat(await Array.fromAsync(quinn.backup('horse')))
+  const restored = await ChatUser.open(browser, site.url)
+  await restored.page.getByText('Already have a name?').click()
+  await restored.page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'backup', mimeType: 'application/octet-stream', buffer })
+  await restored.fill('Backup passphrase', 'horse')
+  await restored.button('Restore')
+  await restored.see(/^This browser is not a device of quinn/)
+  await isUsable(restored, 'a restored backup')
+  await restored.button('Add it with your 24 words')
+  await restored.fill(present, newWords)
+  await restored.button('Continue')
+  await restored.page.getByText(/^This browser is not a device/).waitFor({ state: 'detached' })
+  t.strictSame([...petra.faults, ...found.faults, ...restored.faults], [], 'no page had an error')
 }
