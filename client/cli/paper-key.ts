@@ -104,7 +104,9 @@ export async function replaceOwnerKey<Result>(
   context.feedback.show(
     'Keep all your sheets, old and new, until the change is confirmed. rookery whoami shows its state.',
   )
-  const result = await askingForWords(context, sheets, (words) => change({ ...words, newWords }))
+  const result = await askingForWords(context, sheets, () =>
+    change({ words: sheets.filter((one) => one !== newWords), newWords }),
+  )
   return { result, isOnPaper }
 }
 
@@ -157,7 +159,7 @@ async function showUntilTypedBack(
 
 /**
  * Prints the new words for a script, which must send them back on stdin.
- * @returns The other sheets on stdin.
+ * @returns All sheets on stdin.
  */
 async function printAndReadBack(
   context: CommandContext,
@@ -168,6 +170,6 @@ async function printAndReadBack(
   for (const line of advice) context.feedback.show(line)
   context.feedback.show('Reading the new words back from stdin, with the present ones if needed.')
   const sheets = await readSheetsFromStdin(context)
-  if (sheets.includes(newWords)) return sheets.filter((one) => one !== newWords)
+  if (sheets.includes(newWords)) return sheets
   throw new UsageError('The new words were not typed back. Nothing was changed.')
 }

@@ -1,6 +1,7 @@
 /** Tests the commands with a paper key, in their own process and through the process that has the home open. */
 import { join } from 'node:path'
 import t from 'tap'
+import { CarrierError } from '../../client/library/helpers.js'
 import { matches } from '../support/matches.js'
 import { commandsOf } from './commands-in-process.js'
 import { fourMembers } from './four-members.js'
@@ -28,8 +29,11 @@ t.test(
     }
     t.match((await run('whoami', '--json')).stdout, /"ownerKeyLocation":"device"/)
 
-    losing(({ kind }) => kind === 'register')
-    const lost = await pipe(typingBack(), 'words', ...paper, '--timeout', '5')
+    losing(({ kind }) => {
+      if (kind === 'register') throw new CarrierError('closed', 'the line was cut')
+      return false
+    })
+    const lost = await pipe(typingBack(), 'words', ...paper)
     matches(t, lost, { exitCode: 5, stderr: /Keep all your sheets, old and new/ })
     t.notMatch(lost.stdout + lost.stderr, /on paper only|no longer/)
     t.match((await run('whoami')).stdout, /not confirmed: keep all sheets/)

@@ -473,3 +473,20 @@ t.test("the owner's other device does not pass on a thief's marked message", asy
   t.strictSame(await tablet.texts('@alice'), ['Are you there?'])
   t.strictSame(await bob.texts('@alice'), ['Hello', 'Are you there?'])
 })
+
+t.test('a member can neither delete nor edit the message of another member', async (t) => {
+  const place = createWorld(6520)
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  closeAtEnd(t, alice, bob)
+  const sent = await alice.messenger.sendGroup(key, 'Pay to 1111')
+  await place.clock.pass(minuteMs)
+  const hostile = await takeOver(carol, key)
+  const [of, nowMs] = [hexToBytes(sent.id), place.clock.nowMs()]
+  for (const victim of [alice, bob]) {
+    await hostile(victim, { ...text(place, 'Pay to 6666'), kind: 'edit', of, editedAtMs: nowMs })
+    await hostile(victim, { kind: 'deletion', id: place.random(16), of })
+    await hostile(victim, { kind: 'deletion', id: place.random(16), of, writer: 'alice' })
+    await hostile(victim, { kind: 'decision', decision: 'cleared', name: '', atMs: nowMs })
+    t.strictSame(await victim.texts(key), ['Pay to 1111'], victim.name)
+  }
+})

@@ -112,12 +112,12 @@ export class Account {
     // Cover traffic starts before connecting, because a returning user's first packets must be paced too.
     if ((await stored.names()).length > 0) options.traffic.startCoverTraffic()
     const account = new Account(options, stored, await stored.vault(), former)
-    const { name, devices } = await account.#current
+    const { name, devices, ownerKeyLocation } = await account.#current
     const requests = await devices.requests()
     // If this browser has only asked to become a device of the name, the name is not shown until the request is
-    // approved.
+    // approved. The words of a paper key need no approval.
     const isAwaitingApproval = former === undefined && requests.some((one) => one.name === name)
-    if (!isAwaitingApproval) account.name.value = name
+    if (!isAwaitingApproval || (await ownerKeyLocation()) === 'paper') account.name.value = name
     return account
   }
 

@@ -3,9 +3,9 @@ import { computed, type ReadonlySignal } from '@preact/signals'
 import { language } from './translations.js'
 
 const english = {
-  offerTitle: 'Safer: a key on paper only',
+  storedTitle: 'Or keep the stored words',
   offer:
-    'These words are also stored on this device, so a thief could use them first. You can replace them with new words that no device stores.',
+    'The words below are also stored on this device, so a thief could take your name. New words that no device stores are safer.',
   start: 'Keep my key on paper only',
   choice: 'Keep the new key on paper only, so that a thief of this device cannot take my name',
   onPaper:
@@ -32,9 +32,9 @@ const english = {
 }
 
 const german: typeof english = {
-  offerTitle: 'Sicherer: ein Schlüssel nur auf Papier',
+  storedTitle: 'Oder die gespeicherten Wörter behalten',
   offer:
-    'Diese Wörter sind auch auf diesem Gerät gespeichert. Ein Dieb könnte sie also vor dir benutzen. Du kannst sie durch neue Wörter ersetzen, die kein Gerät speichert.',
+    'Die Wörter unten sind auch auf diesem Gerät gespeichert, ein Dieb könnte also deinen Namen übernehmen. Sicherer sind neue Wörter, die kein Gerät speichert.',
   start: 'Schlüssel nur auf Papier aufbewahren',
   choice:
     'Den neuen Schlüssel nur auf Papier aufbewahren, damit ein Dieb dieses Geräts meinen Namen nicht übernehmen kann',

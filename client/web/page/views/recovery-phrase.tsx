@@ -60,17 +60,16 @@ export function RecoveryPhraseDialog({ session, onClose }: PhraseDialogProps) {
   }
   return (
     <Modal title={paper.title} onClose={onClose}>
-      {/* The stored words are hidden while new ones are shown, so that the user cannot mix them up. */}
-      {location === 'device' && !task.isRunning && (
-        <StoredPhrase session={session} onClose={onClose} />
-      )}
-      {location === 'device' && <h3>{labels.offerTitle}</h3>}
       {location && <p>{texts[location]}</p>}
       <ErrorAlert text={task.problem} />
       {location && location !== 'elsewhere' && (
         <button type="button" disabled={task.isRunning} onClick={() => task.run(moveToPaper)}>
           {location === 'device' ? labels.start : labels.renew}
         </button>
+      )}
+      {/* The stored words are hidden while new ones are shown, so that the user cannot mix them up. */}
+      {location === 'device' && !task.isRunning && (
+        <StoredPhrase session={session} onClose={onClose} />
       )}
     </Modal>
   )
@@ -81,6 +80,7 @@ function StoredPhrase({ session, onClose }: PhraseDialogProps) {
   const phrase = useRecoveryPhrase(session)
   return (
     <>
+      <h3>{paperKeyTranslations.value.storedTitle}</h3>
       <p>{paper.text}</p>
       <WordsSheet name={session.account.name.value ?? ''} words={phrase ?? []} />
       <button
