@@ -8,7 +8,7 @@ import { checkpointFreshMs } from '../../../proto/limits.js'
 import { putChangedMessage } from '../conversations/history.js'
 import { hasKey } from '../groups/group-states.js'
 import type { RecipientInfo } from '../mail/mail.js'
-import type { MessageContext } from '../receive/message-context.js'
+import type { Member } from '../mls/group.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { iterateDescending } from '../store/row-pages.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
@@ -30,7 +30,7 @@ const shortKeyOf = (deviceKey: Uint8Array): string => bytesToHex(deviceKey.subar
 export function authorshipFieldsOf(
   deps: MessengerDeps,
   transaction: Transaction,
-  { sender, arrivedAtMs }: MessageContext,
+  { sender, arrivedAtMs }: { readonly sender: Member; readonly arrivedAtMs: number },
   before?: HistoryRow,
 ): Pick<HistoryRow, 'arrivals' | 'isAfterRemoval'> {
   const contact = transaction.find('contacts', sender.name)

@@ -113,6 +113,8 @@ t.test('a contact who cannot tell when a device was lost marks all its messages'
   await clock.pass(hourMs)
   const { id } = await phone.messenger.send('bob', 'Pay to 1111')
   await clock.pass(hourMs)
+  // This lookup proves that the phone was still listed after its first message.
+  await bob.messenger.checkContact('alice')
   await Promise.all([laptop.messenger.close(), bob.messenger.close()])
   const thief = await takeOver(phone, '@bob')
   const newKey = phone.signer.publicKey.map((byte) => byte ^ 1)

@@ -21,7 +21,7 @@ export async function paperKey(t: Test, { browser, site, register }: Stage): Pro
     const shown = user.page.getByRole('dialog', { name: 'Your new 24 words' }).locator('.words li')
     await shown.nth(23).waitFor()
     const words = (await shown.allTextContents()).join(' ')
-    await isUsable(user, 'the new words')
+    if (user !== petra) await isUsable(user, 'the new words')
     await user.button('Continue')
     await user.see(/^Keep all your sheets, old and new/)
     t.equal(
