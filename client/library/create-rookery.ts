@@ -16,12 +16,11 @@ import { historyPageMax } from '../messaging/runtime/limits.js'
 import { ownerKeyLocationOf } from '../store/paper-keys.js'
 import { createContactsApi } from './chats/contacts.js'
 import { createFileApi } from './chats/files.js'
-import { forwardMessage } from './chats/forward.js'
 import { createGroupsApi } from './chats/groups.js'
 import { MessageSender } from './chats/message-sender.js'
 import { createProfilesApi } from './chats/profiles.js'
 import { asOwner } from './devices/as-owner.js'
-import { createDevicesApi } from './devices/devices.js'
+import { createLazyDevicesApi } from './devices/lazy-devices.js'
 import { createHomeNodeMaintenance } from './home-nodes/home-node-maintenance.js'
 import { createLazyHomeNodesApi } from './home-nodes/lazy-home-nodes.js'
 import { isTemporaryError, waitForHomeNodes } from './home-nodes/wait-for-home-nodes.js'
@@ -170,8 +169,8 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     edit: async (key, text) => (await messenger()).edit(key, text),
     deleteForAll: async (key) => (await messenger()).deleteForAll(key),
     deleteForMe: async (keys) => (await readOnlyMessenger()).deleteForMe(keys),
-    forward: (key, input, options = {}) =>
-      forwardMessage(
+    forward: async (key, input, options = {}) =>
+      (await import('./chats/forward.js')).forwardMessage(
         { activeName, sender, sendFileTo },
         key,
         normalConversationKey(input),
@@ -201,7 +200,12 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     }),
     contacts: createContactsApi(messenger, readOnlyMessenger, { activeName, sender }),
     profiles: createProfilesApi(messenger, readOnlyMessenger),
-    devices: createDevicesApi({ activeName, place: storage, federationId, tell: listeners.tell }),
+    devices: createLazyDevicesApi({
+      activeName,
+      place: storage,
+      federationId,
+      tell: listeners.tell,
+    }),
     nameWarnings: {
       async list() {
         activeName.assertOpen()

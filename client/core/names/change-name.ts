@@ -37,6 +37,7 @@ import {
 } from './sign-registration.js'
 import { isSameChange, nameTakenError, submitRegistration } from './submit-registration.js'
 
+/** The certified outcome of a change of a name. */
 export interface NameChangeResult {
   readonly name: string
   readonly certificate: Verified<Certificate>

@@ -17,11 +17,7 @@ import type { ActiveName } from '../messenger/active-name.js'
 import { withMessengerWithin } from '../messenger/call-limits.js'
 import { asOwner } from './as-owner.js'
 import { parseDeviceCode } from './device-code.js'
-import {
-  ensureDeviceKeyAndGetCode,
-  pendingDeviceRequests,
-  requestedDeviceCode,
-} from './device-requests.js'
+import { ensureDeviceKeyAndGetCode, requestedDeviceCode } from './device-requests.js'
 import { devicesInRegistration, withDeviceAdded, withDeviceRemoved } from './listed-devices.js'
 import type { Owner } from './paper-key.js'
 import { lookUpOwnedRegistration, lookUpRegistration } from './registrations.js'
@@ -39,7 +35,7 @@ export function createDevicesApi({
   place: storage,
   federationId,
   tell,
-}: DevicesDeps): Devices {
+}: DevicesDeps): Omit<Devices, 'requests' | 'bringing'> {
   const { keys, memory } = storage
   const requestStorage = { keys, memory, federationId }
   const withDefaultTimeout = (call: ChangeOptions = {}) => ({
@@ -127,7 +123,6 @@ export function createDevicesApi({
       lastRequest = code.catch(() => undefined)
       return code
     },
-    requests: () => pendingDeviceRequests(requestStorage),
     async joined(text, { signal } = {}) {
       const name = normalizeName(text)
       if ((await requestedDeviceCode(requestStorage, name)) === undefined) {
@@ -202,13 +197,6 @@ export function createDevicesApi({
       // Adds the other device to the conversations, if that has not happened yet.
       await messenger.syncDevices()
       return (await history()).startTransferTo(device)
-    },
-    async bringing() {
-      const { messenger, history } = await activeName.getOrOpenMessaging()
-      if (messenger.transfers.list().length === 0) return []
-      const transfers = await history()
-      transfers.resumeUnfinished()
-      return transfers.list()
     },
     stopBringing: async (device) =>
       (await (await activeName.getOrOpenMessaging()).history()).cancelTransfersWith(device),

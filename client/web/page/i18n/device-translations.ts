@@ -1,4 +1,4 @@
-/** Translations for devices, the recovery phrase and history transfers, loaded with their dialogs. */
+/** Translations for devices, home nodes, the recovery phrase and history transfers, loaded with their dialogs. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import type { HistoryTrouble, RecoveryPhraseProblem } from '../../../library/browser.js'
 import { language } from './translations.js'
@@ -7,6 +7,16 @@ const englishCount = (count: string) => (count === '1' ? '1 message' : `${count}
 const germanCount = (count: string) => (count === '1' ? '1 Nachricht' : `${count} Nachrichten`)
 
 const english = {
+  homes: {
+    answers: 'online',
+    silent: 'not responding',
+    left: 'has left the community',
+    loss: 'Messages that wait at this node may be lost.',
+    move: 'Replace',
+    remove: 'Stop using',
+    add: 'Add a node',
+    asking: 'Updating …',
+  },
   recovering: {
     title: 'Enter your 24 words',
     text: 'They bring back your name, and remove it from all other devices. They work only once: afterwards you get 24 new words to write down. To get your messages back, you need a backup.',
@@ -127,6 +137,16 @@ const english = {
 }
 
 const german: typeof english = {
+  homes: {
+    answers: 'online',
+    silent: 'antwortet nicht',
+    left: 'hat die Community verlassen',
+    loss: 'Nachrichten, die bei diesem Knoten warten, können verloren gehen.',
+    move: 'Ersetzen',
+    remove: 'Entfernen',
+    add: 'Knoten hinzufügen',
+    asking: 'Wird aktualisiert …',
+  },
   recovering: {
     title: 'Gib deine 24 Wörter ein',
     text: 'Damit holst du deinen Namen zurück und entfernst ihn von allen anderen Geräten. Sie gelten nur einmal: Danach bekommst du 24 neue Wörter zum Aufschreiben. Für deine Nachrichten brauchst du eine Sicherung.',

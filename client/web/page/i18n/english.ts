@@ -415,16 +415,8 @@ export const english = {
     elsewhere: 'This backup belongs to another community. Restore it on that community’s page.',
   },
   homes: {
-    answers: 'online',
-    silent: 'not responding',
-    left: 'has left the community',
-    loss: 'Messages that wait at this node may be lost.',
     advice:
       'Check your home nodes in Settings. A change needs the device with your key, or your 24 words.',
-    move: 'Replace',
-    remove: 'Stop using',
-    add: 'Add a node',
-    asking: 'Updating …',
   },
   reminders: {
     texts: {

@@ -404,16 +404,8 @@ export const german: Translations = {
       'Diese Sicherung gehört zu einer anderen Community. Stelle sie auf deren Seite wieder her.',
   },
   homes: {
-    answers: 'online',
-    silent: 'antwortet nicht',
-    left: 'hat die Community verlassen',
-    loss: 'Nachrichten, die bei diesem Knoten warten, können verloren gehen.',
     advice:
       'Prüfe deine Heimatknoten in den Einstellungen. Für eine Änderung brauchst du das Gerät mit deinem Schlüssel oder deine 24 Wörter.',
-    move: 'Ersetzen',
-    remove: 'Entfernen',
-    add: 'Knoten hinzufügen',
-    asking: 'Wird aktualisiert …',
   },
   reminders: {
     texts: {

@@ -7,7 +7,7 @@ import {
   type Rookery,
   type WordsOptions,
 } from '../../../library/browser.js'
-import { translations } from '../i18n/translations.js'
+import { deviceTranslations } from '../i18n/device-translations.js'
 import type { AccountSession } from '../page.js'
 import { ConfirmButton } from './confirm-button.js'
 import { ErrorAlert } from './problem.js'
@@ -15,7 +15,7 @@ import { runAsOwner } from './run-as-owner.js'
 import { useAsyncTaskState } from './use-task.js'
 
 export function HomeNodeList({ session: { account } }: { readonly session: AccountSession }) {
-  const labels = translations.value.homes
+  const labels = deviceTranslations.value.homes
   const [nodes, setNodes] = useState<readonly HomeNode[] | undefined>(undefined)
   const task = useAsyncTaskState()
   const { run } = task
