@@ -7,7 +7,6 @@ import { RefusedError } from '../../../proto/errors.js'
 import { parsePass, type ServicePass, serviceFingerprintOf } from '../../../proto/polls/pass.js'
 import { passEarlyMsMax, passLateMsMax } from '../limits.js'
 import { validateArgument, validateOptions } from '../validate-calls.js'
-import { readServiceFile } from './service-file.js'
 
 /** The reason why a pass was rejected: the `code` of a PassError. */
 export type PassErrorCode =
@@ -56,6 +55,8 @@ export async function verifyPass(
   validateArgument(text, serviceFile, "'serviceFile' of verifyPass()")
   validateArgument(text, pass, "'pass' of verifyPass()")
   const { nowMs = Date.now() } = validateOptions(optionKinds, given, 'verifyPass()')
+  // A static import would put the JSON parser into the first load of every page.
+  const { readServiceFile } = await import('./service-file.js')
   const { passes, quorum } = readServiceFile(serviceFile)
   const { mark, ticket } = readPass(pass)
   if (!equalBytes(mark, serviceFingerprintOf(passes))) {
