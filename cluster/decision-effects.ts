@@ -6,6 +6,7 @@
 import { bytesToHex } from '../proto/basics/bytes.js'
 import { manifestAtEpoch } from '../proto/members/manifest.js'
 import type { Certificate } from '../proto/names/certificate.js'
+import type { ClosedEpochs } from './epochs/closed-epochs.js'
 import type { EpochChange } from './epochs/epoch-change.js'
 import type { DriverDeps, WrittenCertificate } from './ports.js'
 import { proposerIndexOf } from './rules/proposer.js'
@@ -27,6 +28,7 @@ export interface DecisionEffectsDeps {
   readonly voteRecipients: VoteRecipients
   readonly waitingOwners: WaitingOwners
   readonly epochChange: EpochChange
+  readonly closedEpochs: ClosedEpochs
   readonly reconciler: Reconciler
 }
 
@@ -91,6 +93,7 @@ export class DecisionEffects {
     openSlots.removeDecidedFromMemory(key, turn)
     voteRecipients.untrackDecidedSlot(key)
     reconciler.onCertified(slot, turn)
+    this.#deps.closedEpochs.onCertified(certificate, turn)
     const { onCertified } = this.#deps.driver
     if (onCertified !== undefined) turn.afterDurable.push(() => onCertified(certificate))
     waitingOwners.answerAllOnceDurable(key, turn, (waiter) => ({

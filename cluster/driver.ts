@@ -3,7 +3,9 @@
  * and only then sends messages and answers clients. External events are always queued and never change state directly.
  * See CONTRIBUTING.md, "One registration, from the command line to disk".
  */
+
 import { bytesToHex, hexToBytes } from '../proto/basics/bytes.js'
+import type { Checkpoint } from '../proto/checkpoints/checkpoint.js'
 import { catchRefusal, RefusedError } from '../proto/errors.js'
 import type { ManifestChain } from '../proto/members/manifest.js'
 import type { Voucher } from '../proto/members/voucher.js'
@@ -158,6 +160,7 @@ class DriverLoop implements Driver {
    */
   receive(from: NodeId, message: PeerMessage): 'ignore' | undefined {
     if (this.#closing !== undefined || this.#stopped !== undefined) return 'ignore'
+    if (this.#member.closedEpochs.handover.refuses(message, from)) return 'ignore'
     const isCertificateList = message.kind === 'certificates'
     if (isCertificateList && !this.#member.awaitsCertificatesFrom(from)) return 'ignore'
     const quotaKeys = this.#queue.tryReserveQuota(from, message)
@@ -176,11 +179,33 @@ class DriverLoop implements Driver {
 
   connected(peer: NodeId): void {
     if (this.#closing !== undefined) return
+    const checkpoint = this.#member.closedEpochs.handover.unannouncedSeal
+    if (checkpoint) this.#deps.overlay.send(peer, { kind: 'checkpoint', checkpoint })
     if (!this.#queue.hasConnectedInput(peer)) this.#enqueue({ kind: 'connected', peer })
   }
 
   askStoredTimes(slot: Uint8Array): void {
     if (this.#closing === undefined) this.#enqueue({ kind: 'ask-stored-times', slot })
+  }
+
+  onOwnCheckpoint(checkpoint: Checkpoint): void {
+    this.receive(this.#member.membership.nodeId, { kind: 'checkpoint', checkpoint })
+  }
+
+  get announcedCheckpoint(): Checkpoint | undefined {
+    return this.#member.closedEpochs.offers.newest
+  }
+
+  get seal(): Checkpoint | undefined {
+    return this.#member.closedEpochs.handover.seal
+  }
+
+  get mayDiscard(): boolean {
+    return !this.#member.closedEpochs.catchUp.isComplete
+  }
+
+  acceptsInHandover(epoch: number, from: NodeId): boolean {
+    return this.#member.closedEpochs.handover.accepts(epoch, from, this.#deps.timers.now())
   }
 
   onVotingKeysRemoved(): void {
@@ -336,6 +361,7 @@ class DriverLoop implements Driver {
       this.#sendAllWithVouchers(turn.sends.filter(isUrgent))
       for (const { key, statement } of turn.timers) this.#startRoundTimer(key, statement)
       if (turn.needsRecheck) this.#scheduleInputUnlessPending('recheck', this.#syncRetryMs)
+      if (turn.needsReconcile) this.#queue.add({ kind: 'reconcile' })
       for (const run of turn.afterDurable) run()
       this.#sendAllWithVouchers(turn.sends.filter((one) => !isUrgent(one)))
       if (this.#member.needsIntervalTimer) {

@@ -100,3 +100,20 @@ export const ageLookupsMax = 1_024
 
 /** The base capacity of the rate limit on sync responses. The capacity grows with the number of names. */
 export const syncResponseBurstMin = 65_536
+
+/** The maximum number of certificates that wait for their predecessors. They take about 25 MB with four members. */
+export const waitingSuccessorsMax = 8_192
+
+/** The number of a certificate's missing predecessors that are requested at once. */
+export const predecessorsAskedMax = 32
+
+// Closed epochs
+
+/** A member counts as heard for this many reconciliation intervals. It answers a comparison in each of them. */
+export const heardIntervalsMax = 3
+
+/** The maximum number of one member's messages that wait for the handover: an epoch close of each member, and more. */
+export const postponedPerMemberMax = 96
+
+/** A member's checkpoint no longer suspends the handover after this many attempts that yielded no certificate. */
+export const fruitlessOffersMax = 3

@@ -2,8 +2,9 @@
  * Routes each input of a member to the component that handles it. The components only read the store. They collect
  * everything that must be written, sent or answered in the current turn. See docs/protocol/deciding.md.
  */
+
 import { bytesToHex, hexToBytes } from '../proto/basics/bytes.js'
-import { RefusedError } from '../proto/errors.js'
+import { catchRefusal, RefusedError } from '../proto/errors.js'
 import {
   type CertifiedManifest,
   type ManifestChain,
@@ -13,8 +14,10 @@ import type { Voucher } from '../proto/members/voucher.js'
 import type { Certificate } from '../proto/names/certificate.js'
 import { nameSlotId } from '../proto/names/registration.js'
 import { DecisionEffects } from './decision-effects.js'
+import { ClosedEpochs } from './epochs/closed-epochs.js'
 import { EpochChange } from './epochs/epoch-change.js'
 import { EpochMessages } from './epochs/epoch-messages.js'
+import { Handover } from './epochs/handover.js'
 import type { PeerMessage } from './messages.js'
 import type {
   ClaimOutcome,
@@ -39,6 +42,7 @@ import { EvidencePool } from './state/evidence-pool.js'
 import { OwnMembership } from './state/own-membership.js'
 import type { Turn } from './state/turn.js'
 import { Vouchers } from './state/vouchers.js'
+import { CheckpointOffers } from './sync/checkpoint-offers.js'
 import { IncomingCertificates } from './sync/incoming-certificates.js'
 import { Reconciler } from './sync/reconciler.js'
 import { SyncResponder } from './sync/sync-responder.js'
@@ -60,6 +64,7 @@ export class Member {
   readonly #restartCheck: RestartCheck
   readonly #decisionEffects: DecisionEffects
   // Epochs.
+  readonly closedEpochs: ClosedEpochs
   readonly #epochChange: EpochChange
   readonly #epochMessages: EpochMessages
   // Syncing certificates with peers.
@@ -90,21 +95,39 @@ export class Member {
     const gathersVotes = driver.gathersNoVotes !== true
     const voteRecipients = new VoteRecipients({ ...known, openSlots, overlay, isOff, gathersVotes })
     const slotMessages = new SlotMessages({ ...known, openSlots, signatures, planted })
+    const offers = new CheckpointOffers(driver, membership)
+    const handover = new Handover({ driver, membership, offers })
     const epochChange = new EpochChange({
       ...known,
       driver,
       openSlots,
+      handover,
       onDropped: ({ key }, turn) =>
         waitingOwners.refuseAllOnceDurable(key, oldEpochError(membership), turn),
     })
+    const closedEpochs = new ClosedEpochs({
+      ...known,
+      driver,
+      openSlots,
+      offers,
+      handover,
+      epochChange,
+      onSealed: (turn) => {
+        this.#incomingCertificates.forgetWaiting()
+        // The comparisons with peers have waited for this. They need the certificates of this turn in the store.
+        turn.needsReconcile = true
+      },
+    })
+    const { catchUp } = closedEpochs
     const { reconcileMs } = settings
-    const reconciler = new Reconciler({ store, certified, membership, reconcileMs })
+    const reconciler = new Reconciler({ store, certified, membership, catchUp, reconcileMs })
     const slots = { openSlots, slotMessages, voteRecipients, waitingOwners }
     const decisionEffects = new DecisionEffects({
       ...slots,
       driver,
       membership,
       epochChange,
+      closedEpochs,
       reconciler,
     })
 
@@ -124,19 +147,22 @@ export class Member {
       signatures,
       onSure: ({ epoch }, turn) => {
         if (epoch === membership.current.epoch) openSlots.resumeCurrentEpochSlots(turn)
-        else epochChange.settleIfQuorumOfCloses(turn)
+        else epochChange.settleIfPossible(turn)
       },
     })
     this.#decisionEffects = decisionEffects
+    this.closedEpochs = closedEpochs
     this.#epochChange = epochChange
-    this.#epochMessages = new EpochMessages({ membership, epochChange, signatures })
+    this.#epochMessages = new EpochMessages({ membership, epochChange, driver })
     this.#reconciler = reconciler
     const isMember = (node: NodeId) => membership.isCurrentMember(node)
     this.#syncResponder = new SyncResponder({ store, certified, isMember })
     this.#incomingCertificates = new IncomingCertificates({
       ...known,
       ...slots,
+      driver,
       signatures,
+      closedEpochs,
       reconciler,
       certify: (stored, turn) => decisionEffects.recordCertificateAndNotify(stored, turn),
     })
@@ -204,6 +230,7 @@ export class Member {
 
   /** Ends a turn: signs the votes that it cast, and enters the next epoch if the turn has a new manifest. */
   finishTurn(turn: Turn): void {
+    this.closedEpochs.catchUp.advance(turn)
     for (const key of this.#voteRecipients.takeContestedSlots())
       this.openSlots.rebroadcastSlotNow(key, turn)
     this.openSlots.signPendingVotesAndProposals(turn)
@@ -222,6 +249,8 @@ export class Member {
     this.openSlots.dates.clear()
     this.#voteRecipients.clear()
     this.#epochChange.enterNextEpoch(next, turn)
+    this.closedEpochs.onNextEpoch(turn)
+    this.#incomingCertificates.forgetWaiting()
     this.#waitingOwners.answerAllOnceDurable(key, turn, ({ value }) => ({
       outcome: 'decided',
       manifest: next,
@@ -237,6 +266,7 @@ export class Member {
   /** Resends messages that may have been lost: to all peers at the resend tick, or to one that has just connected. */
   resendPossiblyLost(turn: Turn, to?: NodeId): void {
     this.#epochMessages.allowAnsweringAgain(to)
+    if (to === undefined) this.closedEpochs.offers.onTick()
     if (to === undefined) this.openSlots.resendOnTick(turn)
     else this.openSlots.resendAllTo(turn, to)
     this.#epochChange.resendUntilSettled(turn, to)
@@ -271,6 +301,7 @@ export class Member {
   /** Repeats sync requests that are still unanswered, since they may have been lost. */
   retryUnansweredSyncRequests(turn: Turn, retryMs: number): void {
     this.#reconciler.retryUnansweredRequests(turn, retryMs)
+    this.closedEpochs.catchUp.retry(turn, retryMs)
   }
 
   askStoredTimes(slot: Uint8Array, turn: Turn): void {
@@ -332,7 +363,7 @@ export class Member {
   }
 
   /**
-   * Dispatches a message from a peer.
+   * Handles a message from a peer, unless it relies on keys of a closed epoch that do not count.
    * @param verdicts For a `certificates` message, which of the certificates are already verified.
    * @throws RefusedError if the message is invalid. Its invalid part has changed no state.
    */
@@ -342,6 +373,15 @@ export class Member {
     turn: Turn,
     verdicts?: readonly boolean[] | undefined,
   ): void {
+    const { handover, catchUp } = this.closedEpochs
+    if (message.kind === 'checkpoint') catchUp.onCheckpoint(message.checkpoint, from)
+    handover.recordMessageFrom(from, turn)
+    for (const [sender, postponed] of handover.takePostponed(turn))
+      catchRefusal(() => this.#dispatch(sender, postponed, turn))
+    if (handover.admitOrPostpone(message, from, turn)) this.#dispatch(from, message, turn, verdicts)
+  }
+
+  #dispatch(from: NodeId, message: PeerMessage, turn: Turn, verdicts?: readonly boolean[]): void {
     switch (message.kind) {
       case 'claim':
         this.#incomingClaims.onPeerClaim(message, from, turn)
@@ -366,7 +406,7 @@ export class Member {
         this.#slotMessages.onProposal(message, from, turn)
         return
       case 'certificate':
-        this.#incomingCertificates.handlePeerCertificate(message, from, turn)
+        this.#incomingCertificates.handlePeerCertificate({ ...message, from }, turn)
         this.#voteRecipients.recordCoordinatorProgress(from)
         return
       case 'manifest':
@@ -402,6 +442,9 @@ export class Member {
         return
       case 'ranges':
         this.#reconciler.onRangesAnswer(message.ranges, from, turn)
+        return
+      case 'checkpoint-ranges':
+        this.closedEpochs.catchUp.onRanges(message, from, turn)
         return
       case 'want-certificates':
         this.#syncResponder.onWantCertificates(message.slots, from, turn)

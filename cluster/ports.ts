@@ -3,6 +3,7 @@
  * CONTRIBUTING.md, "One registration, from the command line to disk".
  */
 
+import type { Checkpoint } from '../proto/checkpoints/checkpoint.js'
 import type {
   CertifiedList,
   CertifiedSlot,
@@ -31,6 +32,8 @@ export interface StoredCertificate {
 /** A certificate to store. If its exact encoding is available, it is included so that it need not be encoded again. */
 export interface WrittenCertificate extends StoredCertificate {
   readonly encoded?: Uint8Array | undefined
+  /** Whether it replaces a corrupt copy of the same registration. */
+  readonly isRepair?: boolean | undefined
 }
 
 /** A verified epoch close (`closing`) with its verified content (`cover`). */
@@ -72,6 +75,8 @@ export interface TurnWrites {
    * is kept.
    */
   readonly certificates: readonly WrittenCertificate[]
+  /** The slots whose certificates are deleted as forged, after `certificates` have been stored. */
+  readonly discarded?: readonly Uint8Array[] | undefined
   /** The manifests to append after the newest stored one, in ascending order of epoch. */
   readonly manifests: readonly CertifiedManifest[]
   /**
@@ -82,6 +87,8 @@ export interface TurnWrites {
   readonly closings: readonly CloseWithContent[]
   /** The newest epoch in which this member has settled. */
   readonly settled?: number | undefined
+  /** The checkpoint with which this node has sealed all earlier epochs. */
+  readonly seal?: Checkpoint | undefined
   readonly evidence: readonly Evidence[]
   /** The new vouchers, if names are by invitation. Vouchers of days before `firstDay` are deleted. */
   readonly vouchers?: { readonly taken: readonly Voucher[]; readonly firstDay: number } | undefined
@@ -123,6 +130,8 @@ export interface MemberStore {
   coverPages(epoch: number, member: number, length: number): CertifiedList
   /** Returns the newest epoch in which this member has settled, or 0 in a new store. */
   settledEpoch(): number
+  /** Returns the newest checkpoint with which this node has sealed all earlier epochs, if any. */
+  seal(): Checkpoint | undefined
   evidence(): readonly Evidence[]
   batchNumber(epoch: number, member: number): BatchNumber | undefined
   vouchers(): readonly Voucher[]
@@ -206,6 +215,17 @@ export interface DriverSettings {
   readonly namesOfPage?: number | undefined
 }
 
+/** Something that has the signatures of a quorum, but that the federation cannot have decided. */
+export interface Forgery {
+  /** `succession` is a certificate that does not follow from its predecessor. The others are signed with old keys. */
+  readonly kind: 'certificate' | 'order' | 'manifest' | 'succession'
+  /** The epoch whose voting keys have signed it. */
+  readonly epoch: number
+  readonly name?: string | undefined
+  /** The peer that passed it on. Undefined if this node had stored it, and has discarded it now. */
+  readonly from: NodeId | undefined
+}
+
 export interface DriverDeps {
   readonly store: MemberStore
   readonly overlay: Overlay
@@ -228,6 +248,8 @@ export interface DriverDeps {
    */
   readonly onCertified?: ((certificate: Certificate) => void) | undefined
   readonly onManifest?: ((chain: ManifestChain) => void) | undefined
+  /** Called for each forgery that this node refuses or discards. */
+  readonly onForgery?: ((forgery: Forgery) => void) | undefined
   /** Called once, when a fault stops the driver. Nothing is received or sent afterwards. */
   readonly onFault: (fault: unknown) => void
   /** A deliberate bug to enable. Only the simulator's mutation tests set it. */
@@ -413,7 +435,18 @@ export interface Driver {
    * for one that the member found at startup or inherited from the previous epoch.
    */
   dateOfSlot(key: Hex): number
+  /** Asks the members for their copies of a certificate, which may correct its stored time or repair it. */
   askStoredTimes(slot: Uint8Array): void
+  /** Notifies the driver of a checkpoint that this node has begun to serve. Those of peers go to `receive`. */
+  onOwnCheckpoint(checkpoint: Checkpoint): void
+  /** The newest valid checkpoint of the current epoch that any node has announced, even if this node cannot serve it. */
+  readonly announcedCheckpoint: Checkpoint | undefined
+  /** The newest checkpoint with which this node has sealed all earlier epochs. */
+  readonly seal: Checkpoint | undefined
+  /** Whether the driver may still discard stored certificates, because no checkpoint has confirmed them yet. */
+  readonly mayDiscard: boolean
+  /** Whether the handover is going on, so that signatures of this closed epoch count if they come from this peer. */
+  acceptsInHandover(epoch: number, from: NodeId): boolean
   /** Notifies the driver that `VotingKeys` no longer returns some keys. It casts no vote with them from now on. */
   onVotingKeysRemoved(): void
   /** Stops the driver because the store failed elsewhere. Waiting owners are answered with that fault. */

@@ -46,7 +46,7 @@ export function buildServices(
   })
   const invitations = buildInvitationCodeStore(shared, names)
   const orders = startOrders(shared, names, (name) => messaging.endSessions(name))
-  const checkpoints = startCheckpoints(shared, names, orders.book)
+  const checkpoints = startCheckpoints(shared, names, orders)
   const messaging = buildMessaging(shared, names, orders.book)
   const eraser = buildRetirementEraser(shared, messaging, invitations)
   const polls = buildPollService(shared, names, messaging)

@@ -268,6 +268,7 @@ function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void
   shutdown.add(() => rings.close())
   shutdown.add(() => deps.invitations.close())
   shutdown.add(() => deps.eraser.close())
+  shutdown.add(() => deps.audit.close())
   shutdown.add(() => deps.polls.close())
   shutdown.add(() => nymchat.close())
   // The overlay and the verification close after the driver, which may still send messages or wait for a verification.

@@ -8,6 +8,8 @@ export interface SweepOptions {
   readonly timers: Pick<Timers, 'after'>
   /** The interval between sweeps. */
   readonly sweepMs: number
+  /** The delay before the first sweep. The default is `sweepMs`. */
+  readonly firstMs?: number
   /** Does one small step of the sweep, and returns whether there is more to do. */
   readonly sweep: () => Promise<boolean>
   readonly onFault: (fault: unknown) => void
@@ -17,12 +19,13 @@ export interface SweepOptions {
 export function startSweeping({
   timers,
   sweepMs,
+  firstMs = sweepMs,
   sweep,
   onFault,
 }: SweepOptions): () => Promise<void> {
   let isStopped = false
   let step = Promise.resolve()
-  let cancel = timers.after(sweepMs, startSweepStep)
+  let cancel = timers.after(firstMs, startSweepStep)
 
   async function sweepOnceAndScheduleNext(): Promise<void> {
     const more = await sweep()

@@ -19,10 +19,12 @@ export async function printCurrentInvite(context: CommandContext): Promise<ExitC
   if (invite === undefined) {
     throw new HomeError('missing', 'You have not joined a federation yet. Run: rookery init INVITE')
   }
-  const { federationId, recoveryId, addresses } = parseInvite(invite)
-  const text = formatInvite({ federationId, recoveryId, addresses })
-  const few = addresses.slice(0, shortAddressesMax)
-  const short = formatShortInvite({ federationId, recoveryId, addresses: few })
+  const parsed = parseInvite(invite)
+  const text = formatInvite(parsed)
+  const short = formatShortInvite({
+    ...parsed,
+    addresses: parsed.addresses.slice(0, shortAddressesMax),
+  })
   context.print({ ok: true, invite: text, ...(short && { short }) }, [text])
   if (short !== undefined && !context.options.json) showShortInvite(context, short)
   return exitCodes.ok

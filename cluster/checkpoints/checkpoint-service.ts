@@ -2,12 +2,15 @@
  * Makes and follows checkpoints, and proves answers against the newest one. Checkpoints are kept only in memory. See
  * docs/protocol/checkpoints.md.
  */
+
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { type Checkpoint, encodeCheckpoint } from '../../proto/checkpoints/checkpoint.js'
+import { encodeInclusion } from '../../proto/checkpoints/inclusion.js'
 import { encodeNameProof, nextSlotOf } from '../../proto/checkpoints/name-proof.js'
 import { catchRefusal } from '../../proto/errors.js'
 import { checkpointFreshMs } from '../../proto/limits.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
+import type { Certificate } from '../../proto/names/certificate.js'
 import { nameSlotId } from '../../proto/names/registration.js'
 import type { MessageOf, PeerMessage } from '../messages.js'
 import type { NodeId } from '../ports.js'
@@ -17,7 +20,7 @@ import { CheckpointFollower } from './follower.js'
 import type { FrozenSet } from './frozen-set.js'
 import { OwnSets } from './own-sets.js'
 import { CheckpointProposer } from './proposer.js'
-import { RangeAllowances } from './range-allowances.js'
+import { costOfRequest, RangeAllowances } from './range-allowances.js'
 import { SetSearch } from './set-search.js'
 import { CheckpointVoter } from './voter.js'
 
@@ -44,6 +47,8 @@ export interface ServedCheckpoint {
    * @param sequence That of the name's newest certificate, or undefined if it has none.
    */
   prove(name: string, sequence: number | undefined): Uint8Array | undefined
+  /** Returns the proof that the checkpoint includes a certificate, if it does and the certificate is of a closed epoch. */
+  proveInclusion(certificate: Certificate): Uint8Array | undefined
 }
 
 export class CheckpointService {
@@ -93,6 +98,9 @@ export class CheckpointService {
    */
   receive(from: NodeId, message: CheckpointMessage): void {
     if (this.#isStopped) return
+    // The driver relies on checkpoints for the certificates of closed epochs.
+    if (message.kind === 'checkpoint' || message.kind === 'checkpoint-ranges')
+      this.#context.driver.receive(from, message)
     catchRefusal(() => {
       switch (message.kind) {
         case 'checkpoint':
@@ -157,9 +165,23 @@ export class CheckpointService {
         sequence === undefined ? undefined : orders.prove(nameSlotId(federationId, name, 0))
       return encodeNameProof({ nextSlot, order })
     }
+    const proveInclusion: ServedCheckpoint['proveInclusion'] = ({ epoch, registration }) => {
+      const proof = epoch < checkpoint.epoch ? names.prove(registration.slot) : undefined
+      return proof?.before && equalBytes(proof.before.id, registration.id)
+        ? encodeInclusion(proof)
+        : undefined
+    }
     this.#previousSet = this.#newest?.names
-    this.#newest = { checkpoint, names, orders, encoded: encodeCheckpoint(checkpoint), prove }
+    this.#newest = {
+      checkpoint,
+      names,
+      orders,
+      encoded: encodeCheckpoint(checkpoint),
+      prove,
+      proveInclusion,
+    }
     this.#voter.dropOutdated()
+    driver.onOwnCheckpoint(checkpoint)
     for (const peer of overlay.peers()) this.#announceTo(peer)
   }
 
@@ -193,7 +215,7 @@ export class CheckpointService {
   #answerRanges(peer: NodeId, { namesRoot, ranges }: MessageOf<'want-checkpoint-ranges'>): void {
     const asked = readRangeRequest(ranges)
     const set = this.#knownSet(namesRoot)
-    if (set === undefined || !this.#charge(peer, asked.ranges.length)) return
+    if (set === undefined || !this.#charge(peer, costOfRequest(asked))) return
     this.#context.overlay.send(peer, {
       kind: 'checkpoint-ranges',
       namesRoot,

@@ -9,7 +9,12 @@ import type { SetSearch } from './set-search.js'
 import type { CheckpointSettings } from './settings.js'
 
 export interface CheckpointServiceDeps extends OwnSetsDeps {
-  readonly driver: Pick<Driver, 'chain' | 'signingState' | 'dateOfSlot'>
+  readonly driver: Pick<
+    Driver,
+    'chain' | 'signingState' | 'dateOfSlot' | 'receive' | 'onOwnCheckpoint' | 'mayDiscard'
+  >
+  /** Whether this node is still copying the orders of closed epochs, and must not sign yet. */
+  readonly isInheritingOrders?: () => boolean
   /** The overlay sends messages about checkpoints only to peers that understand them. */
   readonly overlay: Pick<Overlay, 'send' | 'peers'>
   readonly timers: Pick<Timers, 'now' | 'after'>

@@ -1,4 +1,5 @@
 /** Rebuilds the sets of the checkpoints that peers announce, so that this node can prove answers against them. */
+import { equalBytes } from '../../proto/basics/bytes.js'
 import { type Checkpoint, verifyCheckpoint } from '../../proto/checkpoints/checkpoint.js'
 import { checkpointFreshMs } from '../../proto/limits.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
@@ -75,8 +76,11 @@ export class CheckpointFollower {
   }
 
   #startUnlessBusy(lane: 'member' | 'other', peer: NodeId, checkpoint: Checkpoint): void {
-    const { own, timers, startSearch } = this.#context
+    const { driver, store, own, timers, startSearch } = this.#context
     if (this.#attempts.has(lane)) return
+    // Discarding a certificate would invalidate the snapshot. With the checkpoint's own digest there is none to discard.
+    if (driver.mayDiscard && !equalBytes(store.rangeSet().summary('').digest, checkpoint.namesRoot))
+      return
     this.#offers.delete(peer)
     this.#offers.set(peer, checkpoint)
     const search = startSearch(peer, own.names(), checkpoint.namesRoot)

@@ -5,13 +5,13 @@
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
 import type { Neighbour, SlotProof } from '../../proto/checkpoints/slot-proof.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
-import { innerNodeHash } from '../../proto/decisions/merkle.js'
 import { hashBytes } from '../../proto/limits.js'
 import {
   bitOf,
   emptySummary,
   fanOut,
   isInRange,
+  joinSummaries,
   type RangePrefix,
   type RangeSet,
   type RangeSummary,
@@ -251,10 +251,4 @@ export class FrozenSet implements RangeSet {
 
 function nodeOfPrefix(prefix: RangePrefix): number {
   return fanOut ** prefix.length + Number.parseInt(prefix || '0', fanOut)
-}
-
-function joinSummaries(left: RangeSummary, right: RangeSummary): RangeSummary {
-  if (left.count === 0) return right
-  if (right.count === 0) return left
-  return { count: left.count + right.count, digest: innerNodeHash(left.digest, right.digest) }
 }

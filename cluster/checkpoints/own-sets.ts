@@ -21,8 +21,8 @@ export class OwnSets {
   readonly #deps: OwnSetsDeps
   #names: FrozenSet | undefined
   #orders: { readonly bookDigest: Uint8Array; readonly set: FrozenSet } | undefined
-  /** The order that each name has in that set. The book replaces such orders, but never deletes one. */
-  readonly #ordersByName = new Map<string, Order>()
+  /** The order that each name has in that set. */
+  #ordersByName = new Map<string, Order>()
   /** The recent sets of orders, newest first. */
   #orderSets: readonly FrozenSet[] = []
 
@@ -30,10 +30,12 @@ export class OwnSets {
     this.#deps = deps
   }
 
-  /** Returns the certified slots. They are never deleted, so the last snapshot is valid while their number is the same. */
+  /** Returns the certified slots. The last snapshot is valid while their digest is the same. */
   names(): FrozenSet {
     const { store } = this.#deps
-    if (this.#names?.count !== store.rangeSet().count) this.#names = new FrozenSet(store.snapshot())
+    const { digest } = store.rangeSet().summary('')
+    if (this.#names === undefined || !equalBytes(this.#names.root, digest))
+      this.#names = new FrozenSet(store.snapshot())
     return this.#names
   }
 
@@ -48,14 +50,20 @@ export class OwnSets {
     return set
   }
 
-  /** Hashes only the names whose order has changed, unless the set has outgrown its table. */
+  /** Hashes only the names whose order has changed, unless the set has outgrown its table or lost a name. */
   #withCurrentOrders(before: FrozenSet | undefined): FrozenSet {
     const applied = this.#deps.orders.appliedToNames()
     const changed = applied.filter(({ name, order }) => this.#ordersByName.get(name) !== order)
     for (const { name, order } of changed) this.#ordersByName.set(name, order)
     const leavesOf = (some: typeof applied) =>
       some.map(({ name, order }) => orderLeafOf(order.federationId, name, order))
-    if (before === undefined || tableBitsFor(applied.length) !== tableBitsFor(before.count))
+    const hasLostName = this.#ordersByName.size > applied.length
+    if (hasLostName) this.#ordersByName = new Map(applied.map(({ name, order }) => [name, order]))
+    if (
+      before === undefined ||
+      hasLostName ||
+      tableBitsFor(applied.length) !== tableBitsFor(before.count)
+    )
       return FrozenSet.of(leavesOf(applied))
     if (changed.length === 0) return before
     return before.withChanges({ added: leavesOf(changed), removed: [] })

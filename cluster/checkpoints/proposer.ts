@@ -99,6 +99,7 @@ export class CheckpointProposer {
   #propose(state: SigningState, nowMs: number): boolean {
     const { driver, overlay, own, settings, planted } = this.#context
     if (planted === 'one-proposer' && state.member !== 0) return false
+    if (this.#context.isInheritingOrders?.()) return false
     const [names, orders] = [own.names(), own.orders()]
     const timeMs = Math.floor(nowMs - settings.lagMs)
     if (timeMs <= 0 || omitsOldSlot(driver, names, state.unstoredSlots(), timeMs)) return false

@@ -1,5 +1,7 @@
 /** Limits the work that each peer can cause by comparing sets. A new instance serves each interval. */
+
 import type { NodeId } from '../ports.js'
+import type { RangeMessage } from '../rules/reconciliation.js'
 import { rangesPerIntervalMax, reservedRanges } from './settings.js'
 
 export class RangeAllowances {
@@ -20,4 +22,10 @@ export class RangeAllowances {
     for (const key of keys) this.#used.set(key, used(key) + ranges)
     return true
   }
+}
+
+/** Returns the number of ranges that a request counts as. A node that catches up asks about all ranges, as empty ones. */
+export function costOfRequest({ ranges }: RangeMessage): number {
+  const empty = ranges.filter((one) => one.kind === 'summary' && one.count === 0).length
+  return ranges.length - empty + Math.ceil(empty / 4)
 }

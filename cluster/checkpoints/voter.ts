@@ -103,6 +103,7 @@ export class CheckpointVoter {
       return
     }
     if (!equalBytes(own.orders().root, proposal.ordersRoot) || !this.#holdsAll(found)) return
+    if (this.#context.isInheritingOrders?.()) return
     review.isOver = true
     review.signed = found.set
     overlay.send(from, {

@@ -3,6 +3,7 @@
  * See docs/protocol/epochs.md.
  */
 import {
+  type CertifiedSlot,
   type CloseContent,
   type EpochClose,
   type SlotLock,
@@ -24,6 +25,7 @@ import {
   closeContentOf,
   highestRoundLockBySlot,
   restartUndecidedSlots,
+  withoutPolkasBefore,
 } from '../rules/close-and-settle.js'
 import type { Slot } from '../rules/slot.js'
 import type { ClaimTiming } from '../slots/claim-timing.js'
@@ -39,9 +41,10 @@ import {
   type SliceSizes,
   sliceSizesOf,
 } from './close-content.js'
+import type { Handover } from './handover.js'
 import { type IncrementalTask, IncrementalTaskQueue } from './incremental-tasks.js'
 import { PeerCloses } from './peer-closes.js'
-import { EpochCloseCollector } from './settling.js'
+import { EpochCloseCollector, type Listing } from './settling.js'
 
 export interface EpochChangeDeps {
   readonly driver: DriverDeps
@@ -50,6 +53,7 @@ export interface EpochChangeDeps {
   readonly openSlots: OpenSlots
   readonly claimTiming: ClaimTiming
   readonly evidencePool: EvidencePool
+  readonly handover: Pick<Handover, 'isSealed' | 'hasSealed'>
   /** Called for each slot that is dropped at the start of an epoch because none of its claims can still be decided. */
   readonly onDropped: (slot: Slot, turn: Turn) => void
 }
@@ -97,7 +101,7 @@ export class EpochChange {
   resumeAfterStartup(turn: Turn): void {
     if (!this.#deps.membership.settled)
       this.#tasks.addAndRunIfFirst(this.#findMissingFromNextTurn(), turn)
-    this.settleIfQuorumOfCloses(turn)
+    this.settleIfPossible(turn)
   }
 
   get hasWork(): boolean {
@@ -140,7 +144,7 @@ export class EpochChange {
     const { chain } = membership
     turn.afterDurable.push(() => driver.onManifest?.(chain))
     if (membership.isRestoredCopy(closed.epoch)) this.#abandonCloseAndEraseKey(closed, turn)
-    this.settleIfQuorumOfCloses(turn)
+    this.settleIfPossible(turn)
   }
 
   /**
@@ -214,7 +218,7 @@ export class EpochChange {
       const content = { epoch, member, ...summariseHashedContent(names, locks) }
       this.#signAndBroadcastClose(closed, content, { ...cover, locks }, turn)
     }
-    this.settleIfQuorumOfCloses(turn)
+    this.settleIfPossible(turn)
   }
 
   #signAndBroadcastClose(
@@ -316,7 +320,7 @@ export class EpochChange {
     }
     if (membership.settled) return
     if (asks) this.#askForMissing(turn, undefined)
-    this.settleIfQuorumOfCloses(turn)
+    this.settleIfPossible(turn)
   }
 
   onContentRequest(epoch: number, member: number, from: NodeId, turn: Turn): void {
@@ -336,10 +340,31 @@ export class EpochChange {
       turn.queueSend({ kind: 'closing', closing }, to)
   }
 
+  /** Returns the members whose collected epoch closes list a registration. */
+  listingsOf(registration: CertifiedSlot): Listing[] {
+    return [...this.#settling.listingsOf(registration)]
+  }
+
+  onSealed(turn: Turn): void {
+    if (this.#deps.membership.settled) this.#releaseOldLocks(turn)
+    else this.settleIfPossible(turn)
+  }
+
+  #releaseOldLocks(turn: Turn): void {
+    const { membership, openSlots, driver } = this.#deps
+    if (driver.planted === 'keeps-old-locks') return
+    const { epoch } = membership.current
+    openSlots.discardBufferedPolkasBefore(epoch)
+    for (const slot of openSlots.all) {
+      const released = withoutPolkasBefore(slot, epoch)
+      if (released !== slot) openSlots.setAndPersist(released, turn)
+    }
+  }
+
   onCertificate(key: string, id: Uint8Array, turn: Turn): void {
     this.#settling.removeFromMissing(key, id)
     this.#resumeFindingMissingNames()
-    this.settleIfQuorumOfCloses(turn)
+    this.settleIfPossible(turn)
   }
 
   /**
@@ -352,17 +377,21 @@ export class EpochChange {
   }
 
   /**
-   * Settles in the current epoch if a quorum of epoch closes is complete.
+   * Settles in the current epoch if a quorum of epoch closes is complete, or if the closed epochs are sealed.
    *
    * The member first writes its own close, or learns that it never will. Once it votes in the new epoch, it has locks
    * that no close of the old epoch may show, and other members may need its close to settle.
    */
-  settleIfQuorumOfCloses(turn: Turn): void {
-    const { membership, driver, certified, openSlots, claimTiming } = this.#deps
+  settleIfPossible(turn: Turn): void {
+    const { membership, certified, openSlots, claimTiming } = this.#deps
     if (membership.settled) return
     const { epochToClose: unclosed } = membership
+    const { isSealed } = this.#deps.handover
     if (unclosed !== undefined) {
-      if (membership.isRestoredCopy(unclosed.epoch)) this.#abandonCloseAndEraseKey(unclosed, turn)
+      // Once a quorum has settled, no member needs this close, and it might list what a thief of old keys has sent.
+      const isTooLate = isSealed && this.#epochBeingClosed === undefined
+      if (isTooLate || membership.isRestoredCopy(unclosed.epoch))
+        this.#abandonCloseAndEraseKey(unclosed, turn)
       else {
         if (!membership.isSureOfOwnVotes(unclosed.epoch)) return
         this.#startEpochClose(unclosed, turn)
@@ -370,14 +399,12 @@ export class EpochChange {
       }
     }
     const { epoch } = membership.current
-    const { quorum } = manifestAtEpoch(membership.chain, epoch - 1)
-    const needed = driver.planted === 'settles-with-too-few' ? Math.max(1, quorum - 1) : quorum
-    if (this.#settling.complete.length < needed) return
-    const complete = this.#settling.complete.filter((one) => this.#hasValidLocks(one, turn))
-    if (complete.length < needed) return
+    const complete = isSealed ? [] : this.#quorumOfCloses(turn)
+    if (complete === undefined) return
+    if (isSealed) this.#releaseOldLocks(turn)
     const { restarted, dropped } = restartUndecidedSlots(
       openSlots.byKey,
-      highestRoundLockBySlot(complete.map(({ cover }) => cover)),
+      highestRoundLockBySlot(complete.map(({ cover }) => this.#withoutSealedLocks(cover))),
       epoch,
       (slot) => certified.certificateOfSlot(slot, turn) !== undefined,
       (claim) => claimTiming.mayPrevoteNow(claim, turn),
@@ -390,6 +417,21 @@ export class EpochChange {
     membership.markCurrentEpochSettled()
     turn.settled = epoch
     openSlots.resumeCurrentEpochSlots(turn)
+  }
+
+  /** A sealed epoch has no undecided slots left, so a lock from there is outdated or forged. */
+  #withoutSealedLocks({ locks }: CloseContent): Pick<CloseContent, 'locks'> {
+    return { locks: locks.filter(({ epoch }) => !this.#deps.handover.hasSealed(epoch)) }
+  }
+
+  /** Returns the complete and valid epoch closes, or undefined if they are fewer than a quorum. */
+  #quorumOfCloses(turn: Turn): CloseWithContent[] | undefined {
+    const { membership, driver } = this.#deps
+    const { quorum } = manifestAtEpoch(membership.chain, membership.current.epoch - 1)
+    const needed = driver.planted === 'settles-with-too-few' ? Math.max(1, quorum - 1) : quorum
+    if (this.#settling.complete.length < needed) return undefined
+    const complete = this.#settling.complete.filter((one) => this.#hasValidLocks(one, turn))
+    return complete.length < needed ? undefined : complete
   }
 
   /**
@@ -424,7 +466,7 @@ export class EpochChange {
       this.#served.clear()
       this.#servedToNonMembers = 0
       // The member may have learned in the meantime that it will never be sure of its votes.
-      this.settleIfQuorumOfCloses(turn)
+      this.settleIfPossible(turn)
     }
     if (membership.settled) return
     turn.queueSend(membership.standing, to)

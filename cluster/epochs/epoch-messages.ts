@@ -2,14 +2,15 @@
  * Handles the messages of peers about epochs: their epoch status, manifests and epoch closes. See
  * docs/protocol/epochs.md.
  */
+
+import { equalBytes } from '../../proto/basics/bytes.js'
 import {
   type CertifiedManifest,
   extendChain,
   firstValidEpochOf,
 } from '../../proto/members/manifest.js'
-import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { EpochStatusMessage, MessageOf } from '../messages.js'
-import type { NodeId } from '../ports.js'
+import type { DriverDeps, NodeId } from '../ports.js'
 import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'
 import type { EpochChange } from './epoch-change.js'
@@ -17,7 +18,7 @@ import type { EpochChange } from './epoch-change.js'
 export interface EpochMessagesDeps {
   readonly membership: OwnMembership
   readonly epochChange: EpochChange
-  readonly signatures: SignatureVerifier
+  readonly driver: Pick<DriverDeps, 'signatures' | 'onForgery'>
 }
 
 export class EpochMessages {
@@ -61,12 +62,27 @@ export class EpochMessages {
    * @throws RefusedError
    */
   onManifest(next: CertifiedManifest, from: NodeId, turn: Turn): void {
-    const { membership, signatures } = this.#deps
+    const { membership, driver } = this.#deps
     const { epoch } = next.manifest
+    this.#reportIfRival(next, from)
     if (epoch <= membership.current.epoch || turn.manifest !== undefined) return
     if (!membership.hasManifestElseAskPeer(epoch - 1, from, turn)) return
-    extendChain(membership.chain, next, signatures)
+    extendChain(membership.chain, next, driver.signatures)
     turn.manifest = next
+  }
+
+  /**
+   * Reports a valid manifest that differs from ours. One of the two was signed with stolen keys.
+   * @throws RefusedError if it is invalid
+   */
+  #reportIfRival(rival: CertifiedManifest, from: NodeId): void {
+    const { membership, driver } = this.#deps
+    const { chain } = membership
+    const { epoch, id } = rival.manifest
+    const ours = chain[epoch]?.manifest
+    if (ours === undefined || epoch <= firstValidEpochOf(chain) || equalBytes(ours.id, id)) return
+    extendChain([chain[0], ...chain.slice(1, epoch)], rival, driver.signatures)
+    driver.onForgery?.({ kind: 'manifest', epoch: epoch - 1, from })
   }
 
   /**

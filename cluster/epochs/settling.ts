@@ -7,15 +7,22 @@ import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import { settlingMissingMax } from '../limits.js'
 import type { CloseWithContent } from '../ports.js'
 import type { Hex } from '../rules/slot.js'
+import { CertifiedListIndex } from './certified-list-index.js'
 
 interface CollectedClose {
   readonly covered: CloseWithContent
+  readonly index: CertifiedListIndex
   /**
    * The number of listed names that have been looked up. Each of them is either certified on this node or in `missing`.
    */
   compared: number
   /** The looked-up names that are not yet certified on this node, by slot. There are at most `settlingMissingMax`. */
   readonly missing: Map<Hex, CertifiedSlot>
+}
+
+export interface Listing {
+  readonly member: number
+  readonly isCertified: boolean
 }
 
 /** Returns the id that is certified for a slot on this node, or undefined if there is none. */
@@ -41,7 +48,21 @@ export class EpochCloseCollector {
     const { member } = covered.closing
     if (this.#closes.has(member)) return
     const compared = isOurs ? covered.cover.certified.length : 0
-    this.#closes.set(member, { covered, compared, missing: new Map() })
+    const index = new CertifiedListIndex(covered.cover.certified)
+    this.#closes.set(member, { covered, index, compared, missing: new Map() })
+  }
+
+  /** Yields the members whose closes list a registration, as certified or as locked. */
+  *listingsOf({ slot, id }: CertifiedSlot): Generator<Listing> {
+    for (const [member, { covered, index, missing }] of this.#closes) {
+      const listed = missing.get(bytesToHex(slot))?.id ?? index.idOf(slot)
+      const isCertified = listed !== undefined && equalBytes(listed, id)
+      if (
+        isCertified ||
+        covered.cover.locks.some(({ registration }) => equalBytes(registration.id, id))
+      )
+        yield { member, isCertified }
+    }
   }
 
   get #nextToCompare(): CollectedClose | undefined {

@@ -28,6 +28,7 @@ const orderOverheadBytes = 512
 export interface OrderStore {
   orders(): readonly Uint8Array[]
   saveOrder(id: Uint8Array, encoded: Uint8Array): void
+  deleteOrder(id: Uint8Array): void
   /** Returns the signed notices of this operator's approvals. */
   notices(): readonly Uint8Array[]
   replaceNotices(encoded: readonly Uint8Array[]): void
@@ -113,6 +114,18 @@ export class OrderBook {
     store.saveOrder(order.id, encodeOrder(order))
     for (const entry of this.#apply(order)) if (entry.kind === 'suspend') onSuspended(entry.name)
     return true
+  }
+
+  /** Deletes forged orders. The entries that they had replaced apply again. */
+  discard(forged: ReadonlySet<Order>): void {
+    const kept = this.orders.filter((order) => !forged.has(order))
+    for (const { id } of forged) this.#deps.store.deleteOrder(id)
+    this.#orders.clear()
+    this.#applied.clear()
+    this.#entryBytes = 0
+    this.#index = undefined
+    for (const order of kept) this.#apply(order)
+    for (const { name } of this.suspensions()) this.#deps.onSuspended(name)
   }
 
   /** Returns the entry that applies to a subject: a name, or the result of `subjectOf`. */

@@ -2,16 +2,16 @@
 import { bytesToHex, compareBytes, equalBytes } from '../../proto/basics/bytes.js'
 import { catchRefusal, type GossipVerdict } from '../../proto/errors.js'
 import { knownOrdersMax } from '../../proto/limits.js'
-import {
-  firstValidEpochOf,
-  type ManifestChain,
-  newestManifestOf,
-} from '../../proto/members/manifest.js'
+import { newestManifestOf } from '../../proto/members/manifest.js'
 import { encodeOrder, type Order } from '../../proto/orders/order.js'
 import type { MessageOf } from '../messages.js'
 import type { NodeId, Overlay, Timers } from '../ports.js'
-import type { OrderBook } from './order-book.js'
-import type { OrderFault } from './planted-faults.js'
+import {
+  ClosedEpochOrders,
+  type ClosedEpochOrdersDeps,
+  includesHonestMember,
+  nodeIdsOf,
+} from './closed-epoch-orders.js'
 
 /** The bytes of orders that one peer gets in one interval. It asks for the rest in the next. */
 const peerBytesMax = 1_048_576
@@ -24,8 +24,8 @@ const strangersBytesMax = 4 * peerBytesMax
 const reservedBytes = 131_072
 /** The charge for a request itself, which makes this node scan its orders. */
 const requestCostBytes = 16_384
-/** A book of this size takes no more orders of past epochs, so that a holder of old keys cannot fill the disk. */
-const pastOrdersBytesMax = 16 * 1_048_576
+/** The first checkpoint of an epoch waits for missing orders until none has arrived for this many intervals. */
+const inheritingIntervalsMax = 6
 /** A peer that stays connected for this many intervals without sending a digest runs a version without orders. */
 const silentIntervalsMax = 3
 
@@ -37,19 +37,19 @@ export type OrderMessage = MessageOf<'order' | 'orders-digest' | 'want-orders'>
  */
 export type PeerOrders = 'same' | 'more' | 'differs' | 'unsupported' | 'unknown'
 
-export interface OrderSyncDeps {
-  readonly book: OrderBook
-  readonly chain: () => ManifestChain
+export interface OrderSyncDeps extends ClosedEpochOrdersDeps {
   /** The overlay sends messages about orders only to peers that understand them. */
   readonly overlay: Overlay
   readonly timers: Pick<Timers, 'after'>
   /** The interval between comparisons. */
   readonly reconcileMs: number
-  readonly planted?: OrderFault | undefined
 }
 
 export class OrderSync {
   readonly #deps: OrderSyncDeps
+  readonly #closedEpochs: ClosedEpochOrders
+  /** The number of intervals without a new order since this node first waited for some in an epoch. */
+  #inheriting = { epoch: 0, intervals: 0 }
   /** The last report of each connected peer and of each member. */
   readonly #reports = new Map<NodeId, MessageOf<'orders-digest'>>()
   #silentIntervals = new Map<NodeId, number>()
@@ -62,6 +62,7 @@ export class OrderSync {
 
   constructor(deps: OrderSyncDeps) {
     this.#deps = deps
+    this.#closedEpochs = new ClosedEpochOrders(deps)
     this.#cancelInterval = deps.timers.after(deps.reconcileMs, () => this.#beginInterval())
   }
 
@@ -78,7 +79,7 @@ export class OrderSync {
     if (message.kind === 'order') {
       // The approvals of a known order are not verified again, so this copy must not be forwarded.
       if (this.#deps.book.has(message.order.id)) return 'ignore'
-      if (!this.#acceptsFrom(from, message.order)) return 'ignore'
+      if (!this.#closedEpochs.admits(message.order, from)) return 'ignore'
       return catchRefusal(() => this.#add(message.order))?.gossip
     }
     if (message.kind === 'orders-digest') this.#compare(from, message)
@@ -99,27 +100,31 @@ export class OrderSync {
     return report.count > book.orders.length ? 'more' : 'differs'
   }
 
+  /**
+   * Whether the members of the previous epoch have orders that this node still lacks. It signs no first checkpoint
+   * meanwhile. Otherwise a quorum of new members could seal the closed epochs without their orders.
+   */
+  isInheriting(): boolean {
+    const { chain, driver, planted } = this.#deps
+    const { manifest, recovery } = newestManifestOf(chain())
+    const closed = chain().at(-2)?.manifest
+    if (!closed || recovery || driver.announcedCheckpoint || planted === 'seals-without-orders')
+      return false
+    if (!includesHonestMember(closed, (member) => this.ordersOf(member) === 'more')) return false
+    if (this.#inheriting.epoch !== manifest.epoch)
+      this.#inheriting = { epoch: manifest.epoch, intervals: 0 }
+    return this.#inheriting.intervals < inheritingIntervalsMax
+  }
+
   stop(): void {
     this.#cancelInterval()
     this.#cancelReport?.()
   }
 
-  /**
-   * The voting keys of a past epoch may have survived, for example in the backup of a sole founder. Only members of the
-   * current and the previous epoch may therefore pass on its orders.
-   */
-  #acceptsFrom(peer: NodeId, order: Order): boolean {
-    const { book, planted } = this.#deps
-    const chain = this.#deps.chain()
-    const { epoch } = newestManifestOf(chain).manifest
-    if (order.epoch >= epoch || planted === 'old-orders-from-strangers') return true
-    if (book.sizeBytes >= pastOrdersBytesMax) return false
-    return this.#isMember(peer, Math.max(epoch - 1, firstValidEpochOf(chain)))
-  }
-
   #add(order: Order): boolean {
     const { book, overlay, timers } = this.#deps
     if (!book.add(order)) return false
+    this.#inheriting.intervals = 0
     // One report covers all orders that arrive together.
     this.#cancelReport ??= timers.after(0, () => {
       this.#cancelReport = undefined
@@ -132,6 +137,8 @@ export class OrderSync {
     const { overlay, timers, reconcileMs } = this.#deps
     this.#cancelInterval = timers.after(reconcileMs, () => this.#beginInterval())
     const peers = overlay.peers()
+    this.#closedEpochs.compareWithCheckpoint()
+    this.#inheriting.intervals += 1
     this.#asked.clear()
     this.#servedBytes.clear()
     this.#peersAtIntervalStart = new Set(peers)
@@ -170,10 +177,14 @@ export class OrderSync {
     const { book, overlay } = this.#deps
     if (!this.#charge(peer, requestCostBytes)) return
     const skipped = new Set(known.map(bytesToHex))
-    for (const order of book.orders) {
-      if (before !== undefined && compareBytes(order.id, before) >= 0) return
-      if (after !== undefined && compareBytes(order.id, after) <= 0) continue
-      if (skipped.has(bytesToHex(order.id))) continue
+    const lacking = book.orders.filter(
+      ({ id }) =>
+        (before === undefined || compareBytes(id, before) < 0) &&
+        (after === undefined || compareBytes(id, after) > 0) &&
+        !skipped.has(bytesToHex(id)),
+    )
+    if (this.#isMember(peer)) this.#closedEpochs.discardIfDisproved(lacking)
+    for (const order of lacking.filter(({ id }) => book.has(id))) {
       if (!this.#charge(peer, encodeOrder(order).length)) return
       overlay.send(peer, { kind: 'order', order })
     }
@@ -190,11 +201,7 @@ export class OrderSync {
     return true
   }
 
-  /** Whether the peer is a current member, or has been one since the given epoch. */
-  #isMember(peer: NodeId, sinceEpoch?: number): boolean {
-    return this.#deps
-      .chain()
-      .slice(sinceEpoch ?? -1)
-      .some(({ manifest }) => manifest.members.some(({ nodeKey }) => bytesToHex(nodeKey) === peer))
+  #isMember(peer: NodeId): boolean {
+    return nodeIdsOf(newestManifestOf(this.#deps.chain()).manifest).includes(peer)
   }
 }

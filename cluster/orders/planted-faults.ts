@@ -11,4 +11,11 @@ export const orderFaults = [
   'old-orders-from-strangers',
 ] as const
 
-export type OrderFault = (typeof orderFaults)[number]
+/** These bugs break a rule of docs/protocol/old-keys.md. They show only in worlds that also have checkpoints. */
+export const oldOrderFaults = [
+  'old-orders-after-checkpoint',
+  'keeps-forged-orders',
+  'seals-without-orders',
+] as const
+
+export type OrderFault = (typeof orderFaults)[number] | (typeof oldOrderFaults)[number]

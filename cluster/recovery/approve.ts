@@ -17,6 +17,7 @@ import {
   type BaseSource,
   buildBase,
   checkCoverage,
+  describeRegistration,
   RecoveryError,
 } from './base.js'
 import { batchesOfBase } from './reissue.js'
@@ -99,7 +100,16 @@ export function approveRecovery(plan: RecoveryPlan, node: ApprovingNode): NodeAp
   }
   const voter = newMember === undefined ? undefined : newVoterOf(plan.entry, newMember, keys)
 
-  const verified = buildBase([plan.base], { chain: plan.chain, signatures })
+  const verified = buildBase([plan.base], {
+    chain: plan.chain,
+    signatures,
+    isForged: node.isForged,
+    onLeftOut(registration, source) {
+      throw new RecoveryError(
+        `${source} has ${describeRegistration(registration)}, which is forged or corrupt. Nothing was changed. Prepare the plan on this node instead.`,
+      )
+    },
+  })
   const base =
     planted === 'recovery-skips-coverage' ? verified : checkCoverage(verified, node.own, signatures)
   const precommits: Uint8Array[] = []

@@ -15,11 +15,12 @@ import { catchRefusal } from '../../proto/errors.js'
 import { type ManifestChain, manifestAtEpoch } from '../../proto/members/manifest.js'
 import type { RecoveryRecordContent } from '../../proto/members/recovery-record.js'
 import { type Certificate, openCertificate } from '../../proto/names/certificate.js'
-import { isRotationBy, type Registration } from '../../proto/names/registration.js'
+import type { Registration } from '../../proto/names/registration.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
+import type { MemberStore } from '../ports.js'
 import { closeContentOf } from '../rules/close-and-settle.js'
 import type { Slot } from '../rules/slot.js'
-import { expectProofOfWork, expectValidRegistration } from '../rules/validity.js'
+import { expectProofOfWork, expectSuccession } from '../rules/validity.js'
 import type { RecoveryFault } from './planted-faults.js'
 
 /** A step of a recovery cannot go on. The message is meant for the operator. */
@@ -44,7 +45,18 @@ export interface BaseContext {
   /** The verified chain before the recovery. */
   readonly chain: ManifestChain
   readonly signatures: SignatureVerifier
+  readonly isForged?: ((entry: BaseEntry) => boolean) | undefined
+  readonly onLeftOut?: ((registration: Registration, source: string) => void) | undefined
   readonly planted?: RecoveryFault | undefined
+}
+
+/** Returns the test for entries that were signed with old keys. A node has every decision of the epochs that it has sealed. */
+export function forgeryTestOf(
+  store: Pick<MemberStore, 'seal' | 'certifiedIdOfSlot'>,
+): (entry: BaseEntry) => boolean {
+  const sealingEpoch = store.seal()?.epoch ?? 0
+  return ({ epoch, registration: { slot, id } }) =>
+    epoch < sealingEpoch && !equalBytes(store.certifiedIdOfSlot(slot) ?? new Uint8Array(), id)
 }
 
 /** Orders entries by name, and then by sequence. Names are ASCII, so this is also the order of a node's store. */
@@ -108,6 +120,7 @@ interface LabelledEntry {
 /**
  * Merges the exports of several nodes into a verified base. Each slot gets its certificate or, if no export has one,
  * the lock of the highest round. A certificate that only a lost disk and its owner hold has left such a lock.
+ * Entries that do not follow from their predecessor, or are known to be forged, are left out.
  * @throws RecoveryError if an entry is invalid, or if two contradict each other
  */
 export function* buildBase(
@@ -115,22 +128,23 @@ export function* buildBase(
   context: BaseContext,
 ): Generator<BaseEntry> {
   const cursors = sources.map((source) => new EntryCursor(source))
-  let held: LabelledEntry | undefined
+  let before: BaseEntry | undefined
   try {
     for (let all = takeLowestSlot(cursors); all.length > 0; all = takeLowestSlot(cursors)) {
-      const decided = chooseEntry(all, context)
-      if (decided === undefined) continue
-      const chosen = withIntactCopy(decided, all, held?.entry, context.signatures)
-      if (held !== undefined && contradicts(held.entry, chosen.entry)) {
-        // The next registration names another predecessor, so the lock has lost its slot to one that no export has.
-        if (!isLock(held.entry)) throw conflictError(held, chosen)
-        held = undefined
+      const sound = all.filter(
+        ({ entry }) =>
+          followsEntry(entry, before, context.signatures) && !context.isForged?.(entry),
+      )
+      const chosen = chooseEntry(sound, context)
+      for (const one of all) {
+        const isKept = chosen !== undefined && isSameRegistration(one.entry, chosen.entry)
+        if (!isKept && !sound.includes(one)) context.onLeftOut?.(one.entry.registration, one.label)
       }
-      verifyEntry(chosen, held?.entry, context)
-      if (held !== undefined) yield held.entry
-      held = chosen
+      if (chosen === undefined) continue
+      verifyEntry(chosen, context)
+      before = chosen.entry
+      yield before
     }
-    if (held !== undefined) yield held.entry
   } finally {
     for (const cursor of cursors) cursor.close()
   }
@@ -169,55 +183,25 @@ function chooseEntry(
   )
   if (rival === undefined) return chosen
   // A forged entry is the fault of one export, and no conflict.
-  for (const one of [chosen, rival]) verifyEntry(one, undefined, context)
+  for (const one of [chosen, rival]) verifyEntry(one, context)
   throw conflictError(chosen, rival)
 }
 
-/** Replaces the registration of an entry if its old owner's signature is corrupt, and another export has a valid one. */
-function withIntactCopy(
-  chosen: LabelledEntry,
-  all: readonly LabelledEntry[],
-  before: BaseEntry | undefined,
-  signatures: SignatureVerifier,
-): LabelledEntry {
-  const intact = all.find(({ entry }) => isBetterCopy(entry, chosen.entry, before, signatures))
-  if (intact === undefined) return chosen
-  return { ...chosen, entry: { ...chosen.entry, registration: intact.entry.registration } }
-}
-
 /**
- * Whether two entries have the same key rotation, and only `copy` has the old owner's valid signature. Neither the id nor
- * the votes cover that signature, so any node can corrupt it. A rotation without any intact copy stays in the base:
- * otherwise a member that has passed on a corrupt certificate could prevent every recovery.
- * @param before The preceding entry of the base.
+ * Whether an entry is the first of its name, or follows from the preceding entry of the base. Versions before 0.4.0 stored
+ * others too: forgeries, and key rotations whose old owner's signature was corrupted on the way.
  */
-function isBetterCopy(
-  copy: BaseEntry,
-  other: BaseEntry,
+export function followsEntry(
+  { registration }: BaseEntry,
   before: BaseEntry | undefined,
   signatures: SignatureVerifier,
 ): boolean {
-  const ours = copy.registration.previousSignature
-  const theirs = other.registration.previousSignature
-  if (!ours || !theirs || equalBytes(ours, theirs) || !isSameRegistration(copy, other)) return false
-  if (before === undefined || !isDirectlyBefore(before, copy)) return false
-  const isIntact = ({ registration }: BaseEntry) =>
-    isRotationBy(registration, before.registration.ownerKey, signatures)
-  return isIntact(copy) && !isIntact(other)
+  if (registration.sequence === 0) return true
+  return !catchRefusal(() => expectSuccession(registration, before?.registration, signatures))
 }
 
 export function isSameRegistration(a: BaseEntry, b: BaseEntry): boolean {
   return equalBytes(a.registration.id, b.registration.id)
-}
-
-function isDirectlyBefore({ registration: a }: BaseEntry, { registration: b }: BaseEntry): boolean {
-  return a.name === b.name && a.sequence + 1 === b.sequence
-}
-
-/** Whether `next` is the following registration of the same name, but supersedes another one than `entry`. */
-function contradicts(entry: BaseEntry, next: BaseEntry): boolean {
-  const { previous = new Uint8Array() } = next.registration
-  return isDirectlyBefore(entry, next) && !equalBytes(previous, entry.registration.id)
 }
 
 function conflictError(one: LabelledEntry, other: LabelledEntry): RecoveryError {
@@ -227,11 +211,7 @@ function conflictError(one: LabelledEntry, other: LabelledEntry): RecoveryError 
   )
 }
 
-function verifyEntry(
-  { label, entry }: LabelledEntry,
-  before: BaseEntry | undefined,
-  { chain, signatures }: BaseContext,
-): void {
+function verifyEntry({ label, entry }: LabelledEntry, { chain, signatures }: BaseContext): void {
   const { registration } = entry
   const refusal = catchRefusal(() => {
     if (!isLock(entry)) {
@@ -239,11 +219,8 @@ function verifyEntry(
       return
     }
     verifyLock(entry, chain, signatures)
-    // The prevotes cover neither the proof of work nor the old owner's signature, so a copy can be corrupt.
-    const manifest = manifestAtEpoch(chain, registration.epoch)
-    if (before !== undefined && isDirectlyBefore(before, entry)) {
-      expectValidRegistration(registration, manifest, before.registration, signatures)
-    } else expectProofOfWork(registration, manifest)
+    // The prevotes do not cover the proof of work, so a copy can be corrupt.
+    expectProofOfWork(registration, manifestAtEpoch(chain, registration.epoch))
   })
   if (refusal === undefined) return
   throw new RecoveryError(
@@ -253,8 +230,8 @@ function verifyEntry(
 
 /**
  * Passes a base through, and checks that it covers a node's own entries. It must have each of the node's certificates.
- * For each lock it must have the same registration, or a proof that the lock was overtaken. Its copy of a key rotation
- * must be intact if the node's own copy is.
+ * For each lock it must have the same registration, or a proof that the lock was overtaken. An entry that does not
+ * follow from the base need not be covered.
  * @throws RecoveryError at the first entry that is not covered, which may be after the last entry of the base
  */
 export function* checkCoverage(
@@ -264,20 +241,24 @@ export function* checkCoverage(
 ): Generator<BaseEntry> {
   const cursor = new EntryCursor(own)
   let before: BaseEntry | undefined
+  const checkUpTo = (entry: BaseEntry | undefined) => {
+    for (
+      ;
+      cursor.current && (!entry || compareEntries(cursor.current, entry) <= 0);
+      cursor.advance()
+    ) {
+      const isCovered = entry !== undefined && covers(entry, cursor.current)
+      if (!isCovered && followsEntry(cursor.current, before, signatures))
+        throw notCoveredError(cursor.current)
+    }
+  }
   try {
     for (const entry of base) {
-      for (; cursor.current && compareEntries(cursor.current, entry) <= 0; cursor.advance()) {
-        if (
-          !covers(entry, cursor.current) ||
-          isBetterCopy(cursor.current, entry, before, signatures)
-        ) {
-          throw notCoveredError(cursor.current)
-        }
-      }
+      checkUpTo(entry)
       before = entry
       yield entry
     }
-    if (cursor.current !== undefined) throw notCoveredError(cursor.current)
+    checkUpTo(undefined)
   } finally {
     cursor.close()
   }
@@ -286,9 +267,8 @@ export function* checkCoverage(
 /** @param entry The first entry of the base that does not sort before `own`. */
 function covers(entry: BaseEntry, own: BaseEntry): boolean {
   if (isSameRegistration(entry, own)) return true
-  if (!isLock(own) || entry.registration.name !== own.registration.name) return false
-  if (compareEntries(entry, own) === 0) return !isLock(entry) || compareRounds(entry, own) > 0
-  return !isDirectlyBefore(own, entry) || contradicts(own, entry)
+  if (!isLock(own) || compareEntries(entry, own) !== 0) return false
+  return !isLock(entry) || compareRounds(entry, own) > 0
 }
 
 function notCoveredError({ registration }: BaseEntry): RecoveryError {

@@ -139,3 +139,13 @@ function lockIfHigher(
   if (locked === undefined || shown === undefined) return shown
   return compareRounds(shown.polka, locked) > 0 ? shown : undefined
 }
+
+/**
+ * Returns a slot without the lock and the valid value that it has from closed epochs. A checkpoint of the current epoch
+ * lacks the slot, so they have decided nothing, and they may be forged.
+ */
+export function withoutPolkasBefore(slot: Slot, epoch: number): Slot {
+  const ifCurrent = (polka: Polka | undefined) => (polka?.epoch === epoch ? polka : undefined)
+  const [locked, valid] = [ifCurrent(slot.locked), ifCurrent(slot.valid)]
+  return locked === slot.locked && valid === slot.valid ? slot : { ...slot, locked, valid }
+}

@@ -27,4 +27,20 @@ export const plantedFaults = [
   'prevotes-unapproved-manifests',
 ] as const
 
-export type PlantedFault = (typeof plantedFaults)[number]
+/** These bugs break a rule of docs/protocol/old-keys.md. They show only in worlds with a thief of old keys. */
+export const oldKeyFaults = [
+  'skips-succession',
+  'trusts-old-certificates',
+  'trusts-one-close',
+  'trusts-checkpoint-ranges',
+  'handover-never-ends',
+  'handover-without-quorum',
+  'handover-with-strangers',
+  'reopens-sealed-epochs',
+  'seals-with-missing-names',
+  'hides-seal-after-restart',
+  'keeps-forgeries',
+  'keeps-old-locks',
+] as const
+
+export type PlantedFault = (typeof plantedFaults)[number] | (typeof oldKeyFaults)[number]

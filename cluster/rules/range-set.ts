@@ -2,8 +2,9 @@
  * Sets of certified (slot, id) pairs, and digests over ranges of them. Digests are hashes over sorted content, never an
  * XOR or sum of ids, because owners choose their ids. See docs/protocol/peer-wire.md, "Digest of a range".
  */
+
 import { type CertifiedSlot, certifiedSlotLeafHash } from '../../proto/decisions/epoch-close.js'
-import { merkleRoot } from '../../proto/decisions/merkle.js'
+import { innerNodeHash, merkleRoot } from '../../proto/decisions/merkle.js'
 import { hashBytes } from '../../proto/limits.js'
 import type { Hex } from './slot.js'
 
@@ -187,4 +188,11 @@ export function isInRange(slot: Uint8Array, prefix: RangePrefix): boolean {
     if (nibble !== Number.parseInt(prefix.charAt(digit), fanOut)) return false
   }
   return true
+}
+
+/** Returns the summary of a range from those of its two halves. */
+export function joinSummaries(left: RangeSummary, right: RangeSummary): RangeSummary {
+  if (left.count === 0) return right
+  if (right.count === 0) return left
+  return { count: left.count + right.count, digest: innerNodeHash(left.digest, right.digest) }
 }

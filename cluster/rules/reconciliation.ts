@@ -60,6 +60,8 @@ export interface ConflictingCertifiedIds {
 export interface RangeFindings {
   /** The ranges to ask about next, in ascending order. */
   readonly differing: readonly RangePrefix[]
+  /** The peer's summary of each of those ranges. */
+  readonly peerSummaries: ReadonlyMap<RangePrefix, RangeSummary>
   /** The pairs whose certificates must be fetched from the peer. */
   readonly missingHere: readonly CertifiedSlot[]
   /** The pairs that the peer lacks, among those that were compared. */
@@ -109,13 +111,7 @@ export function compareRangeAnswer(
   answer: Verified<RangeMessage>,
 ): RangeFindings {
   const echoed = checkAnswerAndGetEchoes(asked, answer)
-  const found = {
-    differing: [] as RangePrefix[],
-    missingHere: [] as CertifiedSlot[],
-    missingThere: [] as CertifiedSlot[],
-    muchMissingThere: false,
-    contradictions: [] as ConflictingCertifiedIds[],
-  }
+  const found = emptyFindings()
   for (const range of answer.ranges) {
     if (echoed.has(range)) continue
     const { prefix } = range
@@ -124,6 +120,7 @@ export function compareRangeAnswer(
       if (isSameSummary(mine, range)) continue
       if (range.count > 0) {
         found.differing.push(prefix)
+        found.peerSummaries.set(prefix, range)
         continue
       }
     }
@@ -137,17 +134,31 @@ export function compareRangeAnswer(
   return found
 }
 
-interface FoundPairs {
+interface MutableFindings extends RangeFindings {
+  readonly differing: RangePrefix[]
+  readonly peerSummaries: Map<RangePrefix, RangeSummary>
   readonly missingHere: CertifiedSlot[]
   readonly missingThere: CertifiedSlot[]
+  muchMissingThere: boolean
   readonly contradictions: ConflictingCertifiedIds[]
 }
 
+export function emptyFindings(): MutableFindings {
+  return {
+    differing: [],
+    peerSummaries: new Map(),
+    missingHere: [],
+    missingThere: [],
+    muchMissingThere: false,
+    contradictions: [],
+  }
+}
+
 /** Adds the differences between two lists to `found`. Both lists must be in ascending slot order. */
-function collectPairDifferences(
+export function collectPairDifferences(
   ours: readonly CertifiedSlot[],
   theirs: readonly CertifiedSlot[],
-  found: FoundPairs,
+  found: MutableFindings,
 ): void {
   let at = 0
   for (const there of theirs) {
@@ -172,7 +183,7 @@ function collectPairDifferences(
  * subranges.
  * @returns The echoed summaries.
  */
-function checkAnswerAndGetEchoes(
+export function checkAnswerAndGetEchoes(
   asked: RangeMessage,
   { ranges }: Verified<RangeMessage>,
 ): ReadonlySet<SlotRange> {
@@ -209,7 +220,7 @@ function summariseRange(set: RangeSet, prefix: RangePrefix): SlotRange & { kind:
   return { kind: 'summary', prefix, count, digest }
 }
 
-function childPrefixesOf(prefix: RangePrefix): RangePrefix[] {
+export function childPrefixesOf(prefix: RangePrefix): RangePrefix[] {
   return Array.from({ length: fanOut }, (_, digit) => prefix + digit.toString(16))
 }
 

@@ -119,6 +119,20 @@ export function expectValidSuccessor(
   }
 }
 
+/**
+ * Checks that a certified registration follows from its predecessor. The votes of a quorum do not show that, because the
+ * voting keys may be stolen, and because they do not cover the old owner's signature.
+ * @throws RefusedError as `expectValidSuccessor` does, or `bad-signature`
+ */
+export function expectSuccession(
+  registration: Registration,
+  predecessor: Registration | undefined,
+  signatures: SignatureVerifier,
+): void {
+  expectValidSuccessor(registration, predecessor)
+  expectOldOwnerSignature(registration, predecessor, signatures)
+}
+
 function isPredecessor(superseded: Registration, claim: Registration): boolean {
   return (
     superseded.name === claim.name &&

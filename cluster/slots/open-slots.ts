@@ -311,6 +311,10 @@ export class OpenSlots {
     }
   }
 
+  discardBufferedPolkasBefore(epoch: number): void {
+    this.#orphans.discardPolkasBefore(epoch)
+  }
+
   /** Whether votes are buffered for a slot that is not open yet. */
   hasBufferedVotes(key: Hex): boolean {
     return this.#orphans.votersOf(key, this.#deps.membership.current.epoch).length > 0

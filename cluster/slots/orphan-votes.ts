@@ -39,6 +39,10 @@ export class OrphanVotes {
     this.#epoch = epoch
   }
 
+  discardPolkasBefore(epoch: number): void {
+    for (const [key, polka] of this.#polkas) if (polka.epoch < epoch) this.#polkas.delete(key)
+  }
+
   /** Whether a quorum of prevotes for this value is buffered. */
   hasPolka(key: Hex, value: Hex): boolean {
     return this.#polkas.get(key)?.value === value

@@ -3,8 +3,8 @@
  * docs/protocol/deciding.md, "Evidence".
  */
 
-import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
-import type { CertifiedList, CloseContent, EpochClose } from '../../proto/decisions/epoch-close.js'
+import { bytesToHex } from '../../proto/basics/bytes.js'
+import type { CloseContent, EpochClose } from '../../proto/decisions/epoch-close.js'
 import {
   buildHiddenLockEvidence,
   type Evidence,
@@ -14,6 +14,7 @@ import { compareRounds } from '../../proto/decisions/rounds.js'
 import { catchRefusal } from '../../proto/errors.js'
 import { type Certificate, precommitVoteOf } from '../../proto/names/certificate.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
+import { CertifiedListIndex } from '../epochs/certified-list-index.js'
 import type { MemberStore, NodeId } from '../ports.js'
 import type { Equivocation } from '../rules/mutable-slot.js'
 import type { Hex, Slot } from '../rules/slot.js'
@@ -137,26 +138,10 @@ export class EvidencePool {
 /** Returns a test for whether an epoch close lists a certificate for a slot, or a lock of at least the given round. */
 function createCertifiedOrLockedTest(cover: CloseContent) {
   const locks = new Map(cover.locks.map((lock) => [bytesToHex(lock.registration.slot), lock]))
+  const certified = new CertifiedListIndex(cover.certified)
   return (slot: Uint8Array, epoch: number, round: number): boolean => {
     const lock = locks.get(bytesToHex(slot))
     const isLocked = lock !== undefined && compareRounds(lock, { epoch, round }) >= 0
-    return isLocked || containsSlot(cover.certified, slot)
+    return isLocked || certified.idOf(slot) !== undefined
   }
-}
-
-/**
- * Whether the list contains a slot, by binary search.
- * @param certified The certified slots in ascending order.
- */
-function containsSlot(certified: CertifiedList, slot: Uint8Array): boolean {
-  let [from, to] = [0, certified.length]
-  while (from < to) {
-    const middle = Math.floor((from + to) / 2)
-    const [pair] = certified.slice(middle, middle + 1)
-    const order = pair === undefined ? 1 : compareBytes(pair.slot, slot)
-    if (order === 0) return true
-    if (order < 0) from = middle + 1
-    else to = middle
-  }
-  return false
 }

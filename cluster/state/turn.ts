@@ -2,7 +2,9 @@
  * A turn is one iteration of the driver's loop. It collects what the driver must write, then send, then run, in this
  * order.
  */
+
 import { bytesToHex } from '../../proto/basics/bytes.js'
+import type { Checkpoint } from '../../proto/checkpoints/checkpoint.js'
 import type { Evidence } from '../../proto/decisions/evidence.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import type { Voucher } from '../../proto/members/voucher.js'
@@ -34,6 +36,9 @@ export class Turn {
    */
   manifest: CertifiedManifest | undefined
   settled: number | undefined
+  seal: Checkpoint | undefined
+  /** The slots of stored certificates that have turned out to be forged. */
+  readonly discarded: Uint8Array[] = []
   readonly slots = new Map<Hex, Slot>()
   readonly dropped = new Set<Hex>()
   readonly manifests: CertifiedManifest[] = []
@@ -49,6 +54,8 @@ export class Turn {
   hasVoted = false
   /** Whether a sync request is outstanding, so that the driver must schedule a check for its answer. */
   needsRecheck = false
+  /** Whether the next turn compares the names with those of all members, without waiting for the interval. */
+  needsReconcile = false
   /** The peers that were sent our epoch status in this turn. Once per turn is enough. */
   readonly #sentStatusTo = new Set<NodeId | undefined>()
   readonly #certificates = new Map<Hex, WrittenCertificate>()
@@ -105,6 +112,14 @@ export class Turn {
     return undefined
   }
 
+  /** Whether this turn stores or discards a certificate of an earlier epoch. */
+  changesCertificatesBefore(epoch: number): boolean {
+    return (
+      this.discarded.length > 0 ||
+      [...this.certificates].some(({ certificate }) => certificate.epoch < epoch)
+    )
+  }
+
   get certificates(): Iterable<StoredCertificate> {
     return this.#certificates.values()
   }
@@ -125,6 +140,8 @@ export class Turn {
       this.manifests.length > 0 ||
       this.closings.length > 0 ||
       this.settled !== undefined ||
+      this.seal !== undefined ||
+      this.discarded.length > 0 ||
       this.evidence.length > 0
     const hasOtherWrites = this.coverPages.length > 0 || this.vouchers.length > 0
     if (!mustBeDurable && this.#certificates.size === 0 && !hasOtherWrites) return undefined
@@ -137,6 +154,8 @@ export class Turn {
       coverPages: this.coverPages,
       closings: this.closings,
       settled: this.settled,
+      seal: this.seal,
+      discarded: this.discarded,
       evidence: this.evidence,
       ...(this.vouchers.length > 0 && {
         vouchers: { taken: this.vouchers, firstDay: this.firstVoucherDay },

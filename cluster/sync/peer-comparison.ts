@@ -13,13 +13,20 @@ import {
   comparisonFruitlessMax,
 } from '../limits.js'
 import type { NodeId } from '../ports.js'
-import type { RangePrefix, RangeSet } from '../rules/range-set.js'
+import { compareCheckpointRanges, verifyCheckpointRanges } from '../rules/checkpoint-ranges.js'
+import type { PlantedFault } from '../rules/planted-faults.js'
 import {
-  buildRangeRequest,
+  emptySummary,
+  type RangePrefix,
+  type RangeSet,
+  type RangeSummary,
+} from '../rules/range-set.js'
+import {
   compareRangeAnswer,
   type RangeFindings,
   type RangeMessage,
   readRangeMessage,
+  type SlotRange,
 } from '../rules/reconciliation.js'
 import type { Hex } from '../rules/slot.js'
 import type { Turn } from '../state/turn.js'
@@ -42,23 +49,28 @@ export type ComparisonState =
 export interface PeerComparisonDeps {
   readonly peer: NodeId
   readonly set: RangeSet
-  /** The initial request, which asked about the whole set. */
-  readonly question: RangeMessage
+  /** The request about the peer's whole current set, which has been sent already. */
+  readonly question?: RangeMessage
+  /** The digest of a checkpoint, to compare with its set instead. */
+  readonly namesRoot?: Uint8Array
   readonly askedAtMs: number
   /** The number of earlier comparisons, which determines where this one starts. */
   readonly number: number
   /** The number of answers to earlier requests that may still arrive from this peer. */
   readonly strays: number
+  readonly planted?: PlantedFault | undefined
 }
 
 export class PeerComparison {
   readonly peer: NodeId
   readonly startedAtMs: number
-  readonly #set: RangeSet
+  readonly #deps: PeerComparisonDeps
   readonly #startOffset: number
   state: ComparisonState = 'under-way'
   /** A stack of the ranges that differ and are still to be requested. The next one is last. */
   readonly #ranges: RangePrefix[] = []
+  /** The peer's summaries of those ranges, and of the ones that are being requested. */
+  readonly #peerSummaries = new Map<RangePrefix, RangeSummary>()
   #rangeRequest: RangeMessage | undefined
   readonly #wanted = new Map<Hex, Uint8Array>()
   readonly #awaited = new Map<Hex, Uint8Array>()
@@ -71,14 +83,18 @@ export class PeerComparison {
   /** The number of certificates that this comparison has fetched. */
   fetched = 0
 
-  constructor({ peer, set, question, askedAtMs, number, strays }: PeerComparisonDeps) {
+  constructor(deps: PeerComparisonDeps) {
+    const { peer, question, namesRoot, askedAtMs, number, strays } = deps
     this.peer = peer
     this.#lateAnswersAllowed = strays
-    this.#set = set
+    this.#deps = deps
     this.#startOffset = (number * startOffsetStep) % 256
     this.#rangeRequest = question
     this.startedAtMs = askedAtMs
     this.#progressAtMs = askedAtMs
+    if (namesRoot === undefined) return
+    this.#ranges.push('')
+    this.#peerSummaries.set('', { count: Number.POSITIVE_INFINITY, digest: namesRoot })
   }
 
   /** The number of names found so far that the peer has and this node lacks. */
@@ -132,13 +148,28 @@ export class PeerComparison {
   #askAboutRanges(turn: Turn): void {
     const prefixes = this.#ranges.splice(-askedRangesMax)
     if (prefixes.length === 0) return
-    this.#rangeRequest = buildRangeRequest(this.#set, prefixes.sort())
+    this.#rangeRequest = { ranges: prefixes.sort().map((prefix) => this.#questionAbout(prefix)) }
     this.#sendRangeRequest(turn)
   }
 
+  /**
+   * Returns the summary with which to ask about a range. A peer lists more pairs at once for a range that the requester
+   * calls empty. That saves requests where this node has only a few predecessors, which it has fetched ahead.
+   */
+  #questionAbout(prefix: RangePrefix): SlotRange {
+    const { set, namesRoot } = this.#deps
+    const ours = namesRoot ? emptySummary : set.summary(prefix)
+    const lacksMost = 2 * ours.count < (this.#peerSummaries.get(prefix)?.count ?? 0)
+    const { count, digest } = lacksMost ? emptySummary : ours
+    return { kind: 'summary', prefix, count, digest }
+  }
+
   #sendRangeRequest(turn: Turn): void {
-    if (this.#rangeRequest === undefined) return
-    turn.queueSend({ kind: 'want-ranges', ranges: this.#rangeRequest }, this.peer)
+    const ranges = this.#rangeRequest
+    const { namesRoot } = this.#deps
+    if (ranges === undefined) return
+    if (namesRoot) turn.queueSend({ kind: 'want-checkpoint-ranges', namesRoot, ranges }, this.peer)
+    else turn.queueSend({ kind: 'want-ranges', ranges }, this.peer)
     turn.needsRecheck = true
   }
 
@@ -153,7 +184,7 @@ export class PeerComparison {
     if (asked === undefined) return undefined
     let found: RangeFindings | undefined
     const refusal = catchRefusal(() => {
-      found = compareRangeAnswer(this.#set, asked, readRangeMessage(message))
+      found = this.#compare(asked, message)
     })
     if (refusal !== undefined || found === undefined) {
       this.#lateAnswersAllowed -= 1
@@ -161,8 +192,11 @@ export class PeerComparison {
       throw refusal
     }
     this.#rangeRequest = undefined
-    this.#fruitless += 1
+    // A peer cannot invent ranges of a checkpoint, so each such answer is progress.
+    if (this.#deps.namesRoot === undefined) this.#fruitless += 1
     if (this.#fruitless > comparisonFruitlessMax) this.state = 'given-up'
+    for (const { prefix } of asked.ranges) this.#peerSummaries.delete(prefix)
+    for (const [prefix, summary] of found.peerSummaries) this.#peerSummaries.set(prefix, summary)
     this.#ranges.push(...this.#inStackOrder(found.differing))
     // Also fetch the certificates that contradict ours, since they may turn out to be invalid.
     for (const { slot } of [...found.missingHere, ...found.contradictions]) {
@@ -170,6 +204,16 @@ export class PeerComparison {
     }
     this.#noteProgress(nowMs)
     return found
+  }
+
+  /** @throws RefusedError `malformed` */
+  #compare(asked: RangeMessage, message: RangeMessage): RangeFindings {
+    const { set, namesRoot, planted } = this.#deps
+    const answer = readRangeMessage(message)
+    if (namesRoot === undefined) return compareRangeAnswer(set, asked, answer)
+    if (planted !== 'trusts-checkpoint-ranges')
+      verifyCheckpointRanges(asked, answer, this.#peerSummaries)
+    return compareCheckpointRanges(set, answer)
   }
 
   #inStackOrder(prefixes: readonly RangePrefix[]): RangePrefix[] {
@@ -190,6 +234,18 @@ export class PeerComparison {
     this.fetched += 1
     this.#fruitless = 0
     this.#noteProgress(nowMs)
+  }
+
+  /** Notes that a requested certificate has to wait, and requests its predecessors. */
+  onPredecessorsMissing(
+    slot: Uint8Array,
+    predecessors: readonly Uint8Array[],
+    nowMs: number,
+  ): void {
+    this.onCertificateStored(slot, nowMs)
+    for (const one of predecessors) {
+      if (!this.isCertificateAwaited(one)) this.#wanted.set(bytesToHex(one), one)
+    }
   }
 
   /** Notes that a requested certificate arrived but was not stored. The comparison continues without it. */

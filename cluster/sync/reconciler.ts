@@ -19,6 +19,7 @@ import {
 import type { CertifiedNames } from '../state/certified-names.js'
 import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'
+import type { CheckpointCatchUp } from './checkpoint-catch-up.js'
 import { PeerComparison } from './peer-comparison.js'
 
 const manyNames = 4_096
@@ -44,6 +45,7 @@ export interface ReconcilerDeps {
   readonly store: Pick<MemberStore, 'rangeSet'>
   readonly certified: CertifiedNames
   readonly membership: OwnMembership
+  readonly catchUp: Pick<CheckpointCatchUp, 'comparison'>
   /** The interval between two comparisons with a peer. */
   readonly reconcileMs: number
 }
@@ -134,7 +136,7 @@ export class Reconciler {
     }
     peer.agrees = false
     this.#diverging ??= ''
-    if (this.#shouldPostponeComparison(peer)) return
+    if (this.#yieldsToCatchUp || this.#shouldPostponeComparison(peer)) return
     if (this.#comparison === undefined) this.#startComparison(comparison, found, turn)
     else this.#queue.add(from)
   }
@@ -175,6 +177,11 @@ export class Reconciler {
     return peer.postponed <= syncPostponementsMax
   }
 
+  /** Whether this node is catching up with a checkpoint, and would refuse most of what another comparison fetched. */
+  get #yieldsToCatchUp(): boolean {
+    return !this.#deps.membership.settled && this.#deps.catchUp.comparison !== undefined
+  }
+
   // ---------------------------------------------------------------- the running comparison
 
   #startComparison(comparison: PeerComparison, found: RangeFindings | undefined, turn: Turn): void {
@@ -211,6 +218,10 @@ export class Reconciler {
   #continueOrStartNextComparison(turn: Turn): void {
     const comparison = this.#comparison
     if (comparison === undefined) return
+    if (this.#yieldsToCatchUp) {
+      comparison.giveUp()
+      this.#queue.clear()
+    }
     comparison.sendRequestsOrFinish(turn)
     this.#diverging = comparison.diverging ?? this.#diverging
     if (comparison.state === 'under-way') return
@@ -250,30 +261,37 @@ export class Reconciler {
     return 1 + attempts
   }
 
+  /** The comparisons that may be fetching certificates: this one's own, and the one with a checkpoint. */
+  get #running(): PeerComparison[] {
+    return [this.#comparison, this.#deps.catchUp.comparison].filter((one) => one !== undefined)
+  }
+
   /** Whether this node is waiting for certificates from the peer. */
   awaitsCertificatesFrom(from: NodeId): boolean {
-    return this.#comparison?.peer === from && this.#comparison.awaited > 0
+    return this.#running.some(({ peer, awaited }) => peer === from && awaited > 0)
   }
 
-  isCertificateAwaited(slot: Uint8Array): boolean {
-    return this.#comparison?.isCertificateAwaited(slot) ?? false
+  /** Returns the comparisons that wait for this certificate from this peer. */
+  comparisonsAwaiting(slot: Uint8Array, from: NodeId): PeerComparison[] {
+    return this.#running.filter((one) => one.peer === from && one.isCertificateAwaited(slot))
   }
 
-  /** Notes that a requested certificate arrived but was not stored. */
-  onCertificateRefused(slot: Uint8Array): void {
-    this.#differs = true
-    this.#comparison?.onCertificateRefused(slot)
+  /** Notes that a requested certificate has been handled. If it is still awaited, it was refused. */
+  onCertificateHandled(slot: Uint8Array, from: NodeId): void {
+    for (const one of this.comparisonsAwaiting(slot, from)) {
+      one.onCertificateRefused(slot)
+      this.#differs ||= one === this.#comparison
+    }
   }
 
-  /** Abandons the comparison with a peer that sent an invalid certificate, or something that was not requested. */
+  /** Abandons the comparisons with a peer that sent an invalid certificate, or something that was not requested. */
   onInvalidAnswer(from: NodeId, turn: Turn): void {
-    if (this.#comparison?.peer !== from) return
-    this.#comparison.giveUp()
+    for (const one of this.#running) if (one.peer === from) one.giveUp()
     this.#continueOrStartNextComparison(turn)
   }
 
   onCertified(slot: Uint8Array, turn: Turn): void {
-    this.#comparison?.onCertificateStored(slot, turn.nowMs)
+    for (const one of this.#running) one.onCertificateStored(slot, turn.nowMs)
   }
 
   /** Continues the running comparison after certificates have arrived. */
@@ -364,7 +382,7 @@ export class Reconciler {
     return {
       synced: agreeing.length + self >= quorum,
       divergingRange: this.#diverging,
-      lag: Math.max(0, more, this.#comparison?.missing ?? 0),
+      lag: Math.max(0, more, ...this.#running.map(({ missing }) => missing)),
       peers: [...this.#peers].map(([id, peer]) => statusOf(id, peer)),
     }
   }

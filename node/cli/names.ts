@@ -118,6 +118,10 @@ export async function importNamesSnapshot(
       `${countWithNoun(certificates, 'certificate')}, all verified. Imported ${certificatesAdded} of them and ` +
         countWithNoun(manifestsAdded, 'manifest'),
     )
+    if (imported.leftOut)
+      terminal.notice(
+        `Left out ${imported.leftOut} that are forged with old keys, or do not follow from the registration before.`,
+      )
   }
   return exitCodes.done
 }
@@ -155,7 +159,7 @@ export function verifyStoredCertificates(
       if (checked % 10_000 === 0) terminal.notice(`${checked} of ${of} certificates checked`)
     }),
   )
-  const { faults, faultsCount, certificates, gaps, epoch } = findings
+  const { faults, faultsCount, certificates, epoch } = findings
   const federationId = findings.federationId && bytesToHex(findings.federationId)
   const damage = describeDamage(paths, { depth: faultsCount === 0 ? 'pages' : 'content' })
   for (const message of damage) terminal.notice(message)
@@ -166,12 +170,11 @@ export function verifyStoredCertificates(
   else {
     for (const fault of faults) terminal.data(fault)
     if (faultsCount > faults.length) terminal.data(`and ${faultsCount - faults.length} more`)
-    const missing =
-      gaps === 0 ? '' : `; ${countWithNoun(gaps, 'has', 'have')} no predecessor here yet`
     if (faultsCount + damage.length === 0) {
       const all = countWithNoun(certificates, 'certificate')
-      terminal.data(`${all} up to epoch ${epoch}, all valid${missing}`)
-    }
+      terminal.data(`${all} up to epoch ${epoch}, all valid`)
+    } else if (damage.length === 0)
+      terminal.notice('See "Forged names and orders" in docs/when-things-go-wrong.md.')
   }
   return faultsCount + damage.length === 0 ? exitCodes.done : exitCodes.failed
 }

@@ -6,10 +6,6 @@ const qrAddressesMax = 2
 
 /** Parses an invite, and keeps only as many of its addresses as suit a QR code. */
 export function inviteForQrCode(text: string): FederationInvite {
-  const { federationId, recoveryId, addresses } = parseInvite(text)
-  return {
-    federationId,
-    ...(recoveryId && { recoveryId }),
-    addresses: addresses.slice(0, qrAddressesMax),
-  }
+  const invite = parseInvite(text)
+  return { ...invite, addresses: invite.addresses.slice(0, qrAddressesMax) }
 }

@@ -1,10 +1,12 @@
 /** The steps of `rookery-node recover`. See docs/when-things-go-wrong.md, "The quorum is lost". */
+
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { quoteForShell } from '../../client/platform/command-line/shell-commands.js'
 import { withDiskErrors } from '../../client/platform/files/disk-errors.js'
 import { expandTilde } from '../../client/platform/files/folders.js'
 import { memberIndexOf } from '../../cluster/recovery/approve.js'
+import { describeRegistration, forgeryTestOf } from '../../cluster/recovery/base.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { type ManifestChain, newestManifestOf } from '../../proto/members/manifest.js'
@@ -148,10 +150,24 @@ function prepareStep(context: StepContext): Promise<StepResult> {
   return writeOutput(context, 'plan', 'recovery.plan', (out) => {
     const members = cliOptions.list('members')
     const chain = readOwnChain(paths)
-    const plan = preparePlan({ chain, members, out, onProgress, exports: files, nowMs: Date.now() })
+    const forged = new Set<string>()
+    const plan = withReadOnlyStore(paths, (store) =>
+      preparePlan({
+        chain,
+        members,
+        out,
+        onProgress,
+        exports: files,
+        nowMs: Date.now(),
+        isForged: forgeryTestOf(store),
+        onLeftOut: (registration) => forged.add(describeRegistration(registration)),
+      }),
+    )
     const summary = summariseRecovery(plan.chain, plan.entry)
     const leftOut = plan.leftOut.map(bytesToHex)
     const notes = [
+      forged.size > 0 &&
+        `The plan leaves out what is forged with old keys, or does not follow from the registration before: ${[...forged].join(', ')}.`,
       plan.locks > 0 &&
         `${countWithNoun(plan.locks, 'registration')} may not have been decided, and will be now.`,
       leftOut.length > 0 &&
@@ -160,7 +176,7 @@ function prepareStep(context: StepContext): Promise<StepResult> {
         'Fewer than four members cannot spare one. Add more after the recovery.',
     ]
     return {
-      facts: { file: out, ...summary, locks: plan.locks, leftOut },
+      facts: { file: out, ...summary, locks: plan.locks, leftOut, forged: [...forged] },
       lines: [
         ...formatRecoverySummary(summary),
         ...notes.flatMap((one) => (one ? `note: ${one}` : [])),

@@ -135,6 +135,14 @@ const metrics: Readonly<Record<string, MetricDefinition>> = {
     help: 'Dishonest members of this epoch',
     measure: ({ exposed }) => exposed.length,
   },
+  rookery_forgeries_seen: {
+    help: 'Forged certificates, orders and manifests that were refused or discarded since the start',
+    measure: ({ forgeries }) => forgeries.seen,
+  },
+  rookery_names_broken: {
+    help: 'Stored names with a registration that does not follow from the one before',
+    measure: ({ forgeries }) => forgeries.brokenNames,
+  },
   rookery_evidence: {
     help: 'Proofs against dishonest members, of all epochs',
     measure: ({ evidence }) => evidence,

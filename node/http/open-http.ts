@@ -24,7 +24,7 @@ interface StatusSources {
  */
 export async function startHttpServerIfConfigured(
   { http: choice, loggers, clock }: HttpOptions,
-  { driver, federation, wayBack, quality, ownMixnet, orders }: NodeDeps,
+  { driver, federation, wayBack, quality, ownMixnet, orders, audit }: NodeDeps,
   { looked, status, proposals }: StatusSources,
 ): Promise<HttpServer | undefined> {
   if (choice === undefined) return undefined
@@ -39,7 +39,7 @@ export async function startHttpServerIfConfigured(
     suspensions: () => orders.book.suspensions(),
     packets: () => wayBack.packets(clock()),
     ways: () => quality.table.ways,
-    look: (name) => driver.lookUpName(name),
+    look: (name) => audit.lookUpName(name),
     ownMixnet: () => (ownMixnet.isWatching ? buildMixnetListAnswer(ownMixnet) : undefined),
   }
   return serveHttp({ choice, facts, clock, log: loggers.operator })

@@ -1,5 +1,6 @@
 /** Imports a snapshot of names into the store of a stopped node. */
 
+import { followsEntry, forgeryTestOf } from '../../cluster/recovery/base.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { type CertifiedManifest, firstValidEpochOf } from '../../proto/members/manifest.js'
 import type { Certificate } from '../../proto/names/certificate.js'
@@ -29,6 +30,8 @@ export interface ImportResult {
   readonly manifestsAdded: number
   readonly certificatesAdded: number
   readonly certificates: number
+  /** The number of certificates that were left out as forged, if any. */
+  readonly leftOut?: number
 }
 
 /**
@@ -38,11 +41,12 @@ export interface ImportResult {
  */
 export async function importSnapshot(deps: ImportDeps): Promise<ImportResult> {
   const { store, onProgress = () => undefined } = deps
+  const isForged = forgeryTestOf(store)
   let seen = 0
   for await (const item of readVerifiedSnapshotItems(deps)) {
     if (item.kind === 'chain') assertChainMatches(deps, item.chain)
     else {
-      assertNoConflict(store, item.certificate)
+      if (!isForged(item.certificate)) assertNoConflict(store, item.certificate)
       seen += 1
       if (seen % 1_000 === 0) onProgress('verified', seen)
     }
@@ -51,9 +55,19 @@ export async function importSnapshot(deps: ImportDeps): Promise<ImportResult> {
   let manifestsAdded = 0
   let batch: Certificate[] = []
   let stored = 0
+  let leftOut = 0
+  // The file is sorted by name and sequence, so a predecessor is the last of the batch, or is stored.
+  const isSound = (certificate: Certificate) => {
+    const { name, sequence } = certificate.registration
+    const known = sequence > 0 ? store.certificateAt(name, sequence - 1)?.certificate : undefined
+    return (
+      !isForged(certificate) && followsEntry(certificate, known ?? batch.at(-1), deps.signatures)
+    )
+  }
   for await (const item of readVerifiedSnapshotItems(deps)) {
     if (item.kind === 'chain') manifestsAdded = storeMissingManifests(store, item.chain)
-    else batch.push(item.certificate)
+    else if (isSound(item.certificate)) batch.push(item.certificate)
+    else leftOut += 1
     if (batch.length < batchMax) continue
     storeCertificateBatch(deps, batch)
     stored += batch.length
@@ -62,7 +76,7 @@ export async function importSnapshot(deps: ImportDeps): Promise<ImportResult> {
   }
   storeCertificateBatch(deps, batch)
   const certificatesAdded = store.counts().certificates - before
-  return { manifestsAdded, certificatesAdded, certificates: seen }
+  return { manifestsAdded, certificatesAdded, certificates: seen, ...(leftOut > 0 && { leftOut }) }
 }
 
 /** Reads the snapshot. Both passes verify it, because the file may have changed in between. */

@@ -51,7 +51,7 @@ export function startRetirementEraser(deps: RetirementEraserDeps): RetirementEra
   }
 
   async function eraseIfStillRetired(name: string): Promise<void> {
-    // A node that is catching up gets certificates in any order, so the name may be in use again.
+    // A node that is catching up stores several certificates at once, so the name may be in use again.
     if (names.newest(name)?.certificate.registration.action !== 'retire') return
     endSessions(name)
     await eraseStoredData(name)

@@ -1,6 +1,7 @@
 /** Verifies every certificate in a store again, against the chain of manifests from the genesis on. */
 
-import { expectValidSuccessor } from '../../cluster/rules/validity.js'
+import { describeRegistration } from '../../cluster/recovery/base.js'
+import { expectSuccession } from '../../cluster/rules/validity.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
@@ -19,7 +20,7 @@ export interface StoreFindings {
   /** The epoch of the newest manifest. Undefined if the chain is invalid. */
   readonly epoch: number | undefined
   readonly certificates: number
-  /** The number of registrations whose predecessor is missing, because it has not been fetched yet. */
+  /** The number of registrations whose predecessor is missing. Each is also a fault. */
   readonly gaps: number
   readonly faultsCount: number
   /** Descriptions of the first faults found. */
@@ -67,11 +68,10 @@ export function verifyStore(
       const isNext =
         before?.name === registration.name && before.sequence + 1 === registration.sequence
       if (!isNext) gaps += 1
-      else
-        runAndReportIntegrityErrors(
-          () => expectValidSuccessor(registration, before),
-          (reason) => onFault(`${what}: ${reason}`),
-        )
+      runAndReportIntegrityErrors(
+        () => expectSuccession(registration, isNext ? before : undefined, signatures),
+        (reason) => onFault(`${what}: ${reason} It is ${describeRegistration(registration)}.`),
+      )
     }
     before = registration
   }

@@ -27,6 +27,9 @@ export function openOrderStore(path: string): OrderStore & { close(): void } {
     saveOrder(id, encoded) {
       database.runAndCountChanges('INSERT OR REPLACE INTO orders VALUES (?, ?)', id, encoded)
     },
+    deleteOrder(id) {
+      database.runAndCountChanges('DELETE FROM orders WHERE id = ?', id)
+    },
     replaceNotices(notices) {
       database.inTransaction(() => {
         database.runAndCountChanges('DELETE FROM notices')

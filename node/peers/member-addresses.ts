@@ -2,9 +2,11 @@
  * Builds the node's invite. Besides this node it lists other members, so that it still works after this node is gone.
  * Their last addresses are saved, so that a node that is stopped, starting or cut off lists them too.
  */
+
 import { readFileSync } from 'node:fs'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { formatInvite } from '../../proto/invites/invite.js'
+import { manifestPinOf } from '../../proto/invites/manifest-pin.js'
 import { tryParseMixnetAddress } from '../../proto/invites/mixnet-address.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import type { Presence } from '../../proto/members/presence.js'
@@ -17,7 +19,7 @@ export interface MemberAddressesDeps {
   /** The file with the saved addresses. */
   readonly path: string
   /** Returns the newest manifest. */
-  readonly manifest: () => Pick<Manifest, 'federationId' | 'members'>
+  readonly manifest: () => Pick<Manifest, 'federationId' | 'members' | 'epoch' | 'id'>
   /** The id of the newest recovery record, if any. Invites name it, so that clients know which recovery to trust. */
   readonly recoveryId?: Uint8Array | undefined
   /** Returns the presence of another node, if it was heard from recently. */
@@ -44,9 +46,15 @@ export class MemberAddresses {
       ...known.filter((one) => !one.isServing),
     ]
     const addresses = [...new Set([ownAddress, ...others.map(({ address }) => address)])]
-    const { federationId } = this.#deps.manifest()
+    const newest = this.#deps.manifest()
+    const { federationId } = newest
     const { recoveryId } = this.#deps
-    return formatInvite({ federationId, recoveryId, addresses: addresses.slice(0, addressesMax) })
+    return formatInvite({
+      federationId,
+      recoveryId,
+      manifest: manifestPinOf(newest),
+      addresses: addresses.slice(0, addressesMax),
+    })
   }
 
   /**

@@ -1,11 +1,12 @@
 /** The third and fourth steps of a recovery: each operator approves the plan, and one combines the approvals. */
+
 import {
   approveRecovery,
   memberIndexOf,
   type NodeApproval,
   type RecoveryPlan,
 } from '../../cluster/recovery/approve.js'
-import { RecoveryError } from '../../cluster/recovery/base.js'
+import { forgeryTestOf, RecoveryError } from '../../cluster/recovery/base.js'
 import {
   assembleCertificates,
   type BasePrecommits,
@@ -97,6 +98,7 @@ export function approvePlan(
     chain: node.chain,
     signatures: withSignatureCache(nodeSignatures),
     own: ownEntriesOf(node),
+    isForged: forgeryTestOf(node.store),
     keys: {
       nodeKey,
       oldVotingKey: (epoch) => directory.oldVotingKey(epoch),

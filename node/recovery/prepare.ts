@@ -4,7 +4,13 @@ import { rmSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
 import { temporaryPathOf } from '../../client/platform/system/file-system.js'
 import { continuesWithoutRecovery, memberIndexOf } from '../../cluster/recovery/approve.js'
-import { BaseHasher, buildBase, isLock, RecoveryError } from '../../cluster/recovery/base.js'
+import {
+  type BaseContext,
+  BaseHasher,
+  buildBase,
+  isLock,
+  RecoveryError,
+} from '../../cluster/recovery/base.js'
 import { createUnsignedRecovery } from '../../cluster/recovery/record.js'
 import { withSignatureCache } from '../../cluster/signature-cache.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -67,7 +73,7 @@ export function exportForRecovery(node: StoppedNode, options: ExportOptions): En
   return counts
 }
 
-export interface PrepareOptions {
+export interface PrepareOptions extends Pick<BaseContext, 'isForged' | 'onLeftOut'> {
   /** The chain of the preparing operator's own node. */
   readonly chain: ManifestChain
   readonly exports: readonly string[]
@@ -91,7 +97,7 @@ export interface PreparedPlan extends EntryCounts {
  * @throws RecoveryError
  */
 export function preparePlan(options: PrepareOptions): PreparedPlan {
-  const { out, nowMs } = options
+  const { out, nowMs, isForged, onLeftOut } = options
   const files = options.exports.map((path) => new RecordFile(path, ['export', 'names']))
   const chain = files.reduce(longerChainOf, options.chain)
   const offers = readOffers(files, chain[0].manifest.federationId)
@@ -99,7 +105,12 @@ export function preparePlan(options: PrepareOptions): PreparedPlan {
   const hasher = new BaseHasher()
   const counts = { certificates: 0, locks: 0 }
   const sources = files.map((file) => ({ label: file.path, entries: file.entries() }))
-  const base = buildBase(sources, { chain, signatures: withSignatureCache(nodeSignatures) })
+  const base = buildBase(sources, {
+    chain,
+    isForged,
+    onLeftOut,
+    signatures: withSignatureCache(nodeSignatures),
+  })
   function* baseRecords(): Generator<FileRecord> {
     for (const entry of withProgress(base, options.onProgress)) {
       hasher.add(entry.registration)

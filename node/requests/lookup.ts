@@ -31,7 +31,13 @@ export const answerLookup: Handler<'lookup'> = (deps, { requestId }, request) =>
   const lookUp = (one: string): LookupOutcome => {
     const outcome = lookUpName(deps, requestId, one, served)
     if (!(request.withOrders || withProofs) || outcome.outcome !== 'found') return outcome
-    return { ...outcome, order: deps.orders.appliedTo(one)?.proof() }
+    const inclusion =
+      request.withInclusion && outcome.proof && served?.proveInclusion(outcome.certificate)
+    return {
+      ...outcome,
+      order: deps.orders.appliedTo(one)?.proof(),
+      ...(inclusion && { inclusion }),
+    }
   }
   const first = {
     kind: 'lookup',

@@ -1,6 +1,6 @@
 /** Connects the service for checkpoints to a node's store, driver and overlay. */
 import { CheckpointService } from '../../cluster/checkpoints/checkpoint-service.js'
-import type { OrderBook } from '../../cluster/orders/order-book.js'
+import type { OrderService } from '../../cluster/orders/order-service.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import type { ConsensusServices } from './consensus.js'
 import { runReportingFault, type SharedContext } from './context.js'
@@ -13,11 +13,12 @@ export type NodeCheckpoints = Pick<
 export function startCheckpoints(
   { options, data, timers, onFault }: SharedContext,
   { driver, late }: ConsensusServices,
-  orders: OrderBook,
+  orders: OrderService,
 ): NodeCheckpoints {
   const service = new CheckpointService({
     driver,
-    orders,
+    orders: orders.book,
+    isInheritingOrders: () => orders.sync.isInheriting(),
     store: data.store,
     overlay: late,
     signatures: nodeSignatures,

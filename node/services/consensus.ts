@@ -1,4 +1,5 @@
 /** Builds the services that decide names, and those that admit new ones. */
+
 import { createDriver } from '../../cluster/driver.js'
 import type { Driver } from '../../cluster/ports.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
@@ -11,12 +12,14 @@ import { nodeSignatures } from '../keys/signatures.js'
 import { createLiveFederation } from '../membership/federation.js'
 import { ProposalExchange } from '../membership/proposal-exchange.js'
 import { NameAges } from '../names/name-ages.js'
+import { SuccessionAudit } from '../names/succession-audit.js'
 import { MemberAddresses } from '../peers/member-addresses.js'
 import { PeerReports } from '../peers/peer-reports.js'
 import { DeferredOverlay } from '../peers/peering.js'
 import { PresenceTable } from '../peers/presences.js'
 import { RecoveryDirectory } from '../recovery/recovery-directory.js'
 import { createEpochReport } from '../status/epoch-report.js'
+import { ForgeryLog } from '../status/forgeries.js'
 import { createVerificationWorkerPool } from '../verification/verification.js'
 import { runReportingFault, type SharedContext } from './context.js'
 
@@ -37,12 +40,14 @@ export function buildConsensus(
   }
   updateVotingKeys(opened.chain)
   const verification = createVerificationWorkerPool({ log: loggers.peers })
+  const forgeries = new ForgeryLog(clock, (warning) => loggers.node.warn(warning))
   const driver: Driver = createDriver({
     store,
     timers,
     onFault,
     nodeKey,
     onCertified,
+    onForgery: (forgery) => forgeries.record(forgery),
     overlay: late,
     keys: {
       signer: (epoch) => (data.files.areNamesDamaged ? undefined : votingKeys.signer(epoch)),
@@ -101,6 +106,8 @@ export function buildConsensus(
     reports,
     memberAddresses,
     ages,
+    forgeries,
+    audit: new SuccessionAudit({ names: store, driver, timers, onFault }),
     proposals,
   }
 }

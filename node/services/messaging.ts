@@ -21,7 +21,7 @@ const noticeSeconds = 600
 /** Builds the services for device sessions, messages, files, push notifications and nymCHAT clients. */
 export function buildMessaging(
   { options, data, life: lifecycle, timers, elapsedMs, wayBack, onFault }: SharedContext,
-  { federation, driver, late, presences }: ConsensusServices,
+  { federation, driver, late, presences, audit }: ConsensusServices,
   orders: OrderBook,
 ) {
   const { settings, loggers } = options
@@ -46,7 +46,7 @@ export function buildMessaging(
     onFault,
     settings: settings.mailboxes,
     nodeKey: federation.nodeKey.publicKey,
-    look: (name) => driver.lookUpName(name),
+    look: (name) => audit.lookUpName(name),
     overlay: late,
   })
   const shelf = createBlobService({

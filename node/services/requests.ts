@@ -142,6 +142,7 @@ function createFrameHandler(
     orders,
     checkpoints,
     ages,
+    audit,
   }: ConsensusServices & Pick<HandlerDeps, 'invitations' | 'polls' | 'orders' | 'checkpoints'>,
   { routes, messages, shelf, rings, nymchat }: MessagingServices,
   { undecided, entrance }: Pick<HandlerDeps, 'undecided'> & { entrance: () => MixnetEndpoint },
@@ -166,7 +167,7 @@ function createFrameHandler(
     signatures: nodeSignatures,
     names: data.store,
     ages,
-    look: (name) => driver.lookUpName(name),
+    look: (name) => audit.lookUpName(name),
     presences: () =>
       presences
         .all()

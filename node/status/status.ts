@@ -1,4 +1,5 @@
 /** Collects the status of a node for its operator. */
+
 import type { TransportState, TransportTraffic } from '../../client/mixnet/transport.js'
 import type { Driver, VotingKeys } from '../../cluster/ports.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -19,6 +20,7 @@ import type { InvitationCodeStore, InvitationCounts } from '../invitations/invit
 import { type Federation, ownMemberEntry, votingKeyFault } from '../membership/federation.js'
 import type { MessageCounts, MessageService } from '../messages/message-service.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
+import type { SuccessionAudit } from '../names/succession-audit.js'
 import type { MixnetService, MixnetSummary } from '../nym-api/mixnet-service.js'
 import {
   collectOrderStatus,
@@ -39,6 +41,7 @@ import type { NameStore } from '../store/store.js'
 import { programVersion } from '../version.js'
 import type { CheckpointStatus, CheckpointWatch } from './checkpoint-status.js'
 import { describeEpochChange } from './epoch-report.js'
+import { brokenNamesWarnings, type ForgeryCounts, type ForgeryLog } from './forgeries.js'
 import { assessHealth, type Health } from './health.js'
 import { type PeerStatus, peerStatuses } from './peer-status.js'
 import { assessQuorum, ownVotingState, type QuorumAssessment } from './quorum.js'
@@ -113,6 +116,8 @@ export interface NodeStatus {
    * tolerates.
    */
   readonly contradicted: number
+  /** The counts of certificates, orders and manifests that were signed with stolen keys. */
+  readonly forgeries: ForgeryCounts
   /** The number of stored proofs of misbehaviour, from all epochs. */
   readonly evidence: number
   /** The addresses at which other nodes can dial this one. */
@@ -198,6 +203,8 @@ export interface StatusDeps extends OrderStatusDeps {
   readonly files: FileWatch
   readonly routes: ReplyRoutes
   readonly driver: Driver
+  readonly forgeries: Pick<ForgeryLog, 'count' | 'warnings'>
+  readonly audit: Pick<SuccessionAudit, 'brokenNames'>
   readonly frameHandler: FrameHandler
   readonly addresses: MixnetAddresses
   readonly wayBack: Pick<ReplySender, 'unanswered'>
@@ -279,6 +286,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     epochChange: change,
     exposed: exposed.map((i) => bytesToHex(members[i]?.nodeKey ?? new Uint8Array())),
     contradicted,
+    forgeries: { seen: deps.forgeries.count, brokenNames: deps.audit.brokenNames.length },
     evidence: store.evidence().length,
     multiaddrs: late.opened?.multiaddrs ?? [],
     peers,
@@ -288,6 +296,8 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
       ...deps.files.damage,
       ...deps.files.warnings,
       ...collectWarnings(deps, peers, assessment, ownMixnet),
+      ...brokenNamesWarnings(deps.audit.brokenNames),
+      ...deps.forgeries.warnings,
       ...orderWarnings(deps),
       ...(checkpointWarning === undefined ? [] : [checkpointWarning]),
     ],

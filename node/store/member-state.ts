@@ -1,11 +1,20 @@
 /**
  * The state that a member stores besides certificates and manifests, so that it never contradicts itself: batch
- * numbers, undecided slots, epoch closes, the epoch in which it has settled, and evidence.
+ * numbers, undecided slots, epoch closes, the epoch in which it has settled, the checkpoint that seals earlier epochs,
+ * and evidence.
  */
+
 import type Database from 'better-sqlite3'
 import type { BatchNumber } from '../../cluster/ports.js'
+import { asPlainUint8Array } from '../../proto/basics/bytes.js'
+import {
+  type Checkpoint,
+  decodeCheckpoint,
+  encodeCheckpoint,
+} from '../../proto/checkpoints/checkpoint.js'
 import { EpochCloseStore } from './epoch-closes.js'
 import { createEvidenceStore, type EvidenceStore } from './evidence.js'
+import { hasTable } from './migrations.js'
 import { decodeProvenVote, encodeProvenVote } from './records.js'
 import { createUndecidedSlots, type OwnMembership, type UndecidedSlots } from './undecided-slots.js'
 import { createVoucherStore, type VoucherStore } from './vouchers.js'
@@ -20,7 +29,15 @@ export interface MemberState {
   raiseBatchNumber(number: BatchNumber): void
   settled(): number
   settle(epoch: number): void
+  seal(): Checkpoint | undefined
+  setSeal(checkpoint: Checkpoint): void
 }
+
+/** This table is created on first use and not by a migration, so that older versions can still open the store. */
+const sealTable = `CREATE TABLE IF NOT EXISTS seal (
+  only INTEGER PRIMARY KEY CHECK (only = 0),
+  checkpoint BLOB NOT NULL
+) STRICT`
 
 /**
  * Prepares the stores of a member's state.
@@ -60,5 +77,16 @@ export function createMemberState(
     },
     settled: () => settled.get()?.epoch ?? 0,
     settle: (epoch) => settle.run(epoch),
+    seal() {
+      if (!hasTable(database, 'seal')) return undefined
+      const bytes = database.prepare<[], Buffer>('SELECT checkpoint FROM seal').pluck().get()
+      return bytes && decodeCheckpoint(asPlainUint8Array(bytes))
+    },
+    setSeal(checkpoint) {
+      database.exec(sealTable)
+      database
+        .prepare('INSERT OR REPLACE INTO seal VALUES (0, ?)')
+        .run(encodeCheckpoint(checkpoint))
+    },
   }
 }

@@ -48,6 +48,8 @@ export const freshSlotsDefault = 16_384
 export interface RangeDigests extends RangeSet {
   /** Adds newly certified slots. Must run inside the transaction that stores their certificates. */
   add(slots: readonly Uint8Array[]): void
+  /** Removes slots, inside the transaction that deletes their certificates. Earlier snapshots become invalid. */
+  remove(slots: readonly Uint8Array[]): void
   /** Hashes the stale ranges of up to `firstBytesMax` first bytes, and returns whether everything is up to date. */
   advance(firstBytesMax: number): boolean
   /** Returns the certified slots as they are now. It copies the tree, and reads buckets from the database on demand. */
@@ -74,7 +76,7 @@ export function openRangeDigests(
       'SELECT hex(slot) || hex(id) FROM certificates WHERE slot BETWEEN ? AND ? ORDER BY slot',
     )
     .pluck()
-  // Certificates are never deleted, so those of a snapshot are the rows up to the last one that it had.
+  // Certificates are only appended while a snapshot is in use, so those of a snapshot are the rows up to the last one that it had.
   const pairsUpToRow = database
     .prepare<[Uint8Array, Uint8Array, number], string>(
       `SELECT hex(slot) || hex(id) FROM certificates INDEXED BY certificates_by_slot
@@ -106,7 +108,10 @@ export function openRangeDigests(
   function recordSlotAddedToRange(range: number): void {
     count += 1
     fresh += 1
-    const firstByte = Math.floor(range / rangesPerRow)
+    recordChange(Math.floor(range / rangesPerRow))
+  }
+
+  function recordChange(firstByte: number): void {
     changed.add(firstByte)
     changedSinceStart.add(firstByte)
   }
@@ -151,6 +156,16 @@ export function openRangeDigests(
       tree.splitBucketsForNameCount(count)
       stored.addFresh.run(buckets)
       if (fresh >= freshMax) saveChangedDigests(stored)
+    },
+    remove(slots) {
+      if (slots.length === 0 || stored === undefined) return
+      count -= slots.length
+      for (const slot of slots) {
+        recordChange(slot[0] ?? 0)
+        tree.markSlotStale(slot)
+      }
+      // `fresh_slots` can record only additions.
+      saveChangedDigests(stored)
     },
     advance(firstBytesMax) {
       let left = firstBytesMax

@@ -1,4 +1,5 @@
 /** The node's database of names: manifests, certificates, and the consensus state that a member must never forget. */
+
 import type Database from 'better-sqlite3'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import type { SlotTable } from '../../cluster/checkpoints/frozen-set.js'
@@ -15,6 +16,7 @@ import type {
 import type { RangeSet } from '../../cluster/rules/range-set.js'
 import type { Slot } from '../../cluster/rules/slot.js'
 import { asPlainUint8Array, equalBytes, hexToBytes } from '../../proto/basics/bytes.js'
+import type { Checkpoint } from '../../proto/checkpoints/checkpoint.js'
 import type { CertifiedList, CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import type { Evidence } from '../../proto/decisions/evidence.js'
 import {
@@ -62,6 +64,8 @@ export interface NameStore extends MemberStore, CheckpointStore {
    * @returns Those whose newest certificate is a RETIRE, and the last name checked, which is undefined if none was left.
    */
   retiredNamesAfter(after: string, namesMax: number): RetiredNamesPage
+  /** Returns up to `countMax` certified registrations behind `after`, sorted by name and sequence. */
+  registrationsAfter(after: NameAndSequence, countMax: number): readonly NameAndSequence[]
   /** Adds the next epoch's manifest, durably. */
   addManifest(manifest: CertifiedManifest): void
   /** Returns the number of names that have a certificate, and the number of certificates. */
@@ -78,6 +82,11 @@ export interface NameStore extends MemberStore, CheckpointStore {
   /** Yields the encoding of every certificate, sorted by (name, sequence), as of the start of the iteration. */
   certificates(): IterableIterator<Uint8Array>
   close(): void
+}
+
+export interface NameAndSequence {
+  readonly name: string
+  readonly sequence: number
 }
 
 export interface RetiredNamesPage {
@@ -221,6 +230,15 @@ class SqliteStore implements NameStore {
     })
   }
 
+  registrationsAfter(
+    { name, sequence }: NameAndSequence,
+    countMax: number,
+  ): readonly NameAndSequence[] {
+    return withStoreFault('Certificates cannot be read', () =>
+      this.#statements.registrationsAfter.all(name, sequence, countMax),
+    )
+  }
+
   certificateOf(slot: Uint8Array): StoredCertificate | undefined {
     return withStoreFault('A certificate cannot be read', () =>
       decodeCertificateRow(this.#statements.ofSlot.get(slot)),
@@ -284,6 +302,10 @@ class SqliteStore implements NameStore {
     return withStoreFault('The settled epoch cannot be read', () => this.#state.settled())
   }
 
+  seal(): Checkpoint | undefined {
+    return withStoreFault('The seal cannot be read', () => this.#state.seal())
+  }
+
   batchNumber(epoch: number, member: number): BatchNumber | undefined {
     return withStoreFault('The batch number cannot be read', () => {
       return this.#state.batchNumber(epoch, member)
@@ -336,6 +358,8 @@ class SqliteStore implements NameStore {
     for (const { certificate } of writes.certificates) {
       state.slots.drop(certificate.registration.slot)
     }
+    this.#ranges.remove((writes.discarded ?? []).filter((slot) => this.#deleteCertificate(slot)))
+    if (writes.seal !== undefined) state.setSeal(writes.seal)
     for (const page of writes.coverPages ?? []) state.closings.addCertifiedSlotsPage(page)
     for (const one of writes.closings) state.closings.add(one)
     if (writes.settled !== undefined) {
@@ -363,21 +387,34 @@ class SqliteStore implements NameStore {
    * @returns False if the slot is already certified for the same registration. The earlier storage time is then kept.
    * @throws StoreFault if it is certified for another one. Whatever caused that, nothing may be built on it.
    */
-  #addCertificateIfNew({ certificate, storedAtMs, encoded }: WrittenCertificate): boolean {
+  #addCertificateIfNew({
+    certificate,
+    storedAtMs,
+    encoded,
+    isRepair,
+  }: WrittenCertificate): boolean {
     const { name, sequence, slot, id } = certificate.registration
     const bytes = encoded ?? encodeCertificate(certificate)
-    const { addCertificate, at, setStoredAt } = this.#statements
+    const { addCertificate, at, setStoredAt, setBytes } = this.#statements
     const { changes } = addCertificate.run(name, sequence, slot, id, bytes, storedAtMs)
     if (changes === 1) return true
     const before = decodeCertificateRow(at.get(name, sequence))
     if (before !== undefined && equalBytes(before.certificate.registration.id, id)) {
-      if (storedAtMs < before.storedAtMs) {
-        setStoredAt.run(storedAtMs, name, sequence)
-        this.#newest.delete(name)
-      }
+      if (storedAtMs < before.storedAtMs) setStoredAt.run(storedAtMs, name, sequence)
+      if (isRepair) setBytes.run(bytes, name, sequence)
+      this.#newest.delete(name)
       return false
     }
     throw new StoreFault(`Registration ${sequence} of a name has two certificates that differ.`)
+  }
+
+  /** @returns False if the slot has no certificate. */
+  #deleteCertificate(slot: Uint8Array): boolean {
+    const name = this.#statements.deleteOfSlot.get(slot)
+    if (name === undefined) return false
+    this.#newest.delete(name)
+    this.#counts = undefined
+    return true
   }
 
   #updateCaches(stored: WrittenCertificate): void {
@@ -464,6 +501,13 @@ function prepareStatements(database: Database.Database) {
       `SELECT name, max(sequence) AS sequence FROM certificates WHERE name > ?
        GROUP BY name ORDER BY name LIMIT ?`,
     ),
+    registrationsAfter: database.prepare<
+      [string, number, number],
+      { name: string; sequence: number }
+    >(
+      `SELECT name, sequence FROM certificates WHERE (name, sequence) > (?, ?)
+       ORDER BY name, sequence LIMIT ?`,
+    ),
     ofSlot: database.prepare<[Uint8Array], CertificateRow>(
       'SELECT bytes, stored_at_ms FROM certificates WHERE slot = ?',
     ),
@@ -485,6 +529,12 @@ function prepareStatements(database: Database.Database) {
     setStoredAt: database.prepare<[number, string, number]>(
       'UPDATE certificates SET stored_at_ms = ? WHERE name = ? AND sequence = ?',
     ),
+    setBytes: database.prepare<[Uint8Array, string, number]>(
+      'UPDATE certificates SET bytes = ? WHERE name = ? AND sequence = ?',
+    ),
+    deleteOfSlot: database
+      .prepare<[Uint8Array], string>('DELETE FROM certificates WHERE slot = ? RETURNING name')
+      .pluck(),
     counts: database.prepare<[], { names: number; certificates: number }>(
       `SELECT count(*) AS certificates, coalesce(sum(sequence = 0), 0) AS names FROM certificates`,
     ),

@@ -38,21 +38,23 @@ export function nextSlotOf({
   return nameSlotId(federationId, name, (sequence ?? -1) + 1)
 }
 
-/**
- * Returns the leaf of `ordersRoot` for a name. Its id consists of the order's epoch, its time and the beginning of its
- * id, so the ids of two leaves compare as the precedence of their orders does.
- */
+/** Returns the leaf of `ordersRoot` for a name. */
 export function orderLeafOf(
   federationId: Uint8Array,
   name: string,
   order: OrderRank,
 ): CertifiedSlot {
+  return { slot: nameSlotId(federationId, name, 0), id: rankBytesOf(order) }
+}
+
+/** Returns an order's epoch, its time and the beginning of its id. These bytes compare as the precedence of orders does. */
+export function rankBytesOf(order: OrderRank): Uint8Array {
   const id = new Uint8Array(hashBytes)
   const view = new DataView(id.buffer)
   view.setUint32(0, order.epoch)
   view.setBigUint64(4, BigInt(order.issuedAtMs))
   id.set(order.id.subarray(0, hashBytes - 12), 12)
-  return { slot: nameSlotId(federationId, name, 0), id }
+  return id
 }
 
 export function encodeNameProof({ nextSlot, order }: NameProof): Uint8Array {
@@ -78,14 +80,15 @@ export function decodeNameProof(bytes: Uint8Array): NameProof {
 
 /**
  * Verifies that the checkpoint contains no later registration or order than the answer does. The answer may be newer
- * than the checkpoint. This checks neither the signatures nor the age of the checkpoint.
+ * than the checkpoint. This checks neither the signatures nor the age of the checkpoint, nor the inclusion (inclusion.ts).
+ * @returns The rank of the order that the checkpoint has for the name, if any.
  * @throws RefusedError `malformed`, `oversized`
  */
 export function verifyNameProof(
   bytes: Uint8Array,
   checkpoint: CheckpointHeader,
   answer: NameAnswer,
-): void {
+): Uint8Array | undefined {
   const proof = decodeNameProof(bytes)
   const { federationId, name, sequence, order } = answer
   if (openSlotProof(proof.nextSlot, checkpoint.namesRoot, nextSlotOf(answer)) !== undefined) {
@@ -94,7 +97,7 @@ export function verifyNameProof(
   if (sequence === undefined) {
     if (proof.order)
       throw new RefusedError('malformed', 'An absence comes with a proof about orders.')
-    return
+    return undefined
   }
   const orderProof = expectPresent(proof.order, 'Proof about orders')
   const applied = openSlotProof(
@@ -102,8 +105,9 @@ export function verifyNameProof(
     checkpoint.ordersRoot,
     nameSlotId(federationId, name, 0),
   )
-  if (applied === undefined) return
-  if (order === undefined || compareBytes(orderLeafOf(federationId, name, order).id, applied) < 0) {
+  if (applied === undefined) return undefined
+  if (order === undefined || compareBytes(rankBytesOf(order), applied) < 0) {
     throw new RefusedError('malformed', `The answer omits an order about '${name}'.`)
   }
+  return applied
 }

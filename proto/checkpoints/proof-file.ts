@@ -2,9 +2,11 @@
  * A proof file holds the answer to a lookup with everything that is needed to verify it offline. See
  * docs/protocol/checkpoints.md, "Proof files".
  */
+
 import { base64 } from '@scure/base'
 import { bytesToHex, equalBytes } from '../basics/bytes.js'
 import { RefusedError } from '../errors.js'
+import { hasPinnedManifest, type ManifestPin } from '../invites/manifest-pin.js'
 import { proofFileManifestsMax } from '../limits.js'
 import { areRecoveriesTrusted, verifyChainFromFile } from '../members/chain-from-file.js'
 import { decodeCertifiedManifest, type ManifestChain } from '../members/manifest.js'
@@ -14,6 +16,7 @@ import type { NameEntry } from '../orders/entry.js'
 import { type OrderedEntry, openNameOrder } from '../orders/proof.js'
 import type { SignatureVerifier, Verified } from '../signatures/signatures.js'
 import { type Checkpoint, decodeCheckpoint, verifyCheckpoint } from './checkpoint.js'
+import { isCertificateIncluded, isOrderIncluded } from './inclusion.js'
 import { verifyNameProof } from './name-proof.js'
 
 /** The content of a proof file. All bytes are encoded messages. */
@@ -27,12 +30,15 @@ export interface ProofFile {
   readonly order: Uint8Array | undefined
   readonly checkpoint: Uint8Array
   readonly nameProof: Uint8Array
+  /** The proof that the checkpoint includes the certificate. One of an earlier epoch needs it. */
+  readonly inclusion?: Uint8Array | undefined
 }
 
 /** What the reader of a proof file knows about the federation, usually from an invite. */
 export interface ExpectedFederation {
   readonly federationId: Uint8Array
   readonly recoveryId?: Uint8Array | undefined
+  readonly manifest?: ManifestPin | undefined
 }
 
 /** The verified parts of a proof file. */
@@ -58,6 +64,7 @@ export function writeProofFile(file: ProofFile): string {
     order: file.order && base64.encode(file.order),
     checkpoint: base64.encode(file.checkpoint),
     nameProof: base64.encode(file.nameProof),
+    inclusion: file.inclusion && base64.encode(file.inclusion),
   }
   return `${JSON.stringify(json, undefined, 1)}\n`
 }
@@ -89,6 +96,7 @@ export function readProofFile(json: Readonly<Record<string, unknown>>): ProofFil
     order: order == null ? undefined : readBytes(order, 'order'),
     checkpoint: readBytes(json.checkpoint, 'checkpoint'),
     nameProof: readBytes(json.nameProof, 'nameProof'),
+    ...(json.inclusion != null && { inclusion: readBytes(json.inclusion, 'inclusion') }),
   }
 }
 
@@ -139,8 +147,20 @@ export function verifyProofFile(
   })
   const { federationId } = chain[0].manifest
   const answer = { federationId, name, sequence: certificate?.registration.sequence, order }
-  inPart('name proof', () => verifyNameProof(file.nameProof, checkpoint, answer))
+  const rank = inPart('name proof', () => verifyNameProof(file.nameProof, checkpoint, answer))
+  inPart('certificate', () => {
+    if (certificate && !isCertificateIncluded(certificate, checkpoint, file.inclusion))
+      throw notIncludedError(certificate.epoch)
+  })
+  inPart('order', () => {
+    if (order && !isOrderIncluded(order, checkpoint, rank)) throw notIncludedError(order.epoch)
+  })
   return { name, chain, checkpoint, certificate, order }
+}
+
+function notIncludedError(epoch: number): RefusedError {
+  const message = `It is of the closed epoch ${epoch}, and the file does not show that the checkpoint includes it. Ask for a file from Rookery 0.4.0 or later.`
+  return new RefusedError('old-epoch', message)
 }
 
 function expectTrustedChain(chain: ManifestChain, expected: ExpectedFederation | undefined): void {
@@ -156,6 +176,10 @@ function expectTrustedChain(chain: ManifestChain, expected: ExpectedFederation |
   ) {
     const message =
       'The proof file lacks the recovery that the invite names. Proofs from before a recovery are no longer valid.'
+    throw new RefusedError('old-epoch', message)
+  }
+  if (expected?.manifest && !hasPinnedManifest(chain, expected.manifest)) {
+    const message = `The proof file lacks the members of epoch ${expected.manifest.epoch} that the invite names. It is older than the invite, or forged with old keys. To accept an older file, give the federation id instead.`
     throw new RefusedError('old-epoch', message)
   }
   if (!areRecoveriesTrusted(chain, recoveryId)) {

@@ -1,7 +1,8 @@
 /**
  * Invites to a federation: `rookery:<federation id>@<mixnet address>[,<mixnet address>...][-<invitation code>]`. The
  * code allows registering a name where names are by invitation. Older clients read an invite only up to the code. After a
- * recovery, a dot and the id of its record follow the federation id.
+ * recovery, a dot and the id of its record follow the federation id. After a change of epoch, a comma and a manifest pin
+ * (manifest-pin.ts) end the invite.
  *
  * A client's first Hello, which names no known epoch, returns the genesis, and that must hash to the federation id. See
  * docs/protocol/requests.md, "Invites".
@@ -17,6 +18,12 @@ import {
   normalizeInvitationCode,
   parseInvitationCode,
 } from './invitation-code.js'
+import {
+  findManifestPin,
+  formatManifestPin,
+  type ManifestPin,
+  trailingManifestPin,
+} from './manifest-pin.js'
 import { tryParseMixnetAddress } from './mixnet-address.js'
 import { parseShortInvite } from './short-invite.js'
 
@@ -25,6 +32,8 @@ export interface FederationInvite {
   readonly federationId: Uint8Array
   /** The id of a recovery record that the giver of the invite follows (docs/protocol/recovery.md). */
   readonly recoveryId?: Uint8Array | undefined
+  /** The newest manifest that the giver of the invite knows. A client uses only nodes that have it. */
+  readonly manifest?: ManifestPin | undefined
   /** The mixnet addresses of nodes, at least one. */
   readonly addresses: readonly string[]
   /**
@@ -43,17 +52,27 @@ const scheme = 'rookery:'
 export const inviteFilePath = '/.well-known/rookery-invite'
 
 /** Returns the text form of an invite, `rookery:…`, without its invitation code. */
-export function formatInvite({ federationId, recoveryId, addresses }: FederationInvite): string {
+export function formatInvite({
+  federationId,
+  recoveryId,
+  manifest,
+  addresses,
+}: FederationInvite): string {
+  // Version 0.1.0 reads the pin as a further address, which does no harm while the list is not too long.
+  const parts = manifest
+    ? [...addresses.slice(0, inviteAddressesMax - 1), formatManifestPin(manifest)]
+    : addresses
   const recovery = recoveryId ? `.${bytesToHex(recoveryId)}` : ''
-  return `${scheme}${bytesToHex(federationId)}${recovery}@${addresses.join(',')}`
+  return `${scheme}${bytesToHex(federationId)}${recovery}@${parts.join(',')}`
 }
 
 /**
- * Appends an invitation code to an invite.
+ * Adds an invitation code to an invite. It goes before the manifest pin, where older clients find it.
  * @param invite An invite in its long or short form.
  */
 export function withInvitationCode(invite: string, code: string): string {
-  return `${invite}-${code}`
+  const [pin = ''] = trailingManifestPin.exec(invite) ?? []
+  return `${invite.slice(0, invite.length - pin.length)}-${code}${pin}`
 }
 
 /** Whether `parseInvite` finds the start of an invite in the text. The invite may still be damaged. */
@@ -79,9 +98,15 @@ export function parseInvite(text: string): FederationInvite {
   const tails = schemeMatches.map(({ index }) => plain.slice(index + scheme.length))
   for (const tail of tails) {
     const invite = parseInviteSplitByWhitespace(tail)
-    if (invite !== undefined) return attachTrailingCode(tail, invite)
+    if (invite !== undefined) return attachManifestPin(tail, attachTrailingCode(tail, invite))
   }
-  return parseExactInvite(tails.at(-1) ?? '')
+  const last = tails.at(-1) ?? ''
+  return attachManifestPin(last, parseExactInvite(last.trimEnd().replace(trailingManifestPin, '')))
+}
+
+function attachManifestPin(tail: string, invite: FederationInvite): FederationInvite {
+  const manifest = findManifestPin(tail)
+  return manifest ? { ...invite, manifest } : invite
 }
 
 /**

@@ -6,13 +6,15 @@
  * - the identity, encryption and gateway keys of each address (96 bytes per address)
  * - a checksum (3 bytes): a prefix of the SHA-256 over a domain and all preceding bytes
  *
- * It uses only capital letters and digits, which QR codes store more compactly than other text.
+ * A manifest pin may follow. The form has no lower-case letters, so QR codes store it more compactly than other text.
  */
+
 import { utf8ToBytes } from '@noble/hashes/utils.js'
 import { base32nopad } from '@scure/base'
 import { concatBytes, equalBytes } from '../basics/bytes.js'
 import { hashBytes, inviteAddressesMax } from '../limits.js'
 import { sha256 } from '../signatures/sha256.js'
+import { formatManifestPin, type ManifestPin } from './manifest-pin.js'
 import { formatMixnetAddress, tryParseMixnetAddress } from './mixnet-address.js'
 
 const keyBytes = 32
@@ -23,6 +25,7 @@ const checksumDomain = utf8ToBytes('rookery short invite\n')
 interface ShortInvite {
   readonly federationId: Uint8Array
   readonly recoveryId?: Uint8Array | undefined
+  readonly manifest?: ManifestPin | undefined
   readonly addresses: readonly string[]
 }
 
@@ -36,7 +39,8 @@ export function formatShortInvite(invite: ShortInvite): string | undefined {
   // The version equals the number of ids.
   const ids = invite.recoveryId ? [invite.federationId, invite.recoveryId] : [invite.federationId]
   const content = concatBytes(Uint8Array.of(ids.length), ...ids, ...known)
-  return `ROOKERY:${base32nopad.encode(concatBytes(content, checksumOf(content)))}`
+  const pin = invite.manifest ? formatManifestPin(invite.manifest).toUpperCase() : ''
+  return `ROOKERY:${base32nopad.encode(concatBytes(content, checksumOf(content)))}${pin}`
 }
 
 /**

@@ -91,6 +91,8 @@ export type RequestBody =
       readonly withOrders?: boolean | undefined
       /** Asks for the orders too, and for a checkpoint with proofs. The node must support `checkpointsVersion`. */
       readonly withProofs?: boolean | undefined
+      /** Extends `withProofs` to the inclusion of certificates. The node must support `inclusionVersion`. */
+      readonly withInclusion?: boolean | undefined
     }
   | ({
       readonly kind: 'login'
@@ -182,8 +184,14 @@ function requestBodyToWire(body: RequestBody): Omit<wire.Request.$Properties, 'i
       return { register: { registration, challenge, signature, ...vouched } }
     }
     case 'lookup': {
-      const { name, more = [], withOrders = false, withProofs = false } = body
-      return { lookup: { names: [name, ...more], withOrders, withProofs } }
+      const {
+        name,
+        more = [],
+        withOrders = false,
+        withProofs = false,
+        withInclusion = false,
+      } = body
+      return { lookup: { names: [name, ...more], withOrders, withProofs, withInclusion } }
     }
     case 'login': {
       const contactWords = body.contactTokens && { words: contactTokensToWire(body.contactTokens) }
@@ -293,12 +301,13 @@ function readRequestBody(message: wire.Request): RequestBody {
     }
   }
   if (message.lookup) {
-    const { names, withOrders, withProofs } = message.lookup
+    const { names, withOrders, withProofs, withInclusion } = message.lookup
     return {
       kind: 'lookup',
       ...readLookupNames(names),
       ...(withOrders && { withOrders }),
       ...(withProofs && { withProofs }),
+      ...(withInclusion && { withInclusion }),
     }
   }
   if (message.login) {

@@ -95,6 +95,8 @@ export type LookupOutcome =
       readonly order?: Uint8Array | undefined
       /** The unverified NameProof against the response's checkpoint, which `verifyNameProof` checks. */
       readonly proof?: Uint8Array | undefined
+      /** The unverified proof that the checkpoint includes a certificate of a closed epoch. */
+      readonly inclusion?: Uint8Array | undefined
     }
   | {
       readonly outcome: 'absent'
@@ -274,13 +276,14 @@ function lookupOutcomeToWire(body: LookupOutcome): wire.LookupOutcome.$Propertie
   if (body.outcome === 'pending') return { pending: { id: body.id }, epoch: body.epoch }
   const proof = body.proof && { proof: body.proof }
   if (body.outcome === 'absent') return { absence: absenceToWire(body.absence), ...proof }
-  const { certificate, epoch, settled, order } = body
+  const { certificate, epoch, settled, order, inclusion } = body
   return {
     certificate: certificateToWire(certificate),
     epoch,
     settled,
     ...(order && { order }),
     ...proof,
+    ...(inclusion && { inclusion }),
   }
 }
 
@@ -421,9 +424,20 @@ function readLookupOutcome(message: wire.LookupOutcome.$Properties): LookupOutco
   const settled = message.settled ?? false
   const order = message.order?.length ? message.order : undefined
   const proof = message.proof?.length ? { proof: message.proof } : undefined
+  const inclusion = message.inclusion?.length ? { inclusion: message.inclusion } : undefined
+  if (inclusion && !(message.certificate && proof))
+    throw new RefusedError('malformed', 'An inclusion needs a certificate and a proof.')
   if (message.certificate) {
     const certificate = readCertificate(message.certificate)
-    return { outcome: 'found', certificate, epoch, settled, ...(order && { order }), ...proof }
+    return {
+      outcome: 'found',
+      certificate,
+      epoch,
+      settled,
+      ...(order && { order }),
+      ...proof,
+      ...inclusion,
+    }
   }
   if (settled || order) {
     throw new RefusedError('malformed', 'Only a certificate comes with `settled` or an order.')

@@ -26,6 +26,8 @@ export const recoveryVersion = 9
 export const pushKeysVersion = 10
 /** From this version on, a lookup can ask for a checkpoint and for proofs that its answers are complete. */
 export const checkpointsVersion = 11
+/** From this version on, a lookup can ask for the proof that the checkpoint includes a certificate of a closed epoch. */
+export const inclusionVersion = 12
 /** The versions that a client offers in its Hello. */
 export const helloVersions: readonly number[] = [
   protocolVersion,
@@ -39,4 +41,5 @@ export const helloVersions: readonly number[] = [
   recoveryVersion,
   pushKeysVersion,
   checkpointsVersion,
+  inclusionVersion,
 ]

@@ -1,15 +1,17 @@
 /** Four fake members and a mirror that prove their answers against checkpoints, which the test signs. */
+
 import type { Test } from 'tap'
 import { type ConnectOptions, contextOf } from '../../client/core/connect.js'
 import { FrozenSet } from '../../cluster/checkpoints/frozen-set.js'
 import { checkpointSigningBytes, encodeCheckpoint } from '../../proto/checkpoints/checkpoint.js'
+import { encodeInclusion } from '../../proto/checkpoints/inclusion.js'
 import { encodeNameProof, nextSlotOf, orderLeafOf } from '../../proto/checkpoints/name-proof.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import { nameSlotId, signRegistration } from '../../proto/names/registration.js'
 import { encodeOrderProof } from '../../proto/orders/order.js'
 import { openNameOrder } from '../../proto/orders/proof.js'
 import {
-  checkpointsVersion,
+  inclusionVersion,
   type LookupOutcome,
   ordersVersion,
 } from '../../proto/requests/requests.js'
@@ -82,7 +84,15 @@ export async function startCheckpointMembers(t: Test, { epochs = 1 } = {}) {
         nextSlot: names.prove(nextSlotOf({ federationId, name, sequence })),
         order: sequence === undefined ? undefined : orders.prove(nameSlotId(federationId, name, 0)),
       })
-    return { ...directory, timeMs, checkpoint: encodeCheckpoint({ ...header, signatures }), prove }
+    const include = (one: Certificate) =>
+      one.epoch < epoch ? encodeInclusion(names.prove(one.registration.slot)) : undefined
+    return {
+      ...directory,
+      timeMs,
+      checkpoint: encodeCheckpoint({ ...header, signatures }),
+      prove,
+      include,
+    }
   }
 
   /**
@@ -95,13 +105,15 @@ export async function startCheckpointMembers(t: Test, { epochs = 1 } = {}) {
     served: Directory & Partial<ReturnType<typeof snapshot>>,
     { isOld = false, behindMs = 0 } = {},
   ): void {
-    const { certificates, checkpoint, order, prove } = served
+    const { certificates, checkpoint, order, prove, include } = served
     const complete = (outcome: LookupOutcome, name: string, withProofs = false): LookupOutcome => {
       if (outcome.outcome === 'pending') return outcome
       const sequence =
         outcome.outcome === 'found' ? outcome.certificate.registration.sequence : undefined
       const proof = withProofs ? prove?.(name, sequence) : undefined
-      return outcome.outcome === 'found' ? { ...outcome, order, proof } : { ...outcome, proof }
+      return outcome.outcome === 'found'
+        ? { ...outcome, order, proof, inclusion: proof && include?.(outcome.certificate) }
+        : { ...outcome, proof }
     }
     for (const node of nodes) {
       place.at(node).names.clear()
@@ -109,7 +121,7 @@ export async function startCheckpointMembers(t: Test, { epochs = 1 } = {}) {
       place.twists.set(node, (truth, { body }) => {
         if (truth.kind === 'hello') {
           const timeMs = Date.now() - behindMs
-          return { ...truth, version: isOld ? ordersVersion : checkpointsVersion, timeMs }
+          return { ...truth, version: isOld ? ordersVersion : inclusionVersion, timeMs }
         }
         if (truth.kind !== 'lookup' || body.kind !== 'lookup') return truth
         const { name, withProofs } = body

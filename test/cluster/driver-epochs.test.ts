@@ -341,6 +341,7 @@ t.test('answers repeated cheap requests from a peer only once per tick', async (
 
 t.test('a member waits for its restart check and writes its CLOSE before it settles', async (t) => {
   const member = startMember(genesis, { sure: false })
+  member.receive(2, manifest)
   member.receive(1, manifest, covered(1), covered(2), covered(3))
   t.equal(member.driver.status.settled, false)
   t.ok(member.keys.signer(0), 'its key is kept for its CLOSE')
@@ -374,6 +375,7 @@ t.test(
     ]
     for (const telling of tellings) {
       const member = startMember(genesis, { sure: false })
+      member.receive(2, manifest)
       member.receive(1, manifest, covered(1), covered(2), covered(3), telling)
       member.tick()
       t.equal(member.driver.status.settled, true)

@@ -1,7 +1,9 @@
 /** Tests the limits and verdicts of the exchange of orders. test/simulation/orders.test.ts tests convergence. */
+
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { createOrderService } from '../../cluster/orders/order-service.js'
+import { emptySummary } from '../../cluster/rules/range-set.js'
 import { decodePeerMessage, encodePeerMessage } from '../../cluster/wire/peer-message.js'
 import type { Federation } from '../../node/membership/federation.js'
 import { parseRequestedEntries } from '../../node/orders/requested-entries.js'
@@ -49,6 +51,7 @@ function setUp(
   orders: readonly Order[] = [],
   disk = { notices: [] as readonly Uint8Array[] },
   chain: ManifestChain = firstChain,
+  driver: object = { acceptsInHandover: (_: number, from: string) => from !== 'stranger' },
 ) {
   const time = createVirtualTime(1_000)
   const sent: PeerMessage[] = []
@@ -64,6 +67,7 @@ function setUp(
       },
     },
     chain: () => chain,
+    driver,
     signatures: simulatedSignatures,
     nodeKey: nodeKey(0),
     keys: { signer: () => votingKey(0) },
@@ -111,18 +115,43 @@ const laterChain: ManifestChain = [
   })),
 ]
 
-t.test('only current and recent members can pass on an order of a past epoch', async (t) => {
-  const { receive } = setUp([], undefined, laterChain)
-  const verdicts = ['stranger', idOf(3), idOf(2), idOf(1)].map((peer, i) =>
-    receive(peer, { kind: 'order', order: approvedAt(i) }),
+t.test('an order of a closed epoch needs the handover, or f + 1 witnesses', async (t) => {
+  const signers = [0, 1, 2].map((member) => ({ member }))
+  const chainUpTo = (epoch: number) =>
+    Array.from({ length: epoch + 1 }, (_, i) => ({
+      ...genesis,
+      manifest: { ...genesis.manifest, epoch: i, members },
+      precommits: signers,
+    }))
+  /** Returns how many of these senders it takes, or 0 if all of them are not enough. */
+  const sendersNeeded = (epoch: number, driver?: object) => {
+    const { receive } = setUp([], undefined, chainUpTo(epoch), driver)
+    const senders = ['stranger', idOf(3), idOf(2), idOf(2), idOf(1)]
+    return (
+      1 +
+      senders.findIndex(
+        (peer) => receive(peer, { kind: 'order', order: approvedAt(1) }) === undefined,
+      )
+    )
+  }
+  const after = (ordersRoot: Uint8Array) => ({
+    acceptsInHandover: () => false,
+    announcedCheckpoint: { epoch: 1, ordersRoot, signatures: signers },
+  })
+  t.equal(sendersNeeded(1), 2, 'one member, for the epoch that has just ended')
+  t.equal(sendersNeeded(2), 5, 'two voters of the manifest, for an older epoch')
+  t.equal(sendersNeeded(1, after(federationId)), 5, 'two signers of a checkpoint with other orders')
+  t.equal(
+    sendersNeeded(1, after(emptySummary.digest)),
+    0,
+    "nobody, once a checkpoint has this node's orders",
   )
-  t.strictSame(verdicts, ['ignore', 'ignore', undefined, undefined])
 })
 
 t.test('a full book takes orders of the current epoch only', async (t) => {
   for (const [chain, sizeBytes, verdict] of [
-    [laterChain, 2 ** 24 - 1, undefined],
-    [laterChain, 2 ** 24, 'ignore'],
+    [laterChain.slice(0, 2), 2 ** 24 - 1, undefined],
+    [laterChain.slice(0, 2), 2 ** 24, 'ignore'],
     [firstChain, 2 ** 24, undefined],
   ] as const) {
     const { receive, book } = setUp([approvedAt(1)], undefined, chain)

@@ -6,6 +6,7 @@ import {
   BaseHasher,
   buildBase,
   checkCoverage,
+  forgeryTestOf,
 } from '../../cluster/recovery/base.js'
 import { recoveryThatStopsVoting } from '../../cluster/recovery/notice.js'
 import { createUnsignedRecovery } from '../../cluster/recovery/record.js'
@@ -53,14 +54,43 @@ function baseOf(...exports: (readonly BaseEntry[])[]): Registration[] {
 t.test('the base has the certificate of each slot, or else its highest lock', async (t) => {
   t.strictSame(baseOf([locked(rival, 0), certified(bob)], [locked(ada, 1)]), [ada, bob])
   t.strictSame(baseOf([locked(rival, 0)], [certified(ada), locked(update, 0)]), [ada, update])
-  t.strictSame(baseOf([locked(rival, 0)], [certified(update)]), [update], 'an overtaken lock')
+  t.strictSame(
+    baseOf([locked(rival, 0)], [certified(ada), certified(update)]),
+    [ada, update],
+    'an overtaken lock',
+  )
+})
+
+t.test('a registration that does not follow neither enters nor stops the base', async (t) => {
+  t.strictSame(baseOf([certified(rival)], [certified(update), certified(bob)]), [rival, bob])
+  t.strictSame(baseOf([locked(rival, 0)], [certified(update)]), [rival])
+  t.strictSame(baseOf([certified(update)]), [])
+})
+
+t.test('entries of a sealed epoch count only if the node has them', async (t) => {
+  const isForged = forgeryTestOf({
+    seal: () => ({ epoch: 1 }),
+    certifiedIdOfSlot: (slot) => (slot.join() === ada.slot.join() ? ada.id : undefined),
+  })
+  const leftOut: Registration[] = []
+  const sources = [
+    { label: 'thief', entries: [certified(rival), locked(bob, 0)] },
+    { label: 'own', entries: [certified(ada)] },
+  ]
+  const base = buildBase(sources, {
+    chain,
+    signatures,
+    isForged,
+    onLeftOut: (one) => leftOut.push(one),
+  })
+  t.strictSame([...base], [certified(ada)])
+  t.strictSame(leftOut, [rival, bob])
 })
 
 t.test('contradictions and forgeries stop the base, and name the files', async (t) => {
   const contradiction = { message: /^file 0 and file 1 contradict each other in registration 0 of/ }
   t.throws(() => baseOf([certified(ada)], [certified(rival)]), contradiction)
   t.throws(() => baseOf([locked(ada, 1)], [locked(rival, 1)]), contradiction)
-  t.throws(() => baseOf([certified(rival)], [certified(update)]), contradiction)
   const forged = { message: /^file 1 has an invalid proof/ }
   t.throws(() => baseOf([certified(ada)], [{ ...certified(ada), registration: rival }]), forged)
   t.throws(() => baseOf([locked(ada, 0)], [{ ...locked(rival, 0), round: 9 }]), forged)
@@ -79,7 +109,8 @@ t.test('a base must cover all certificates and locks of a node', async (t) => {
   t.throws(check([certified(update)], locked(ada, 0)), lacks)
   t.doesNotThrow(check([locked(ada, 1)], locked(rival, 0)))
   t.doesNotThrow(check([certified(ada)], locked(rival, 0)))
-  t.doesNotThrow(check([certified(update)], locked(rival, 0)))
+  t.throws(check([certified(update)], locked(rival, 0)), lacks)
+  t.doesNotThrow(check([certified(rival)], certified(update)), 'it does not follow')
 })
 
 t.test("no file can corrupt the old owner's signature of a key rotation", async (t) => {
@@ -96,10 +127,14 @@ t.test("no file can corrupt the old owner's signature of a key rotation", async 
   t.strictSame(baseOf(exportOf(corrupt), exportOf(intact)), [ada, intact])
   t.strictSame(baseOf(exportOf(intact), exportOf(corrupt)), [ada, intact])
   t.strictSame(baseOf(exportOf(corrupt), [locked(intact, 0)]), [ada, intact])
-  t.strictSame(baseOf(exportOf(corrupt)), [ada, corrupt], 'the only copy does not stop a recovery')
+  t.strictSame(baseOf(exportOf(corrupt)), [ada], 'without a sound copy it may be forged')
 
   const approve = (planned: Registration, own: Registration) => () => [
-    ...checkCoverage(exportOf(planned), { label: 'own', entries: exportOf(own) }, signatures),
+    ...checkCoverage(
+      baseOf(exportOf(planned)).map(certified),
+      { label: 'own', entries: exportOf(own) },
+      signatures,
+    ),
   ]
   t.throws(approve(corrupt, intact), { message: /^The plan lacks registration 1 of ada/ })
   t.doesNotThrow(approve(intact, corrupt))

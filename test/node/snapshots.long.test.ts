@@ -70,14 +70,15 @@ t.test('verifies a store while its node runs, and detects corruption', async (t)
   database.prepare("UPDATE certificates SET slot = zeroblob(32) WHERE name = 'name4'").run()
   database.close()
   const broken = looking(path, (store) => verifyStore(store, nodeSignatures))
-  matches(t, broken, { certificates: 6, gaps: 1, faultsCount: 2 })
+  matches(t, broken, { certificates: 6, gaps: 1, faultsCount: 3 })
   matches(t, broken.faults, [
+    /^Certificate 1: .*not known here. It is registration 1 of ada/,
     /^Certificate 5: .*vote of member 0 is not valid/,
     /^Certificate 6: .*index/,
   ])
   const told2 = await runProgram(['verify', '--data', directory, '--json'])
   t.equal(told2.code, 1)
-  matches(t, JSON.parse(told2.stdout), { faultsCount: 2, gaps: 1 })
+  matches(t, JSON.parse(told2.stdout), { faultsCount: 3, gaps: 1 })
 })
 
 t.test('a mirror starts from a snapshot', async (t) => {

@@ -1,12 +1,15 @@
 /** Builds checkpoints and proofs against them from keys alone. */
+
 import { FrozenSet } from '../../cluster/checkpoints/frozen-set.js'
 import {
   type Checkpoint,
   type CheckpointHeader,
   checkpointSigningBytes,
 } from '../../proto/checkpoints/checkpoint.js'
+import { encodeInclusion } from '../../proto/checkpoints/inclusion.js'
 import { encodeNameProof, nextSlotOf, orderLeafOf } from '../../proto/checkpoints/name-proof.js'
 import { newestManifestOf } from '../../proto/members/manifest.js'
+import type { Certificate } from '../../proto/names/certificate.js'
 import { nameSlotId, type Registration } from '../../proto/names/registration.js'
 import type { OrderRank } from '../../proto/orders/header.js'
 import { labelBytes, type TestFederation, testTimeMs, testVoters } from '../support/federation.js'
@@ -50,5 +53,6 @@ export function sampleCheckpoint(
       nextSlot: names.prove(nextSlotOf({ federationId, name, sequence })),
       order: sequence === undefined ? undefined : applied.prove(nameSlotId(federationId, name, 0)),
     })
-  return { checkpoint, prove }
+  const include = ({ registration }: Certificate) => encodeInclusion(names.prove(registration.slot))
+  return { checkpoint, prove, include }
 }

@@ -57,13 +57,14 @@ const lift = (name: string, afterMs: number) =>
 const orders = { bob: suspend('bob', 2), carol: lift('carol', 1) }
 
 function answersOf(federation: TestFederation, applied: Record<string, Order> = orders) {
-  const { checkpoint, prove } = sampleCheckpoint(federation, registrations, applied)
+  const { checkpoint, prove, include } = sampleCheckpoint(federation, registrations, applied)
   const fileOf = (name: string, certificate?: Certificate, order?: Order): ProofFile => ({
     name,
     manifests: federation.chain.map(encodeCertifiedManifest),
     certificate: certificate && encodeCertificate(certificate),
     order: order && encodeOrderProof(order, 0),
     checkpoint: encodeCheckpoint(checkpoint),
+    ...(certificate && certificate.epoch < checkpoint.epoch && { inclusion: include(certificate) }),
     nameProof: prove(name, certificate?.registration.sequence),
   })
   return { checkpoint, fileOf }

@@ -14,7 +14,7 @@ import {
 import { playScenario } from '../../tools/simulator/world.js'
 
 const seedOf: Record<PlantedFault, number> = {
-  'vote-before-durable': 6,
+  'vote-before-durable': 121,
   'quorum-too-small': 1,
   'no-lock-rule': 53,
   'round-zero-ignores-lock': 227,

@@ -302,9 +302,8 @@ export class Cluster {
   get invite(): string | undefined {
     const [first, ...others] = this.nodes.flatMap(({ ready }) => ready ?? [])
     if (first === undefined) return undefined
-    const { federationId, recoveryId } = parseInvite(first.invite)
     const addresses = [first, ...others].map(({ address }) => address).slice(0, inviteAddressesMax)
-    return formatInvite({ federationId, recoveryId, addresses })
+    return formatInvite({ ...parseInvite(first.invite), addresses })
   }
 
   /**

@@ -77,6 +77,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has proof that a member contradicted itself"
           description: "`rookery-node status` names the member. Agree with the others on removing it."
+      - alert: RookeryForgery
+        expr: delta(rookery_forgeries_seen[1h]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has refused a forgery"
+          description: "Somebody may have old voting keys. `rookery-node status` names the epoch and the sender."
+      - alert: RookeryBrokenNames
+        expr: rookery_names_broken > 0
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} has stored names that may be forged"
+          description: "`rookery-node status` lists them, and the manual has the procedure."
       - alert: RookeryMailboxesFull
         expr: rookery_mailbox_full_ratio > 0.7
         for: 10m

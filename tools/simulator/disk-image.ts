@@ -1,4 +1,5 @@
 /** A snapshot of a member's disk, and how writes change it. */
+
 import type {
   BatchNumber,
   CloseWithContent,
@@ -8,6 +9,7 @@ import type {
 import type { RangeSet } from '../../cluster/rules/range-set.js'
 import type { Hex, Slot } from '../../cluster/rules/slot.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
+import type { Checkpoint } from '../../proto/checkpoints/checkpoint.js'
 import type { CertifiedSlot } from '../../proto/decisions/epoch-close.js'
 import type { Evidence } from '../../proto/decisions/evidence.js'
 import { type CertifiedManifest, manifestSlotId } from '../../proto/members/manifest.js'
@@ -24,6 +26,7 @@ export interface DiskImage {
   readonly evidence: Evidence[]
   readonly vouchers: Voucher[]
   settled: number
+  seal: Checkpoint | undefined
   /** A cache of `certificates` in ascending slot order. Undefined if it must be rebuilt. */
   sorted: readonly CertifiedSlot[] | undefined
   /** A cache of the same slots as a range set. Undefined if it must be rebuilt. */
@@ -41,6 +44,7 @@ export function createImage(genesis: CertifiedManifest | undefined): DiskImage {
     evidence: [],
     vouchers: [],
     settled: 0,
+    seal: undefined,
     sorted: undefined,
     ranges: undefined,
   }
@@ -57,6 +61,7 @@ export function copyImage(image: DiskImage): DiskImage {
     evidence: [...image.evidence],
     vouchers: [...image.vouchers],
     settled: image.settled,
+    seal: image.seal,
     sorted: image.sorted,
     ranges: image.ranges,
   }
@@ -81,7 +86,7 @@ export function applyWrites(image: DiskImage, writes: TurnWrites, nodeKey: Uint8
   for (const slot of writes.slots)
     image.slots.set(slot.key, slotWithOwnStatementsOnly(slot, image, nodeKey))
   for (const key of writes.dropped) image.slots.delete(key)
-  for (const { certificate, storedAtMs } of writes.certificates) {
+  for (const { certificate, storedAtMs, isRepair } of writes.certificates) {
     const stored = { certificate, storedAtMs }
     const key = bytesToHex(stored.certificate.registration.slot)
     image.slots.delete(key)
@@ -90,8 +95,13 @@ export function applyWrites(image: DiskImage, writes: TurnWrites, nodeKey: Uint8
       image.sorted = undefined
       image.ranges = undefined
     }
-    if (before === undefined || isSameDecisionStoredEarlier(stored, before))
+    if (before === undefined || isRepair || isSameDecisionStoredEarlier(stored, before))
       image.certificates.set(key, stored)
+  }
+  for (const slot of writes.discarded ?? []) {
+    image.certificates.delete(bytesToHex(slot))
+    image.sorted = undefined
+    image.ranges = undefined
   }
   for (const { epoch, member, from, certified } of writes.coverPages ?? []) {
     const key = batchNumberMapKey(epoch, member)
@@ -105,6 +115,7 @@ export function applyWrites(image: DiskImage, writes: TurnWrites, nodeKey: Uint8
     image.closings.set(epoch, [...known, covered])
   }
   image.settled = writes.settled ?? image.settled
+  image.seal = writes.seal ?? image.seal
   image.evidence.push(...writes.evidence)
   image.vouchers.push(...(writes.vouchers?.taken ?? []))
 }

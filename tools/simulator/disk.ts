@@ -2,6 +2,7 @@
  * An in-memory member store that behaves like a disk: a commit becomes durable only after a delay, and a crash before
  * that may keep or lose it.
  */
+import type { SlotTable } from '../../cluster/checkpoints/frozen-set.js'
 import type { MemberStore, StoredCertificate, TurnWrites } from '../../cluster/ports.js'
 import { type RangeSet, rangeSetOf } from '../../cluster/rules/range-set.js'
 import { bytesToHex, compareBytes } from '../../proto/basics/bytes.js'
@@ -165,6 +166,7 @@ function createReadMethods(
       return pages.slice(0, length)
     },
     settledEpoch: () => image().settled,
+    seal: () => image().seal,
     evidence: () => [...image().evidence],
     vouchers: () => [...image().vouchers],
     batchNumber: (epoch, member) => image().batchNumbers.get(batchNumberMapKey(epoch, member)),
@@ -192,4 +194,15 @@ function cachedRangeSetOf(image: DiskImage): RangeSet {
 
 function sequenceOf({ certificate }: StoredCertificate): number {
   return certificate.registration.sequence
+}
+
+/** Returns a small set as it is now, as a table with a single bucket. */
+export function snapshotOf(set: RangeSet): SlotTable {
+  const [summary, pairs] = [set.summary(''), set.pairs('')]
+  return {
+    bits: 0,
+    summaryOf: () => summary,
+    pairsOf: () => pairs,
+    summarise: (some) => rangeSetOf(some).summary(''),
+  }
 }

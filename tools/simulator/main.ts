@@ -2,6 +2,7 @@
  * `npm run simulate`: plays a range of seeds and reports whether the protocol's promises held. The exit code is 1 if
  * one was broken.
  */
+
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { orderFaults } from '../../cluster/orders/planted-faults.js'
@@ -11,6 +12,8 @@ import { checkpointFaults, isCheckpointFault } from './checkpoints/checkpoint-fa
 import { makeCheckpointScenario } from './checkpoints/checkpoint-scenario.js'
 import { playCheckpoints, runCheckpointSeeds } from './checkpoints/play-checkpoints.js'
 import { families, makeScenario, type ScenarioOptions } from './make-scenario.js'
+import { makeOldKeyScenario } from './old-keys/old-key-scenario.js'
+import { faultsWithOldKeys, playOldKeys, runOldKeySeeds } from './old-keys/play-old-keys.js'
 import { makeOrderScenario } from './orders/order-scenario.js'
 import { isOrderFault, playOrders, runOrderSeeds } from './orders/play-orders.js'
 import { runPollScenario } from './polls/play-poll.js'
@@ -35,9 +38,9 @@ const options = await yargs(hideBin(process.argv))
   .option('from', { type: 'number', default: 1, describe: 'First seed' })
   .option('members', { type: 'number', describe: 'Number of founding members (default: varies)' })
   .option('family', {
-    choices: [...families, 'names', 'polls', 'orders', 'checkpoints'] as const,
+    choices: [...families, 'names', 'polls', 'orders', 'checkpoints', 'old-keys'] as const,
     describe:
-      'Kind of worlds; "names" is the usual mix without polls, orders and checkpoints (default: varies)',
+      'Kind of worlds; "names" is the usual mix without polls, orders, checkpoints and old keys (default: varies)',
   })
   .option('plant', {
     choices: [
@@ -46,6 +49,7 @@ const options = await yargs(hideBin(process.argv))
       ...pollFaults,
       ...orderFaults,
       ...checkpointFaults,
+      ...faultsWithOldKeys,
     ],
     describe: 'Break a rule, to see whether the simulator finds it',
   })
@@ -81,14 +85,20 @@ let progressPrintedAt = startedAt
 const isPollsOnly = family === 'polls' || isPollFault(plant)
 const isOrdersOnly = family === 'orders' || isOrderFault(plant)
 const isCheckpointsOnly = family === 'checkpoints' || isCheckpointFault(plant)
+const isOldKeysOnly = family === 'old-keys' || faultsWithOldKeys.some((one) => one === plant)
 const isEveryFamily = family === undefined && plant === undefined
 if (options.growth) printCostByFederationSize()
 else {
   const isKept = [
-    isPollsOnly || isOrdersOnly || isCheckpointsOnly || (await checkNameWorldsPass()),
+    isPollsOnly ||
+      isOrdersOnly ||
+      isCheckpointsOnly ||
+      isOldKeysOnly ||
+      (await checkNameWorldsPass()),
     !(isPollsOnly || isEveryFamily) || checkPollWorldsPass(),
     !(isOrdersOnly || isEveryFamily) || checkOrderWorldsPass(),
     !(isCheckpointsOnly || isEveryFamily) || checkCheckpointWorldsPass(),
+    !(isOldKeysOnly || isEveryFamily) || checkOldKeyWorldsPass(),
   ]
   process.exitCode = isKept.every(Boolean) ? 0 : 1
 }
@@ -215,6 +225,27 @@ function checkCheckpointWorldsPass(): boolean {
   return failures.length === 0
 }
 
+/**
+ * Simulates the worlds with a thief of old keys. They choose their own members.
+ * @returns whether all promises were kept
+ */
+function checkOldKeyWorldsPass(): boolean {
+  const { failures, lines } = runOldKeySeeds(from, seeds, {
+    planted: plant,
+    onProgress: printProgress,
+  })
+  for (const line of lines) console.log(line)
+  for (const { scenario, broken } of failures.slice(0, failuresShown)) {
+    printFailure({ seed: scenario.seed, family: 'old-keys', members: scenario.members, broken })
+  }
+  if (trace && (isOldKeysOnly || failures.length > 0)) {
+    const scenario = failures[0]?.scenario ?? makeOldKeyScenario(from)
+    printScenario(scenario, undefined)
+    playOldKeys(scenario, { planted: plant, trace: (line) => console.log(line) })
+  }
+  return failures.length === 0
+}
+
 function printProgress({
   worlds,
   failures,
@@ -241,7 +272,7 @@ function printFailure({ seed, family: failed, members: count, broken }: FailedSe
   const options = [
     `--seeds 1 --from ${seed}`,
     ...(members === undefined ? [] : [`--members ${members}`]),
-    ...(['polls', 'orders', 'checkpoints'].includes(failed)
+    ...(['polls', 'orders', 'checkpoints', 'old-keys'].includes(failed)
       ? [`--family ${failed}`]
       : family === undefined
         ? []

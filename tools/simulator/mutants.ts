@@ -1,4 +1,5 @@
 /** `npm run simulate:mutants`: plants each fault in the rules, and searches for a world that detects it. */
+
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
 import { orderFaults } from '../../cluster/orders/planted-faults.js'
@@ -6,6 +7,7 @@ import { isRecoveryFault, recoveryFaults } from '../../cluster/recovery/planted-
 import { plantedFaults } from '../../cluster/rules/planted-faults.js'
 import { checkpointFaults } from './checkpoints/checkpoint-faults.js'
 import { findCheckpointFault } from './checkpoints/play-checkpoints.js'
+import { faultsWithOldKeys, findOldKeyFault } from './old-keys/play-old-keys.js'
 import { findOrderFault } from './orders/play-orders.js'
 import { pollFaults } from './polls/poll-faults.js'
 import { findPollFault } from './polls/run-polls.js'
@@ -42,6 +44,10 @@ for (const planted of orderFaults) {
 }
 for (const planted of checkpointFaults) {
   const found = findCheckpointFault(planted, from, seeds)
+  printResult(planted, found && { seed: found.scenario.seed, broken: found.broken })
+}
+for (const planted of faultsWithOldKeys) {
+  const found = findOldKeyFault(planted, from, seeds)
   printResult(planted, found && { seed: found.scenario.seed, broken: found.broken })
 }
 process.exitCode = missed > 0 ? 1 : 0

@@ -2,7 +2,9 @@
  * Handles the answer to a Hello from a node whose recoveries differ from ours. Such a node is still introduced, because
  * pinned registrations name it as a home node by its key, whatever its chain. Its directory is not trusted.
  */
+
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import type { FederationInvite } from '../../../proto/invites/invite.js'
 import { type ManifestChain, newestManifestOf } from '../../../proto/members/manifest.js'
 import type { Presence } from '../../../proto/members/presence.js'
 import {
@@ -25,6 +27,7 @@ import {
   verifyAndExtendChain,
   verifyPresenceAt,
 } from '../names/verify-responses.js'
+import { assertInvitedManifest } from '../nodes/invited-manifest.js'
 import {
   divergenceError,
   emitRecoveryEvent,
@@ -44,6 +47,7 @@ type HelloAnswer = Extract<ResponseBody, { kind: 'hello' }>
 
 interface HelloDeps {
   readonly federationId: Uint8Array
+  readonly invite: FederationInvite
   readonly signatures: SignatureVerifier
   readonly tell: Tell
   readonly ask: (
@@ -90,6 +94,8 @@ export async function examineDivergentHello(
   const presence = verifyPresenceAt(address, body.self, theirs, deps.signatures)
   // The user may have accepted a recovery while the requests were under way.
   const ours = knowledge.chain ?? firstChainOfNewcomer(theirs, state.invitedId, address)
+  // A user with a history decides about a recovery herself, and it may have discarded the manifest of her invite.
+  if (knowledge.chain === undefined) assertInvitedManifest(deps.invite, undefined, theirs, address)
   const shared = sharedLengthOf(ours, theirs)
   const chain = shared === ours.length ? untilNextRecovery(theirs, shared - 1) : ours
   if (!theirs.slice(shared).some((one) => one.recovery)) {

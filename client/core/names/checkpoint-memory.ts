@@ -3,7 +3,7 @@
 /** What a client has learned about the federation's checkpoints. It can be stored as JSON. */
 export interface CheckpointRecord {
   readonly hasSeenCheckpoint?: boolean
-  /** When a quorum of the members last had no checkpoint, in milliseconds since 1970. */
+  /** When too many members last ran a version without checkpoints, in milliseconds since 1970. */
   readonly searchedAtMs?: number
   /** The time up to which a recent answer was confirmed, in milliseconds since 1970. */
   readonly confirmedAtMs?: number

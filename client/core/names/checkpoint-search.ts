@@ -2,7 +2,6 @@
  * Asks the members whether the federation makes checkpoints. A client that has never seen one cannot take a single
  * node's word for that, because a liar would pretend to run an older version.
  */
-import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Member } from '../../../proto/members/manifest.js'
 import type { Context } from '../context.js'
 import { type Deadline, resultWithinDeadline } from '../deadlines.js'
@@ -17,18 +16,13 @@ const neutralName = 'checkpoint'
 
 /**
  * Runs the search if it is due, or waits for the running one. The result is in `context.freshness`.
- * @param answered The address of a node that has just answered without a checkpoint, and need not be asked again.
  * @throws ClientError `aborted`
  */
-export async function searchForCheckpoint(
-  context: Context,
-  answered: string,
-  deadline: Deadline,
-): Promise<void> {
+export async function searchForCheckpoint(context: Context, deadline: Deadline): Promise<void> {
   const { freshness } = context
   if (!freshness.isSearchDue) return
   // Other lookups may be waiting for the search when this one is aborted.
-  freshness.search ??= askMembers(context, answered, { ...deadline, signal: context.closed })
+  freshness.search ??= askMembers(context, { ...deadline, signal: context.closed })
     .catch(ignoreClientError)
     .then(() => ({}))
     .finally(() => {
@@ -37,42 +31,51 @@ export async function searchForCheckpoint(
   await resultWithinDeadline(freshness.search, deadline)
 }
 
-async function askMembers(context: Context, answered: string, deadline: Deadline): Promise<void> {
+/**
+ * Asks until q members support checkpoints, or so many do not that the others are fewer than q. A member that merely has
+ * none at the moment shows nothing: every epoch begins without one.
+ */
+async function askMembers(context: Context, deadline: Deadline): Promise<void> {
   const { federation, freshness, clock, random } = context
   if (federation.membersWithoutAddress.length > 0)
     await discoverMemberAddresses(federation, deadline)
   const { members, quorum } = federation.newest
-  const first = federation.introductionOf(answered)?.presence.nodeKey
-  const others = members.filter(({ nodeKey }) => !(first && equalBytes(nodeKey, first)))
-  const needed = quorum - (members.length - others.length)
-  let answers = 0
+  let [supporting, older] = [0, 0]
+  const isUnsupported = () => older > members.length - quorum
+  // The members that have introduced themselves come first, since they need no further Hello.
+  const rankOf = ({ nodeKey }: Member) => (federation.introducedAddressOf(nodeKey) ? 0 : 1)
   await askUntilEnough({
-    candidates: shuffled(others, random).filter(
-      (one) => !federation.timedOutInLastMinute(one.nodeKey),
-    ),
-    needed,
+    candidates: shuffled(members, random)
+      .filter((one) => !federation.timedOutInLastMinute(one.nodeKey))
+      .sort((a, b) => rankOf(a) - rankOf(b)),
+    needed: quorum,
     hedgeDelayMs: federation.doubtMs,
     clock,
     async ask(member, stop) {
       const signal = AbortSignal.any([context.closed, stop])
-      const hasAnswered = await askMember(context, member, { ...deadline, signal }).catch(
+      const isSupported = await askMember(context, member, { ...deadline, signal }).catch(
         ignoreClientError,
       )
-      if (freshness.expectsCheckpoints) throw new ClientError('aborted', 'The search has ended.')
-      if (hasAnswered) answers += 1
-      return hasAnswered === true
+      if (isSupported === true) supporting += 1
+      if (isSupported === false) older += 1
+      if (freshness.expectsCheckpoints || isUnsupported() || supporting >= quorum)
+        throw new ClientError('aborted', 'The search has ended.')
+      // If q answers have left the question open, further members are asked one by one.
+      return isSupported !== undefined && supporting + older < quorum
     },
-  })
+  }).catch(ignoreClientError)
   if (freshness.expectsCheckpoints) return
-  // A search that reached no quorum shows nothing, so it must not silence the client for a day.
-  if (answers >= needed) await freshness.recordNoCheckpoints()
+  if (isUnsupported()) await freshness.recordNoCheckpoints()
+  else if (supporting >= quorum) await freshness.recordCheckpoint()
+  // A search that reached too few members shows nothing, so it must not silence the client for a day.
   else freshness.recordFailure('search')
 }
 
+/** Returns whether a member supports checkpoints, and verifies its checkpoint if it has one. */
 function askMember(context: Context, member: Member, deadline: Deadline): Promise<boolean> {
   const { federation } = context
   return federation.withMemberNode(member, deadline, async ({ address, supportsCheckpoints }) => {
-    if (!supportsCheckpoints) return true
+    if (!supportsCheckpoints) return false
     const request = { kind: 'lookup', name: neutralName, withProofs: true } as const
     const { body } = await federation.ask(address, request, deadline)
     if (body.checkpoint) await openCheckpoint(context, body.checkpoint, address, deadline)

@@ -59,17 +59,18 @@ export class FreshnessTracker {
 
   /** Returns the label for an answer that has no proof. */
   unconfirmed(): UnconfirmedFreshness {
-    // Only a quorum can show that a federation has no checkpoints. A single node may be cut off, or lying.
+    // Only several members can show that a federation has no checkpoints. A single node may be cut off, or lying.
     const isUnsupported = !this.expectsCheckpoints && this.#record.searchedAtMs !== undefined
     const cause = isUnsupported ? 'unsupported' : 'outdated'
     return { state: 'unconfirmed', cause, sinceMs: this.#confirmedAtMs }
   }
 
+  /** Records a valid checkpoint, or that a quorum of the members can make one. */
   async recordCheckpoint(): Promise<void> {
     if (!this.expectsCheckpoints) await this.#save({ hasSeenCheckpoint: true })
   }
 
-  /** Records that a quorum of the members has no checkpoint. */
+  /** Records that too many members run a version without checkpoints. */
   recordNoCheckpoints(): Promise<void> {
     return this.#save({ hasSeenCheckpoint: false, searchedAtMs: this.#ports.clock.nowMs() })
   }

@@ -13,7 +13,7 @@ export interface ConfirmedFreshness {
 export interface UnconfirmedFreshness {
   readonly state: 'unconfirmed'
   /**
-   * `unsupported` if a quorum of the members has no checkpoint, as with older nodes. `clock` if this device's clock is
+   * `unsupported` if too many members run a version without checkpoints. `clock` if this device's clock is
    * wrong. `outdated` if no node that could be reached has a recent proof.
    */
   readonly cause: 'unsupported' | 'outdated' | 'clock'
@@ -30,6 +30,8 @@ export type Freshness = ConfirmedFreshness | UnconfirmedFreshness
 export interface LookupProof {
   readonly checkpoint: Uint8Array
   readonly nameProof: Uint8Array
+  /** The proof that the checkpoint includes the certificate, if that is of an earlier epoch. */
+  readonly inclusion?: Uint8Array
   /** The proof of the newest order about the name, if there is one. */
   readonly order?: Uint8Array
 }

@@ -2,11 +2,13 @@
  * Creates invite links for friends. If the federation requires invitations, each link has a code, which the node learns
  * only when a friend presents it. See docs/protocol/names.md, "Codes".
  */
+
 import {
   formatInvitationCode,
   hashInvitationSecret,
 } from '../../../proto/invites/invitation-code.js'
 import { formatInvite, withInvitationCode } from '../../../proto/invites/invite.js'
+import { manifestPinOf } from '../../../proto/invites/manifest-pin.js'
 import { invitationSecretBytes } from '../../../proto/limits.js'
 import { newestRecoveryOf } from '../../../proto/members/recovery.js'
 import type { Context } from '../context.js'
@@ -46,6 +48,7 @@ export async function createFriendInviteLinks(
   const ids = {
     federationId: federation.id,
     recoveryId: newestRecoveryOf(federation.chain)?.recovery.id,
+    manifest: manifestPinOf(federation.newest),
   }
   const current = selectInviteAddresses(federation.knownNodes, federation.newest)
   if (!policy.isByInvitation) {

@@ -95,6 +95,15 @@ export class KnownSuspensions {
     await this.#notifyAndSave([name])
   }
 
+  /** Deletes the stored order about a name if it is of a closed epoch, and outranks the one that a checkpoint has. */
+  async forgetIfForged(name: string, proven: NameOrder | undefined): Promise<void> {
+    const known = this.#validOrder(name)
+    if (known === undefined || known.epoch >= this.#federation.chain.length - 1) return
+    if (!supersedes({ ...known, id: hexToBytes(known.id) }, proven)) return
+    this.#orders.delete(name)
+    await this.#notifyAndSave([name])
+  }
+
   /** Deletes the orders that an accepted recovery has invalidated, and notifies the listeners. */
   async forgetInvalid(): Promise<void> {
     const names = [...this.#orders.keys()].filter((name) => !this.#validOrder(name))

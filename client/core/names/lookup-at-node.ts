@@ -7,7 +7,6 @@ import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError, shortAddress } from '../errors.js'
 import type { IntroducedNode } from '../nodes/verified-answers.js'
-import { fetchVerifiedLookup } from './fetch-lookup.js'
 import {
   type FoundName,
   holderOf,
@@ -19,6 +18,7 @@ import { rememberOrderFromNode } from './name-orders.js'
 import { hasPrivateKey } from './own-keys.js'
 import type { Holder } from './quorum-view.js'
 import { assertNotOlder } from './verify-responses.js'
+import { assertVouchedFor, fetchVouchedLookup } from './witnesses.js'
 
 /**
  * Looks up a name at one node, and rejects a response that is older than a certificate that this client has already
@@ -60,6 +60,23 @@ async function replacesEarlierPin(
   return mayReplaceEarlierPin(context, pinned, current, node)
 }
 
+/**
+ * Whether a proven answer shows that a stored certificate was forged with old keys. Every checkpoint has all decisions of
+ * closed epochs. The client may have stored the forgery before it knew that the epoch had ended, or under an older version.
+ * A forger cannot sign for the real owner, so a pin with that key, or with one of ours, always stays.
+ */
+async function isForgedPin(
+  { federation, memory, keys }: Context,
+  { epoch, registration: pinned }: Certificate,
+  proven: Certificate | undefined,
+): Promise<boolean> {
+  const isClosed = epoch >= firstValidEpochOf(federation.chain) && epoch < federation.newest.epoch
+  if (!isClosed || memory.replaceCertificate === undefined) return false
+  const { sequence = -1, ownerKey = new Uint8Array() } = proven?.registration ?? {}
+  if (sequence > pinned.sequence || equalBytes(ownerKey, pinned.ownerKey)) return false
+  return !(await hasPrivateKey(keys, pinned.ownerKey))
+}
+
 async function lookupAtNodeAndStore(
   context: Context,
   introduced: IntroducedNode,
@@ -67,15 +84,18 @@ async function lookupAtNodeAndStore(
   deadline: Deadline,
   options: { readonly withProofs: boolean },
 ): Promise<LookupResult> {
-  const statement = await fetchVerifiedLookup(context, introduced, name, deadline, options)
+  const statement = await fetchVouchedLookup(context, introduced, name, deadline, options)
   const answered = { name, node: introduced.address, quorum: undefined, ...statement.evidence }
   if (statement.kind === 'pending') return { ...answered, status: 'pending', id: statement.id }
   if (statement.kind === 'absence') {
-    await assertNoStoredCertificate(context, name, answered.node)
+    await assertNoStoredCertificate(context, name, answered.node, statement)
     return { ...answered, status: 'absent', absence: statement.absence }
   }
   const { certificate, settled } = statement
-  const formerHolder = await storeNewestCertificate(context, certificate, answered.node)
+  if (statement.isDoubtful)
+    return { ...answered, ...lookupFieldsOf(certificate), formerHolder: undefined, settled }
+  const formerHolder = await storeNewestCertificate(context, certificate, answered.node, statement)
+  if (statement.isProven) await context.suspensions.forgetIfForged(name, statement.order)
   // A fresh proof shows that the order has not been replaced, so no second node is needed.
   if (answered.proof) await context.suspensions.remember([statement.order])
   else
@@ -85,7 +105,7 @@ async function lookupAtNodeAndStore(
       introduced,
       deadline,
       async (other, share) => {
-        const second = await fetchVerifiedLookup(context, other, name, share)
+        const second = await fetchVouchedLookup(context, other, name, share)
         return second.kind === 'certificate' ? second.order : undefined
       },
     )
@@ -115,9 +135,12 @@ async function assertNoStoredCertificate(
   context: Context,
   name: string,
   node: string,
+  { isProven }: { readonly isProven: boolean },
 ): Promise<void> {
   const known = await context.memory.loadCertificate(name)
   if (known === undefined) return
+  if (isProven && (await isForgedPin(context, known, undefined)))
+    return context.memory.replaceCertificate?.(known, undefined)
   await replacesEarlierPin(context, known, undefined, node)
   const message = `The node says that '${name}' is free, but a certificate for it has been verified here before.`
   throw new ClientError('outdated', message, { node })
@@ -128,15 +151,20 @@ interface StoredCertificate {
   readonly formerHolder: Holder | undefined
 }
 
-/** Verifies a node's certificate for a name, checks that it is not older than the stored one, and stores it. */
+/**
+ * Verifies a node's certificate for a name, checks that it is not older than the stored one, and stores it. A pushed one
+ * may come from anybody, so the node is no witness for it.
+ */
 export async function verifyAndStoreCertificate(
   context: Context,
   name: string,
   certificate: Certificate,
   node: string,
   deadline: Deadline,
+  { isPushed = false } = {},
 ): Promise<StoredCertificate> {
   const opened = await context.federation.answers.openCertificate(name, certificate, node, deadline)
+  await assertVouchedFor(context, opened, isPushed ? '' : node, deadline)
   return { certificate: opened, formerHolder: await storeNewestCertificate(context, opened, node) }
 }
 
@@ -150,11 +178,15 @@ export async function storeNewestCertificate(
   context: Context,
   certificate: Verified<Certificate>,
   node: string,
+  { isProven = false } = {},
 ): Promise<Holder | undefined> {
   const { memory, keys, tell } = context
   const { name, ownerKey } = certificate.registration
   const known = await memory.loadCertificate(name)
-  const isReplaced = known && (await replacesEarlierPin(context, known, certificate, node))
+  const isReplaced =
+    known &&
+    ((isProven && (await isForgedPin(context, known, certificate))) ||
+      (await replacesEarlierPin(context, known, certificate, node)))
   if (!isReplaced) assertNotOlder(certificate, known, node)
   const isChanged =
     known !== undefined &&

@@ -33,6 +33,7 @@ interface WaitingLookup {
 export interface LookupExtras {
   readonly withOrders?: boolean | undefined
   readonly withProofs?: boolean | undefined
+  readonly withInclusion?: boolean | undefined
 }
 
 /** The lookups for one node. */
@@ -65,9 +66,13 @@ export class LookupBatcher {
     address: string,
     name: string,
     deadline: Deadline,
-    { withOrders, withProofs }: LookupExtras = {},
+    { withOrders, withProofs, withInclusion }: LookupExtras = {},
   ): Promise<NodeResponse> {
-    const extras = { ...(withOrders && { withOrders }), ...(withProofs && { withProofs }) }
+    const extras = {
+      ...(withOrders && { withOrders }),
+      ...(withProofs && { withProofs }),
+      ...(withInclusion && { withInclusion }),
+    }
     const queue = this.#queueFor(address, extras)
     const { promise, ...settlers } = withSettlers<NodeResponse>()
     // Avoids an unhandled rejection if the caller has stopped waiting.

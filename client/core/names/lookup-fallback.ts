@@ -44,7 +44,7 @@ export async function confirmLookup(
   const { freshness } = context
   const hasFailed = first instanceof ClientError
   const node = (hasFailed ? first.details.node : first.node) ?? ''
-  await searchForCheckpoint(context, node, stepDeadline(context, deadline))
+  await searchForCheckpoint(context, stepDeadline(context, deadline))
   if (!freshness.expectsCheckpoints) {
     if (hasFailed) throw first
     return first

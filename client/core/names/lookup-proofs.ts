@@ -1,4 +1,5 @@
 /** Verifies the checkpoint and the proof in the response to a lookup. See docs/protocol/checkpoints.md, "Clients". */
+
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import {
   type Checkpoint,
@@ -6,8 +7,11 @@ import {
   isFreshCheckpoint,
   verifyCheckpoint,
 } from '../../../proto/checkpoints/checkpoint.js'
-import { type NameAnswer, verifyNameProof } from '../../../proto/checkpoints/name-proof.js'
+import { isCertificateIncluded, isOrderIncluded } from '../../../proto/checkpoints/inclusion.js'
+import { verifyNameProof } from '../../../proto/checkpoints/name-proof.js'
 import type { Manifest } from '../../../proto/members/manifest.js'
+import type { Certificate } from '../../../proto/names/certificate.js'
+import type { OrderRank } from '../../../proto/orders/header.js'
 import type { Verified } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
@@ -63,34 +67,63 @@ export async function openCheckpoint(
   return opened
 }
 
+/** A node's verified answer about a name. */
+interface Answer {
+  readonly name: string
+  readonly certificate?: Certificate
+  readonly order?: OrderRank | undefined
+}
+
+/** An answer's verified proof against a checkpoint of the newest epoch, which may be of any age. */
+export interface CheckedProof {
+  readonly checkpoint: Verified<Checkpoint>
+  readonly proof: LookupProof
+}
+
 /**
- * Verifies a node's proof that its answer is complete, and labels the answer. Only this device's clock decides whether
- * the checkpoint is fresh.
+ * Verifies a node's proof that its answer is complete, and that the checkpoint includes what closed epochs have signed.
  * @param bytes The proofs in the response. A node that cannot prove its answer sends none, which is not a lie.
- * @throws ClientError `misbehaviour` if the proof fails
+ * @returns Undefined if a proof is missing.
+ * @throws ClientError `misbehaviour` if a proof fails
  */
-export function evidenceOf(
-  { federation, freshness, clock }: Context,
+export function checkProof(
+  { federation }: Context,
   opened: OpenedCheckpoint | undefined,
-  bytes: { readonly proof?: Uint8Array | undefined; readonly order?: Uint8Array | undefined },
-  answer: Omit<NameAnswer, 'federationId'>,
+  bytes: { readonly [Part in 'proof' | 'order' | 'inclusion']?: Uint8Array | undefined },
+  { name, certificate, order }: Answer,
   node: string,
-): Evidence {
-  const { proof: nameProof, order } = bytes
-  const unconfirmed = freshness.unconfirmed()
+): CheckedProof | undefined {
+  const { proof: nameProof, inclusion } = bytes
   // The rest of the response may have revealed a later epoch.
-  if (!nameProof || opened?.checkpoint.epoch !== federation.newest.epoch)
-    return { freshness: unconfirmed }
+  if (!nameProof || opened?.checkpoint.epoch !== federation.newest.epoch) return undefined
   const { checkpoint } = opened
-  blameNodeOnFailure(node, 'proof', () =>
-    verifyNameProof(nameProof, checkpoint, { ...answer, federationId: federation.id }),
-  )
+  const isIncluded = blameNodeOnFailure(node, 'proof', () => {
+    const sequence = certificate?.registration.sequence
+    const rank = verifyNameProof(nameProof, checkpoint, {
+      federationId: federation.id,
+      name,
+      sequence,
+      order,
+    })
+    if (certificate && !isCertificateIncluded(certificate, checkpoint, inclusion)) return false
+    return order === undefined || isOrderIncluded(order, checkpoint, rank)
+  })
+  if (!isIncluded) return undefined
+  const optional = { ...(bytes.order && { order: bytes.order }), ...(inclusion && { inclusion }) }
+  return { checkpoint, proof: { checkpoint: opened.bytes, nameProof, ...optional } }
+}
+
+/** Labels an answer. Only this device's clock decides whether the checkpoint is fresh. */
+export function evidenceOf({ freshness, clock }: Context, checked?: CheckedProof): Evidence {
+  const unconfirmed = freshness.unconfirmed()
+  if (checked === undefined) return { freshness: unconfirmed }
+  const { checkpoint, proof } = checked
   const { timeMs } = checkpoint
   const nowMs = clock.nowMs()
   if (isFreshCheckpoint(checkpoint, nowMs)) {
     return {
       freshness: { state: 'confirmed', by: 'checkpoint', atMs: timeMs },
-      proof: { checkpoint: opened.bytes, nameProof, ...(order && { order }) },
+      proof,
     }
   }
   if (timeMs < nowMs) return { freshness: { ...unconfirmed, sinceMs: timeMs } }

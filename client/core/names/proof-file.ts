@@ -18,5 +18,6 @@ export function formatProofFile(chain: ManifestChain, result: LookupResult): str
     order: proof.order,
     checkpoint: proof.checkpoint,
     nameProof: proof.nameProof,
+    inclusion: proof.inclusion,
   })
 }

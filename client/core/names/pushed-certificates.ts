@@ -45,7 +45,8 @@ async function handlePushedCertificate(
       signatures,
       'unknown',
     )
-    if (verified === undefined) return
+    // The keys of a closed epoch may be stolen. A lookup finds such a certificate if it is genuine.
+    if (verified?.epoch !== federation.newest.epoch) return
     tell({ kind: 'decided', certificate: verified })
     const draft = await memory.loadDraft(name)
     const known = await memory.loadCertificate(name)

@@ -24,7 +24,7 @@ import { ClientError } from '../errors.js'
 import { quorumSilentRoundsMax } from '../limits.js'
 import { discoverMemberAddresses, learnPresencesFromNode } from '../nodes/discover-members.js'
 import { askUntilEnough } from './ask-until-enough.js'
-import { fetchVerifiedLookup, type NodeLookupResponse } from './fetch-lookup.js'
+import type { NodeLookupResponse } from './fetch-lookup.js'
 import { storeNewestCertificate } from './lookup-at-node.js'
 import { holderOf, type LookupResult, lookupFieldsOf } from './lookup-result.js'
 import {
@@ -36,6 +36,7 @@ import {
   type QuorumView,
 } from './quorum-view.js'
 import { assertNotOlder } from './verify-responses.js'
+import { fetchVouchedLookup } from './witnesses.js'
 
 /** The pauses between rounds of requests. They give members time to finish a decision or to catch up. */
 const retryPausesMs = [500, 1_500, 3_000]
@@ -150,7 +151,7 @@ async function lookUpNameAtMember(
   try {
     const nodeDeadline = federation.deadlineShareForNode(deadline)
     return await federation.withMemberNode(member, nodeDeadline, async (node) => {
-      const statement = await fetchVerifiedLookup(context, node, name, nodeDeadline)
+      const statement = await fetchVouchedLookup(context, node, name, nodeDeadline)
       return { said: classifyResponse(statement), node: node.address, statement }
     })
   } catch (error) {

@@ -245,6 +245,7 @@ async function verifyAndStorePushedCertificate(
       certificate,
       address,
       deadline,
+      { isPushed: true },
     )
     return seen.certificate
   } catch (error) {

@@ -112,6 +112,7 @@ export class Federation {
     this.answers = new VerifiedAnswers(
       {
         federationId: invite.federationId,
+        invite,
         memory,
         signatures,
         clock,

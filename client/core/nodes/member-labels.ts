@@ -1,10 +1,14 @@
 /** Fetches the labels and contacts that a quorum of operators has given to the members. See docs/protocol/orders.md. */
-import { bytesToHex, compareBytes } from '../../../proto/basics/bytes.js'
+
+import { bytesToHex, compareBytes, equalBytes } from '../../../proto/basics/bytes.js'
+import { faultsTolerated } from '../../../proto/decisions/quorum.js'
 import { RefusedError } from '../../../proto/errors.js'
 import type { LabelEntry } from '../../../proto/orders/entry.js'
-import { openMemberLabel } from '../../../proto/orders/proof.js'
+import { type OrderedEntry, openMemberLabel } from '../../../proto/orders/proof.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError, misbehaviour } from '../errors.js'
+import { rethrowUnlessNextNodeHelps } from '../requests/failures.js'
+import { discoverMemberAddresses } from './discover-members.js'
 import type { Federation } from './federation.js'
 
 /** The label of a member. Two members can have the same label, so show it beside the prefix of `nodeKey`. */
@@ -25,6 +29,41 @@ export async function fetchMemberLabels(
   federation: Federation,
   deadline: Deadline,
 ): Promise<MemberLabel[]> {
+  const labels = await fetchFromAnyNode(federation, deadline)
+  const { epoch, members } = federation.newest
+  // The keys of a closed epoch may be stolen, and checkpoints do not cover labels. So f + 1 members must have those.
+  const hasOld = labels.some((one) => one.epoch < epoch)
+  const witnessed = hasOld ? await fetchFromAllMembers(federation, deadline) : []
+  const isWitnessed = ({ id, nodeKey }: OrderedLabel) =>
+    witnessed.filter((one) => equalBytes(one.id, id) && equalBytes(one.nodeKey, nodeKey)).length >
+    faultsTolerated(members.length)
+  return labels
+    .filter((one) => one.epoch === epoch || isWitnessed(one))
+    .map(({ nodeKey, label, contact }) => ({ nodeKey, label, contact }))
+}
+
+type OrderedLabel = OrderedEntry<LabelEntry>
+
+async function fetchFromAllMembers(
+  federation: Federation,
+  deadline: Deadline,
+): Promise<OrderedLabel[]> {
+  if (federation.membersWithoutAddress.length > 0)
+    await discoverMemberAddresses(federation, deadline)
+  const answers = federation.newest.members.map((member) =>
+    federation
+      .withMemberNode(member, federation.quickRequestDeadline(deadline), async (node, share) =>
+        node.supportsOrders ? fetchAllPages(federation, node.address, share) : [],
+      )
+      .catch(rethrowUnlessNextNodeHelps),
+  )
+  return (await Promise.all(answers)).flatMap((one) => (one instanceof ClientError ? [] : one))
+}
+
+async function fetchFromAnyNode(
+  federation: Federation,
+  deadline: Deadline,
+): Promise<OrderedLabel[]> {
   let hasOlderNode = false
   try {
     return await federation.withNodeFailover(deadline, async (node, share) => {
@@ -42,18 +81,19 @@ async function fetchAllPages(
   federation: Federation,
   node: string,
   deadline: Deadline,
-): Promise<MemberLabel[]> {
-  const found = new Map<string, MemberLabel>()
+): Promise<OrderedLabel[]> {
+  const found = new Map<string, OrderedLabel>()
   let after: Uint8Array | undefined
   for (let more = true; more; ) {
     const { body } = await federation.ask(node, { kind: 'labels', after }, deadline)
     for (const proof of body.labels) {
-      const { nodeKey, label, contact } = await verifyLabel(federation, proof, node, deadline)
+      const entry = await verifyLabel(federation, proof, node, deadline)
+      const { nodeKey, label } = entry
       // Each page must advance, or a node could keep this client asking.
       if (after !== undefined && compareBytes(nodeKey, after) <= 0)
         throw misbehaviour(node, 'answer', 'its labels are not sorted.')
       after = nodeKey
-      if (label !== '') found.set(bytesToHex(nodeKey), { nodeKey, label, contact })
+      if (label !== '') found.set(bytesToHex(nodeKey), entry)
     }
     more = body.more && body.labels.length > 0
   }
@@ -66,7 +106,7 @@ async function verifyLabel(
   proof: Uint8Array,
   node: string,
   deadline: Deadline,
-): Promise<LabelEntry> {
+): Promise<OrderedLabel> {
   for (let isFirst = true; ; isFirst = false) {
     try {
       return openMemberLabel(proof, federation.chain, federation.signatures)

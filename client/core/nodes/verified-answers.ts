@@ -4,6 +4,7 @@
  */
 
 import { RefusedError } from '../../../proto/errors.js'
+import type { FederationInvite } from '../../../proto/invites/invite.js'
 import {
   firstValidEpochOf,
   type Manifest,
@@ -18,6 +19,7 @@ import {
   checkpointsVersion,
   contactTokensVersion,
   helloVersions,
+  inclusionVersion,
   keySharesVersion,
   ordersVersion,
   pollVersion,
@@ -50,6 +52,7 @@ import {
 import type { Clock, Memory } from '../ports.js'
 import type { PrefetchedChallenges } from '../requests/challenges.js'
 import type { SharedWork } from '../requests/shared-work.js'
+import { assertInvitedManifest } from './invited-manifest.js'
 import type { KnownNodes } from './known-nodes.js'
 import type { NodeClocks } from './node-clocks.js'
 
@@ -77,6 +80,8 @@ export interface IntroducedNode {
   readonly supportsOrders: boolean
   /** Whether a lookup can ask the node for a checkpoint and for proofs. */
   readonly supportsCheckpoints: boolean
+  /** Whether the node can prove that its checkpoint includes a certificate. */
+  readonly supportsInclusion: boolean
   /** The name that this node announces for reports of abuse. One node's word is not enough: see report-recipient.ts. */
   readonly reportsTo?: string | undefined
 }
@@ -105,6 +110,7 @@ export interface NodeKnowledge {
 
 export interface VerifiedAnswersDeps {
   readonly federationId: Uint8Array
+  readonly invite: FederationInvite
   readonly memory: Memory
   readonly signatures: SignatureVerifier
   readonly clock: Clock
@@ -223,6 +229,7 @@ export class VerifiedAnswers {
       if (!divergent) {
         if (body.more && chain.length > before) continue
         if (body.more) throw misbehaviour(address, 'manifest', 'it promises more and gives none.')
+        assertInvitedManifest(this.#deps.invite, this.#knowledge.chain, chain, address)
         this.#knowledge.recovery.divergent.delete(address)
       }
       const presence =
@@ -315,6 +322,7 @@ export class VerifiedAnswers {
       acceptsTokensInLogin: version >= quickLoginVersion,
       supportsOrders: version >= ordersVersion,
       supportsCheckpoints: version >= checkpointsVersion,
+      supportsInclusion: version >= inclusionVersion,
       reportsTo,
     }
     this.#knowledge.nodes.markResponsive(address)

@@ -1,5 +1,7 @@
 /** Builds the invite that a user passes on, from what the home knows about the federation today. */
+
 import { formatInvite, parseInvite } from '../../../proto/invites/invite.js'
+import { manifestPinOf } from '../../../proto/invites/manifest-pin.js'
 import { newestRecoveryOf } from '../../../proto/members/recovery.js'
 import { contextOf } from '../../core/client-context.js'
 import type { Client } from '../../core/connect.js'
@@ -23,6 +25,7 @@ export async function currentInviteOf(
     return formatInvite({
       federationId,
       recoveryId,
+      manifest: manifestPinOf(newest),
       addresses: selectInviteAddresses(knownNodes, newest),
     })
   }
@@ -34,5 +37,10 @@ export async function currentInviteOf(
   const ports = { clock: systemClock, random: systemRandom }
   const nodes = await KnownNodes.load(storage.memory, addresses, ports)
   const recoveryId = newestRecoveryOf(chain)?.recovery.id
-  return formatInvite({ federationId, recoveryId, addresses: selectInviteAddresses(nodes, newest) })
+  return formatInvite({
+    federationId,
+    recoveryId,
+    manifest: manifestPinOf(newest),
+    addresses: selectInviteAddresses(nodes, newest),
+  })
 }

@@ -16,6 +16,7 @@ import {
   withWrongSignature,
 } from './builders.js'
 import { certificateRows } from './certificates.js'
+import { inclusionRows } from './inclusions.js'
 import { manifestRows } from './manifests.js'
 import { orderRows } from './orders.js'
 import { recoveryRows } from './recoveries.js'
@@ -87,6 +88,8 @@ function caseOf([why, file, result, expected]: Row): ProofFileCase {
 /** All proof files of test/vectors/checkpoints.json. */
 export const proofVectorCases: readonly ProofVectorCase[] = [
   ...proofFileCases,
-  ...[certificateRows, manifestRows, recoveryRows, orderRows, checkpointRows].flat().map(caseOf),
+  ...[certificateRows, manifestRows, recoveryRows, orderRows, checkpointRows, inclusionRows]
+    .flat()
+    .map(caseOf),
   ...jsonRows.map(([why, json, result]) => ({ ...caseOf([why, absence, result]), json })),
 ]

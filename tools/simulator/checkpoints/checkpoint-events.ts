@@ -1,14 +1,9 @@
 /** Schedules what a scenario plans: the changes of names and members, the lies, and the faults. */
 import { validateClaim } from '../../../cluster/slots/signature-checks.js'
-import {
-  decodeManifest,
-  encodeManifest,
-  signManifestApproval,
-} from '../../../proto/members/manifest.js'
 import { signRegistration } from '../../../proto/names/registration.js'
-import { keyOfNode, nameOfNode, worldStartMs } from '../node-identity.js'
+import { nextManifestOf } from '../genesis.js'
+import { worldStartMs } from '../node-identity.js'
 import { fakeP256Signer, simulatedSignatures } from '../signatures.js'
-import { votingSigner } from '../voting-keys.js'
 import { activeMs, type NameChange } from './checkpoint-scenario.js'
 import type { CheckpointWorld } from './checkpoint-world.js'
 
@@ -90,23 +85,14 @@ function changeName(world: CheckpointWorld, { name, hiddenFrom }: NameChange): v
 }
 
 function changeEpoch(world: CheckpointWorld): void {
-  const { scenario, chain, nodes, time, random, federationId } = world
-  const { id: previous, policy, quorum } = chain[0].manifest
-  const members = Array.from({ length: scenario.members }, (_, founder) => {
-    const index = founder === scenario.epochChange?.leaving ? scenario.members : founder
-    nodes.find((node) => node.index === index)?.keys.announce(1)
-    const votingKey = votingSigner(nameOfNode(index), 1).publicKey
-    return { nodeKey: keyOfNode(index).publicKey, votingKey, multiaddrs: [] }
-  })
-  const bytes = encodeManifest({ federationId, epoch: 1, previous, members, policy })
-  const approvals = Array.from({ length: quorum }, (_, member) =>
-    signManifestApproval(federationId, bytes, member, keyOfNode(member)),
+  const { scenario, chain, nodes, time, random } = world
+  const founders = Array.from({ length: scenario.members }, (_, i) => i)
+  const members = founders.map((one) =>
+    one === scenario.epochChange?.leaving ? scenario.members : one,
   )
-  const claim = validateClaim(
-    { kind: 'manifest', manifest: decodeManifest(bytes), approvals },
-    undefined,
-    { chain, signatures: simulatedSignatures },
-  )
+  for (const node of nodes) if (members.includes(node.index)) node.keys.announce(1)
+  const next = nextManifestOf(chain[0].manifest, founders, members)
+  const claim = validateClaim(next, undefined, { chain, signatures: simulatedSignatures })
   const submitUntilDecided = () => {
     if (nodes.some(({ disk }) => disk.durable.manifests.length > 1)) return
     random.pick(nodes).driver?.submit(claim, () => undefined)

@@ -86,6 +86,11 @@ export function driverWithFault(
     get chain() {
       return fault === 'signs-closed' ? ([driver.chain[0]] as const) : driver.chain
     },
+    get mayDiscard() {
+      return driver.mayDiscard
+    },
+    receive: (from, message) => driver.receive(from, message),
+    onOwnCheckpoint: (checkpoint) => driver.onOwnCheckpoint(checkpoint),
     signingState() {
       const state = driver.signingState()
       const epoch = driver.chain.length - 1

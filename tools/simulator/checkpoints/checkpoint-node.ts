@@ -8,13 +8,12 @@ import type { CheckpointSettings } from '../../../cluster/checkpoints/settings.j
 import { createDriver } from '../../../cluster/driver.js'
 import type { PeerMessage } from '../../../cluster/messages.js'
 import type { Driver, NodeId, Overlay, Timers, TurnWrites } from '../../../cluster/ports.js'
-import { rangeSetOf } from '../../../cluster/rules/range-set.js'
 import type { Hex } from '../../../cluster/rules/slot.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { hashBytes } from '../../../proto/limits.js'
 import type { ManifestChain } from '../../../proto/members/manifest.js'
 import type { Order } from '../../../proto/orders/order.js'
-import { createDisk, type SimulatedDisk } from '../disk.js'
+import { createDisk, type SimulatedDisk, snapshotOf } from '../disk.js'
 import { memberIndex } from '../disk-image.js'
 import { keyOfNode, nameOfNode, worldStartMs } from '../node-identity.js'
 import type { RandomStream } from '../random-streams.js'
@@ -174,26 +173,14 @@ export class CheckpointNode implements NodeWithFault {
   #checkpointStore(): CheckpointStore {
     const { ledger, options } = this.#world
     return {
-      rangeSet: () => {
-        const ranges = this.disk.rangeSet()
-        return { ...ranges, count: ranges.count + ledger.oldSlots.length }
-      },
+      rangeSet: () => ledger.setOf(this.disk.certifiedSlots()),
       certifiedIdOfSlot: (slot) =>
         this.disk.certifiedIdOfSlot(slot) ??
         // An invented pair has its slot as its id.
         (options.planted === 'signs-invented-slots' && !ledger.isClaimed(bytesToHex(slot))
           ? slot
           : undefined),
-      snapshot: () => {
-        const set = ledger.setOf(this.disk.certifiedSlots())
-        const [summary, pairs] = [set.summary(''), set.pairs('')]
-        return {
-          bits: 0,
-          summaryOf: () => summary,
-          pairsOf: () => pairs,
-          summarise: (some) => rangeSetOf(some).summary(''),
-        }
-      },
+      snapshot: () => snapshotOf(ledger.setOf(this.disk.certifiedSlots())),
     }
   }
 

@@ -103,7 +103,8 @@ export function makeCheckpointScenario(seed: number, givenMembers?: number): Che
     })),
     lossRate: random.pick([0, 0, 0.05, 0.2]),
     gathersVotes: random.happens(0.5),
-    isLarge: random.happens(0.04),
+    // The additional slots have no certificates, which a node would ask for after a change of epoch.
+    isLarge: random.happens(0.04) && epochChange === undefined,
     clocks: makeClocks(random, members + 1),
     changes: [change(), ...some(1, change)],
     crashes: some(2, () => ({ ...period(6_000), node: random.pick(nodes) })),

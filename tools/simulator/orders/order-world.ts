@@ -1,5 +1,6 @@
 /** Runs the production services for orders on nodes with skewed clocks, over a network that loses and reorders. */
 import type { PeerMessage } from '../../../cluster/messages.js'
+import { nodeIdsOf } from '../../../cluster/orders/closed-epoch-orders.js'
 import type { OrderStore } from '../../../cluster/orders/order-book.js'
 import {
   createOrderService,
@@ -63,7 +64,7 @@ export class OrderWorld {
   readonly stored = new Map<string, Order>()
   /** The honest operators who have approved each order, by its id. */
   readonly approvers = new Map<string, Set<number>>()
-  /** The ids of the forged orders that a member has sent. Nodes cannot tell them from real ones. */
+  /** The ids of the forged orders that a member has sent during the handover. Nodes cannot tell them from real ones. */
   readonly forgedByMember = new Set<string>()
   /** The first broken promise. */
   broken: { readonly promise: string; readonly sentence: string } | undefined
@@ -108,6 +109,13 @@ export class OrderWorld {
       reconcileMs,
       planted,
       chain: () => node.chain,
+      // These worlds have no checkpoints, so the handover never ends. The worlds of old keys have them.
+      driver: {
+        announcedCheckpoint: undefined,
+        seal: undefined,
+        acceptsInHandover: (_, from) =>
+          node.chain.some(({ manifest }) => nodeIdsOf(manifest).includes(from)),
+      },
       signatures: planted === 'orders-by-node-keys' ? this.#alsoNodeKeys() : simulatedSignatures,
       nodeKey: keyOfNode(index),
       keys: { signer: (epoch) => votingSigner(nameOfNode(index), epoch) },
@@ -151,6 +159,7 @@ export class OrderWorld {
       driver: undefined,
       store: {
         orders: () => [...orders.values()],
+        deleteOrder: (id) => orders.delete(bytesToHex(id)),
         notices: () => notices,
         replaceNotices(encoded) {
           notices = encoded
