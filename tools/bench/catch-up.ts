@@ -2,10 +2,13 @@
  * Benchmarks how fast a member that was offline catches up, and how many bytes it receives for that. Each of the four
  * members is a separate process.
  */
+
 import { copyFileSync } from 'node:fs'
+import { defaultCheckpointSettings } from '../../cluster/checkpoints/settings.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { createProcessCluster, type MemberProcess, pollUntil } from './cluster-processes.js'
 import { createResultRow, type Row } from './measure.js'
+import { beginNextEpoch } from './next-epoch.js'
 import { createSignedNames } from './signed-names.js'
 
 const totalNames = 100_000
@@ -46,6 +49,15 @@ export async function benchCatchUp(): Promise<Row[]> {
     const some = await measureCatchUp()
     copyFileSync(empty, lateStore)
     const everything = await measureCatchUp()
+    for (const member of present.splice(0)) await member.stop()
+    copyFileSync(empty, lateStore)
+    await beginNextEpoch(cluster)
+    for (let i = 0; i < lateMember; i++) present.push(await cluster.start(i))
+    for (const member of present)
+      await member.ask('checkpoints', { settings: defaultCheckpointSettings })
+    for (const member of present)
+      await pollUntil(async () => (await member.ask('status', {})).hasCheckpoint)
+    const closed = await measureCatchUp()
     const missing = (count: number) => ({
       beside: { what: 'bytes of what is missing', value: count * names.certificateBytes },
     })
@@ -74,6 +86,14 @@ export async function benchCatchUp(): Promise<Row[]> {
         '  CPU of that member, on all threads, for one of them',
         everything.cpuUs,
         'us',
+      ),
+      createResultRow(
+        '100,000 names of a closed epoch: verified and stored after',
+        closed.seconds,
+        's',
+        {
+          beside: { what: 's in the current epoch', value: everything.seconds },
+        },
       ),
     ]
   } finally {

@@ -42,7 +42,10 @@ export interface MemberRequests {
     answer: { perSecond: number; latenciesMs: number[]; outcomes: Record<string, number> }
   }
   /** Returns the numbers of certificates and peers. It must be cheap, because it is polled during measurements. */
-  status: { ask: Record<string, never>; answer: { certificates: number; peers: number } }
+  status: {
+    ask: Record<string, never>
+    answer: { certificates: number; peers: number; hasCheckpoint: boolean }
+  }
   /** Returns the root hash of all names, in hex. */
   root: { ask: Record<string, never>; answer: string }
   /**
@@ -91,10 +94,13 @@ const overlay = await openOverlay({
   known: () => members.filter((one) => bytesToHex(one.nodeKey) !== bytesToHex(nodeKey)),
   isMember: (node) => members.some((one) => bytesToHex(one.nodeKey) === node),
   receive: (from, message) =>
-    isAboutCheckpoints(message)
-      ? checkpoints?.receive(from, message)
+    checkpoints && isAboutCheckpoints(message)
+      ? checkpoints.receive(from, message)
       : driver.receive(from, message),
-  connected: (peer) => driver.connected(peer),
+  connected(peer) {
+    driver.connected(peer)
+    checkpoints?.connected(peer)
+  },
   log: { debug() {}, info() {}, warn() {} },
 })
 late.attachOpenedOverlay(overlay)
@@ -139,6 +145,7 @@ const handlers: {
   status: () => ({
     certificates: store.counts().certificates,
     peers: overlay.peers().length,
+    hasCheckpoint: checkpoints?.newest !== undefined,
   }),
   root() {
     store.advanceNamesRoot(Number.POSITIVE_INFINITY)

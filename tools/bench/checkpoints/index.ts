@@ -11,6 +11,7 @@ import { measureSets } from './sets.js'
 const parts = {
   members: measureMembers,
   'small-store': () => measureStore({ names: 10_000, ratioMin: 0.8 }),
+  'closed-epoch': () => measureStore({ names: 10_000, ratioMin: 0.5, isClosed: true }),
   'large-store': () => measureStore({ names: 1_000_000, ratioMin: 0.5 }, measureSets),
 } as const
 

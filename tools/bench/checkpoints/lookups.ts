@@ -2,8 +2,11 @@
  * Measures lookups with and without proofs through the mixnet, at one node of a federation of four. The node and the
  * clients are the real ones. Two further members only vote and sign checkpoints, and the fourth is off.
  */
+
 import { join } from 'node:path'
 import { type Client, connect } from '../../../client/core/connect.js'
+import type { Memory } from '../../../client/core/ports.js'
+import { createInMemoryStore } from '../../../client/core/store-in-memory.js'
 import { openNymWasmTransport } from '../../../client/mixnet/nym-wasm-transport.js'
 import { defaultCheckpointSettings } from '../../../cluster/checkpoints/settings.js'
 import { nodeSignatures } from '../../../node/keys/signatures.js'
@@ -18,6 +21,7 @@ import { withSend } from '../../start/node-client.js'
 import { type ClusterProcesses, pollUntil } from '../cluster-processes.js'
 import { createResultRow, type Row, runAndTimeConcurrentJobs } from '../measure.js'
 import { startMixnetProcess } from '../mixnet-process.js'
+import { beginNextEpoch } from '../next-epoch.js'
 
 /** Real names that are added to the synthetic ones, whose certificates no client would accept. */
 const realNames = 128
@@ -47,6 +51,8 @@ export interface LookupTargets {
   /** The number of names in the members' stores. */
   readonly names: number
   readonly ratioMin: number
+  /** Whether the names are from a closed epoch, so that an answer also proves their inclusion. */
+  readonly isClosed?: boolean
 }
 
 export async function measureLookups(
@@ -55,20 +61,31 @@ export async function measureLookups(
 ): Promise<Row[]> {
   const closers: (() => Promise<void> | void)[] = []
   try {
+    await registerRealNames(cluster)
+    if (targets.isClosed) await beginNextEpoch(cluster)
     const { apiUrl, invite } = await startFederation(cluster, closers)
     const sides: Record<Kind, Side> = {
       with: { kind: 'with', clients: [], requests: 0, packets: [] },
       without: { kind: 'without', clients: [], requests: 0, packets: [] },
     }
+    // Only one member is on the mixnet, so a client without proofs would find no witnesses for a name of a closed epoch.
+    // It uses the certificates that the others have stored.
+    const { loadCertificate, saveCertificate } = createInMemoryStore()
     for (const side of Object.values(sides)) {
       for (let i = 0; i < clientsOfEachKind; i++) {
-        const client = await openClient(invite, apiUrl, side)
+        const client = await openClient(invite, apiUrl, side, {
+          ...createInMemoryStore(),
+          loadCertificate,
+          saveCertificate,
+        })
         closers.push(() => client.close())
         side.clients.push(client)
       }
     }
     await pollUntil(
-      async () => (await sides.with.clients[0]?.lookup('single-0'))?.proof !== undefined,
+      async () =>
+        (await sides.with.clients[0]?.lookup('single-0').catch(() => undefined))?.proof !==
+        undefined,
     )
     const rows: Row[] = []
     for (const group of nameGroups) rows.push(...(await measureGroup(sides, group, targets)))
@@ -81,7 +98,7 @@ export async function measureLookups(
 async function measureGroup(
   sides: Record<Kind, Side>,
   group: (typeof nameGroups)[number],
-  { names, ratioMin }: LookupTargets,
+  { names, ratioMin, isClosed }: LookupTargets,
 ): Promise<Row[]> {
   const { prefix } = group
   for (const side of Object.values(sides)) await lookUp(side, prefix, realNames, concurrency)
@@ -91,7 +108,7 @@ async function measureGroup(
   for (const kind of rounds)
     seconds[kind] += (await lookUp(sides[kind], prefix, lookupsPerRound, concurrency)).seconds
   const count = (lookupsPerRound * rounds.length) / 2
-  const what = `Proven lookups of names ${group.what}, among ${names.toLocaleString('en-US')}`
+  const what = `Proven lookups of names ${group.what}${isClosed ? ' in a closed epoch' : ''}, among ${names.toLocaleString('en-US')}`
   const compared = (figure: keyof typeof alone) => ({
     beside: { what: 'without checkpoints', value: aloneWithout[figure] },
   })
@@ -113,7 +130,16 @@ async function measureGroup(
   ]
 }
 
-/** Starts the mixnet and three members, and registers the real names. */
+async function registerRealNames(cluster: ClusterProcesses): Promise<void> {
+  const members = await Promise.all([cluster.start(0), cluster.start(1), cluster.start(2)])
+  for (const { prefix, width } of nameGroups) {
+    await members[0].ask('prepare', { prefix, count: realNames, owners: 1 })
+    await members[0].ask('submit', { prefix, count: realNames, from: 0, width })
+  }
+  for (const member of members) await member.stop()
+}
+
+/** Starts the mixnet and three members. */
 async function startFederation(cluster: ClusterProcesses, closers: (() => Promise<void> | void)[]) {
   const [[dataDirectory = ''], [listen = '']] = [cluster.directories, cluster.addresses]
   const mixnet = await startMixnetProcess('--mean-delay-ms', '0')
@@ -127,17 +153,14 @@ async function startFederation(cluster: ClusterProcesses, closers: (() => Promis
   const logFile = join(dataDirectory, '..', 'node.log')
   const node = await startLocalNode({ dataDirectory, apiUrl, logFile, args: ['--listen', listen] })
   closers.push(() => node.child.stop())
-  for (const { prefix, width } of nameGroups) {
-    await others[0].ask('prepare', { prefix, count: realNames, owners: 1 })
-    await others[0].ask('submit', { prefix, count: realNames, from: 0, width })
-  }
   return { apiUrl, invite: node.invite }
 }
 
 /** A client without checkpoints does not offer their version in its Hello, and so treats the node as an older one. */
-function openClient(invite: string, apiUrl: string, side: Side): Promise<Client> {
+function openClient(invite: string, apiUrl: string, side: Side, memory: Memory): Promise<Client> {
   return connect({
     invite,
+    memory,
     signatures: nodeSignatures,
     async openCarrier(events) {
       const carrier = await openNymWasmTransport(
