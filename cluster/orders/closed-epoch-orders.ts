@@ -17,13 +17,13 @@ import { type Order, verifyOrder } from '../../proto/orders/order.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { FrozenSet } from '../checkpoints/frozen-set.js'
 import type { Driver, DriverDeps, NodeId } from '../ports.js'
-import type { OrderBook } from './order-book.js'
+import { estimatedBytesOf, type OrderBook } from './order-book.js'
 import type { OrderFault } from './planted-faults.js'
 
 /** A book of this size takes no more orders on one member's word, so that a holder of old keys cannot fill the disk. */
 const handoverBytesMax = 16 * 1_048_576
-/** The number of orders that are remembered as sent by one member. That is more than it serves in one interval. */
-const sentOrdersMax = 8_192
+/** The size of the orders that are remembered as sent by one member. That is more than it serves in one interval. */
+const sentBytesMax = 4 * 1_048_576
 
 export interface ClosedEpochOrdersDeps extends Pick<DriverDeps, 'onForgery'> {
   readonly book: OrderBook
@@ -35,8 +35,8 @@ export interface ClosedEpochOrdersDeps extends Pick<DriverDeps, 'onForgery'> {
 
 export class ClosedEpochOrders {
   readonly #deps: ClosedEpochOrdersDeps
-  /** The ids of the orders that each recent member has sent. */
-  readonly #sentBy = new Map<NodeId, Set<string>>()
+  /** The unknown orders that each recent member has sent, by id. */
+  readonly #sentBy = new Map<NodeId, { readonly orders: Map<string, Order>; bytes: number }>()
   /** The newest epoch with a checkpoint that had exactly this node's orders about names. */
   #confirmedEpoch = 0
   #compared: Checkpoint | undefined
@@ -50,6 +50,9 @@ export class ClosedEpochOrders {
     const { book, chain, driver, signatures, planted } = this.#deps
     const current = this.#current
     if (order.epoch >= current.epoch || planted === 'old-orders-from-strangers') return true
+    const closed = chain().at(-2)?.manifest ?? current
+    if ([current, closed].some((manifest) => nodeIdsOf(manifest).includes(from)))
+      this.#recordSender(order, from)
     if ((driver.announcedCheckpoint ?? driver.seal) !== this.#compared) this.compareWithCheckpoint()
     if (
       order.epoch < this.#confirmedEpoch &&
@@ -59,10 +62,7 @@ export class ClosedEpochOrders {
       if (!catchRefusal(() => verifyOrder(order, chain(), signatures))) this.#report(order, from)
       return false
     }
-    const closed = chain().at(-2)?.manifest ?? current
     const id = bytesToHex(order.id)
-    if ([current, closed].some((manifest) => nodeIdsOf(manifest).includes(from)))
-      this.#recordSender(id, from)
     // Only members that have just signed something are witnesses. One that has been away may have been misled.
     const hasWitnesses = (
       manifest: Manifest,
@@ -72,7 +72,7 @@ export class ClosedEpochOrders {
         manifest,
         (node, index) =>
           signers.some(({ member }) => member === index) &&
-          this.#sentBy.get(node)?.has(id) === true,
+          this.#sentBy.get(node)?.orders.has(id) === true,
       )
     if (hasWitnesses(current, driver.announcedCheckpoint?.signatures)) return true
     if (!driver.acceptsInHandover(closed.epoch, from)) return false
@@ -92,11 +92,23 @@ export class ClosedEpochOrders {
     }
     if (announcedCheckpoint) confirm(announcedCheckpoint, book.orders)
     // After a restart or a change of epoch, this node may know only the stored checkpoint.
-    if (seal)
-      confirm(
-        seal,
-        book.orders.filter((one) => one.epoch < seal.epoch || one.issuedAtMs <= seal.timeMs),
-      )
+    if (seal) confirm(seal, issuedBy(seal, book.orders))
+  }
+
+  /** Returns the refused orders of a member that the checkpoint has, if it matches this node's orders only with them. */
+  provenOrdersOf(member: NodeId): Order[] {
+    const { book, driver } = this.#deps
+    const checkpoint = driver.announcedCheckpoint ?? driver.seal
+    const refused = [...(this.#sentBy.get(member)?.orders.values() ?? [])].filter(
+      ({ id }) => !book.has(id),
+    )
+    if (checkpoint === undefined || refused.length === 0) return []
+    const all = [...book.orders, ...refused]
+    const proven = [all, issuedBy(checkpoint, all)].find((some) =>
+      equalBytes(ordersRootOf(some), checkpoint.ordersRoot),
+    )
+    const applied = new Set(appliedOrdersOf(proven ?? []).values())
+    return refused.filter((order) => applied.has(order))
   }
 
   /**
@@ -129,10 +141,13 @@ export class ClosedEpochOrders {
     return namesOf(order).some((name) => supersedes(order, this.#deps.book.appliedTo(name)?.order))
   }
 
-  #recordSender(id: string, member: NodeId): void {
-    const sent = this.#sentBy.get(member) ?? new Set()
-    if (sent.size >= sentOrdersMax) sent.clear()
-    this.#sentBy.set(member, sent.add(id))
+  #recordSender(order: Order, member: NodeId): void {
+    const known = this.#sentBy.get(member)
+    const sent = known && known.bytes < sentBytesMax ? known : { orders: new Map(), bytes: 0 }
+    const id = bytesToHex(order.id)
+    if (!sent.orders.has(id)) sent.bytes += estimatedBytesOf(order)
+    sent.orders.set(id, order)
+    this.#sentBy.set(member, sent)
   }
 
   #report(order: Order, from: NodeId | undefined): void {
@@ -156,13 +171,24 @@ function namesOf({ entries }: Order): string[] {
   return entries.flatMap((entry) => (entry.kind === 'label' ? [] : entry.name))
 }
 
-function ordersRootOf(orders: readonly Order[]): Uint8Array {
+function issuedBy({ epoch, timeMs }: Checkpoint, orders: readonly Order[]): Order[] {
+  return orders.filter((one) => one.epoch < epoch || one.issuedAtMs <= timeMs)
+}
+
+/** Returns the order that applies to each name. */
+function appliedOrdersOf(orders: readonly Order[]): Map<string, Order> {
   const applied = new Map<string, Order>()
   for (const order of orders) {
     for (const name of namesOf(order))
       if (supersedes(order, applied.get(name))) applied.set(name, order)
   }
+  return applied
+}
+
+function ordersRootOf(orders: readonly Order[]): Uint8Array {
   return FrozenSet.of(
-    [...applied].map(([name, order]) => orderLeafOf(order.federationId, name, order)),
+    [...appliedOrdersOf(orders)].map(([name, order]) =>
+      orderLeafOf(order.federationId, name, order),
+    ),
   ).root
 }

@@ -65,7 +65,7 @@ export class OrderBook {
   readonly #applied = new Map<string, AppliedEntry>()
   /** The entries that applied until a recovery invalidated their orders. They only inform the operator. */
   readonly #voided = new Map<string, Pick<AppliedEntry, 'entry' | 'order'>>()
-  #entryBytes = 0
+  #sizeBytes = 0
   #index: { readonly sorted: readonly Order[]; readonly digest: Uint8Array } | undefined
 
   /**
@@ -95,7 +95,7 @@ export class OrderBook {
 
   /** An estimate of the size of all orders. */
   get sizeBytes(): number {
-    return this.#entryBytes + this.#orders.size * orderOverheadBytes
+    return this.#sizeBytes
   }
 
   has(id: Uint8Array): boolean {
@@ -122,7 +122,7 @@ export class OrderBook {
     for (const { id } of forged) this.#deps.store.deleteOrder(id)
     this.#orders.clear()
     this.#applied.clear()
-    this.#entryBytes = 0
+    this.#sizeBytes = 0
     this.#index = undefined
     for (const order of kept) this.#apply(order)
     for (const { name } of this.suspensions()) this.#deps.onSuspended(name)
@@ -172,7 +172,7 @@ export class OrderBook {
   #apply(order: Order): OrderEntry[] {
     this.#orders.set(bytesToHex(order.id), order)
     this.#index = undefined
-    this.#entryBytes += order.encodedEntries.reduce((sum, { length }) => sum + length, 0)
+    this.#sizeBytes += estimatedBytesOf(order)
     const applied: OrderEntry[] = []
     for (const [index, entry] of order.entries.entries()) {
       const subject = subjectOf(entry)
@@ -209,6 +209,10 @@ export class OrderBook {
     this.#index = { sorted, digest: sha256(concatBytes(...sorted.map(({ id }) => id))) }
     return this.#index
   }
+}
+
+export function estimatedBytesOf({ encodedEntries }: Order): number {
+  return encodedEntries.reduce((sum, { length }) => sum + length, orderOverheadBytes)
 }
 
 function suspensionsAmong(entries: readonly Pick<AppliedEntry, 'entry' | 'order'>[]): Suspension[] {

@@ -128,6 +128,7 @@ export class OrderSync {
     // One report covers all orders that arrive together.
     this.#cancelReport ??= timers.after(0, () => {
       this.#cancelReport = undefined
+      this.#closedEpochs.compareWithCheckpoint()
       for (const peer of overlay.peers()) this.#sendDigest(peer)
     })
     return true
@@ -164,6 +165,8 @@ export class OrderSync {
     if (report.count === 0 || equalBytes(report.digest, book.digest) || this.#asked.has(peer))
       return
     this.#asked.add(peer)
+    for (const order of this.#closedEpochs.provenOrdersOf(peer))
+      catchRefusal(() => this.#add(order))
     const ids = book.orders.map(({ id }) => id)
     for (let start = 0; start === 0 || start < ids.length; start += knownOrdersMax) {
       const end = start + knownOrdersMax

@@ -39,6 +39,7 @@ export const oldKeyFaults = [
   'reopens-sealed-epochs',
   'seals-with-missing-names',
   'hides-seal-after-restart',
+  'discards-early',
   'keeps-forgeries',
   'keeps-old-locks',
 ] as const

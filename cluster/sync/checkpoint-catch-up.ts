@@ -31,6 +31,11 @@ interface Attempt extends CheckpointOffer {
   readonly comparison: PeerComparison
   /** The ids of the slots that the checkpoint is proven to have, and that this node has not stored yet. */
   readonly missing: Map<Hex, Uint8Array>
+  /**
+   * The stored slots of closed epochs that the answers so far lack. A digest does not bind the position of a subtree, so a
+   * peer can call a range empty and show its content elsewhere. Only the complete comparison proves an absence.
+   */
+  readonly surplus: Uint8Array[]
   hasStored: boolean
 }
 
@@ -87,15 +92,29 @@ export class CheckpointCatchUp {
     if (attempt?.peer !== from || !equalBytes(namesRoot, attempt.checkpoint.namesRoot)) return
     const found = attempt.comparison.onRangesAnswer(ranges, turn.nowMs)
     if (found === undefined) return
-    const { certified, membership, discard } = this.#deps
     for (const { slot, id } of found.missingHere) attempt.missing.set(bytesToHex(slot), id)
     if (this.isComplete) return
     for (const { slot, there } of found.contradictions) attempt.missing.set(bytesToHex(slot), there)
-    for (const { slot } of [...found.missingThere, ...found.contradictions]) {
-      const ours = certified.certificateOfSlot(slot)?.certificate
-      // A certificate of the current epoch may simply be newer than the checkpoint.
-      if (ours !== undefined && ours.epoch < membership.current.epoch) discard(ours, turn)
-    }
+    // The checkpoint is proven to have another registration in these slots, which needs their place.
+    this.#discardOld(
+      found.contradictions.map(({ slot }) => slot),
+      turn,
+    )
+    for (const { slot } of found.missingThere)
+      if (this.#oldCertificateOf(slot)) attempt.surplus.push(slot)
+    if (this.#deps.driver.planted === 'discards-early')
+      this.#discardOld(attempt.surplus.splice(0), turn)
+  }
+
+  /** Returns a stored certificate of a closed epoch. One of the current epoch may simply be newer than the checkpoint. */
+  #oldCertificateOf(slot: Uint8Array): Certificate | undefined {
+    const ours = this.#deps.certified.certificateOfSlot(slot)?.certificate
+    return ours && ours.epoch < this.#deps.membership.current.epoch ? ours : undefined
+  }
+
+  #discardOld(slots: readonly Uint8Array[], turn: Turn): void {
+    for (const one of slots.flatMap((slot) => this.#oldCertificateOf(slot) ?? []))
+      this.#deps.discard(one, turn)
   }
 
   onCertified(registration: CertifiedSlot): void {
@@ -122,10 +141,14 @@ export class CheckpointCatchUp {
     if (isDue && this.#attempt === undefined && !this.#isPaused) this.#start(turn)
   }
 
-  #continue({ comparison, missing, peer, checkpoint, hasStored }: Attempt, turn: Turn): void {
+  #continue(
+    { comparison, missing, surplus, peer, checkpoint, hasStored }: Attempt,
+    turn: Turn,
+  ): void {
     comparison.sendRequestsOrFinish(turn)
     if (comparison.state === 'under-way') return
     this.restart(turn)
+    if (comparison.state === 'completed') this.#discardOld(surplus, turn)
     const hasAll = missing.size === 0 || this.#deps.driver.planted === 'seals-with-missing-names'
     if (comparison.state === 'completed' && hasAll) this.#complete(checkpoint, turn)
     else if (!hasStored) {
@@ -160,7 +183,7 @@ export class CheckpointCatchUp {
       strays: Number.POSITIVE_INFINITY,
       planted: driver.planted,
     })
-    this.#attempt = { ...offer, comparison, missing: new Map(), hasStored: false }
+    this.#attempt = { ...offer, comparison, missing: new Map(), surplus: [], hasStored: false }
     comparison.sendRequestsOrFinish(turn)
   }
 

@@ -3,7 +3,7 @@
  * over all changed names runs after each start. The members' copies repair a corrupt signature or fill a gap. A name that
  * stays broken is forged, and is not served. See docs/protocol/old-keys.md, "Succession".
  */
-import type { Driver, NameLookupResult, Timers } from '../../cluster/ports.js'
+import type { Driver, NameLookupResult, StoredCertificate, Timers } from '../../cluster/ports.js'
 import { expectSuccession } from '../../cluster/rules/validity.js'
 import { slotBefore } from '../../cluster/sync/waiting-successors.js'
 import { catchRefusal } from '../../proto/errors.js'
@@ -16,7 +16,7 @@ const registrationsPerStep = 128
 const recheckMs = 10_000
 
 export interface SuccessionAuditDeps {
-  readonly names: Pick<NameStore, 'certificateAt' | 'registrationsAfter'>
+  readonly names: Pick<NameStore, 'newest' | 'certificateAt' | 'registrationsAfter'>
   readonly driver: Pick<Driver, 'askStoredTimes' | 'lookUpName'>
   readonly timers: Pick<Timers, 'after'>
   readonly onFault: (fault: unknown) => void
@@ -48,10 +48,18 @@ export class SuccessionAudit {
 
   /** Looks up a name as the driver does. For a broken name, this node answers as if it were still catching up. */
   lookUpName(name: string): NameLookupResult {
-    const isBroken = this.#broken
-      .get(name)
-      ?.some((sequence) => this.#slotToRepair({ name, sequence }))
-    return isBroken ? { kind: 'unsettled' } : this.#deps.driver.lookUpName(name)
+    return this.#isBroken(name) ? { kind: 'unsettled' } : this.#deps.driver.lookUpName(name)
+  }
+
+  /** Returns a name's newest certificate, unless the name is broken. */
+  newest(name: string): StoredCertificate | undefined {
+    return this.#isBroken(name) ? undefined : this.#deps.names.newest(name)
+  }
+
+  #isBroken(name: string): boolean {
+    return (
+      this.#broken.get(name)?.some((sequence) => this.#slotToRepair({ name, sequence })) ?? false
+    )
   }
 
   /** @returns Whether the pass has further steps. */

@@ -48,7 +48,7 @@ export interface PollsDeps {
   readonly federation: Federation
   /** The secret seed of the node key. */
   readonly nodeSeed: Uint8Array
-  readonly names: CertifiedNames
+  readonly names: Pick<CertifiedNames, 'newest'>
   readonly ages: NameAges
   readonly signatures: SignatureVerifier
   readonly timers: Pick<Timers, 'after'>

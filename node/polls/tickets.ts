@@ -47,7 +47,7 @@ export interface TicketsDeps {
   readonly polls: KnownPolls
   readonly keys: PollKeys
   readonly nodeKey: Signer
-  readonly names: CertifiedNames
+  readonly names: Pick<CertifiedNames, 'newest'>
   readonly ages: NameAges
   readonly signatures: SignatureVerifier
   readonly membersOf: (epoch: number) => AcknowledgingMembers

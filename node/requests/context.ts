@@ -22,6 +22,7 @@ import type { PollService } from '../polls/polls.js'
 import type { PushNotificationService } from '../push/push-notification-service.js'
 import type { NodeSettings } from '../settings.js'
 import type { ChallengeIssuer } from './challenge.js'
+import { unsettledRetryMs } from './limits.js'
 import type { PendingRegistrations } from './pending-registrations.js'
 import type { UsedChallenges } from './used-challenges.js'
 
@@ -91,10 +92,16 @@ export type Handler<Kind extends RequestBody['kind']> = (
 
 /**
  * Returns the newest certificate of a name that is in use.
- * @throws RefusedError `unknown-name` if the name is not registered, or is retired
+ * @throws RefusedError `unknown-name` if the name is not registered, or is retired; `not-ready` if its history is broken
  */
 export function requireNameInUse(deps: HandlerDeps, name: string): Certificate {
   const newest = deps.names.newest(name)?.certificate
+  if (newest !== undefined && deps.look(name).kind === 'unsettled')
+    throw new RefusedError(
+      'not-ready',
+      'This node cannot tell yet who owns the name.',
+      unsettledRetryMs,
+    )
   if (newest !== undefined && newest.registration.action !== 'retire') return newest
   const state = newest === undefined ? 'is not registered here' : 'is retired'
   throw new RefusedError('unknown-name', `The name ${state}.`)

@@ -72,7 +72,7 @@ export function buildMessaging(
   messages.onArrived(rings.arrived)
   const nymchat = createNymchatService({
     federation,
-    names,
+    names: audit,
     orders,
     driver,
     timers,
@@ -114,7 +114,7 @@ export function buildRetirementEraser(
 /** Builds the service for polls, whose ballots cannot be linked to names. */
 export function buildPollService(
   { options, data, timers, onFault }: SharedContext,
-  { federation, ages }: ConsensusServices,
+  { federation, ages, audit }: ConsensusServices,
   { messages }: MessagingServices,
 ): PollService {
   const { settings, loggers, dataDirectory } = options
@@ -124,7 +124,7 @@ export function buildPollService(
     timers,
     onFault,
     nodeSeed: data.nodeSeed,
-    names: data.store,
+    names: audit,
     ages,
     signatures: nodeSignatures,
     date: messages.date,

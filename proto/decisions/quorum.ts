@@ -9,3 +9,11 @@ export function faultsTolerated(members: number): number {
 export function quorumSizeOf(members: number): number {
   return Math.floor((members + faultsTolerated(members)) / 2) + 1
 }
+
+/**
+ * Returns how many members must vouch for something that a closed epoch has signed: more than can be faulty. One is not
+ * enough even where none may be faulty, because a founder's backup has a member's node key beside the old voting key.
+ */
+export function witnessesNeeded(members: number): number {
+  return Math.max(faultsTolerated(members) + 1, Math.min(2, members))
+}

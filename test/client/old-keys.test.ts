@@ -1,5 +1,11 @@
 /** Tests a default client against nodes that serve certificates and orders which are forged with the keys of epoch 0. */
 // Simulated time would pass while the client loads this module on demand.
+
+import { encodeOrderProof } from '../../proto/orders/order.js'
+import { ordersVersion } from '../../proto/requests/requests.js'
+import { signOrderWithKeys } from '../support/orders.js'
+import { startFakeMembers } from './fake-members.js'
+import { claim } from './rig.js'
 import '../../client/core/names/lookup-fallback.js'
 import t, { type Test } from 'tap'
 import { formatProofFile } from '../../client/core/names/proof-file.js'
@@ -148,6 +154,64 @@ t.test(
         [isRegistered ? 0 : undefined, undefined],
       )
       t.equal(place.eventsOf('key-changed').length, isRegistered ? 1 : 0)
+    }
+  },
+)
+
+t.test("among three members, the founder's word does not suffice", async (t) => {
+  const place = await startFakeMembers(t, { members: 3, epochs: 2 })
+  place.hold(place.federation.certify(claim(place.federation, 'bob')), 0)
+  const memory = createInMemoryStore()
+  matches(t, await (await place.enter({ memory })).lookup('bob'), { status: 'absent' })
+  t.equal(await memory.loadCertificate('bob'), undefined)
+})
+
+t.test('a label of a closed epoch is shown only if two members have it', async (t) => {
+  const place = await startFakeMembers(t, { members: 4, epochs: 2 })
+  const { id: federationId, votingKeys, manifests } = place.federation
+  const { nodeKey } = manifests[1].manifest.members[0]
+  const entry = { kind: 'label', nodeKey, label: 'Library', contact: '' } as const
+  const proof = encodeOrderProof(
+    signOrderWithKeys(
+      { federationId, epoch: 0, issuedAtMs: 1 },
+      [entry],
+      votingKeys[0].slice(0, 3),
+    ),
+    0,
+  )
+  for (const holders of [1, 2]) {
+    for (const node of members) {
+      place.twists.set(node, (truth, { body }) => {
+        if (body.kind === 'labels')
+          return { kind: 'labels', labels: node < holders ? [proof] : [], more: false }
+        return truth.kind === 'hello' ? { ...truth, version: ordersVersion } : truth
+      })
+    }
+    t.equal(
+      (await (await place.enter({ memory: createInMemoryStore() })).memberLabels()).length,
+      holders - 1,
+    )
+  }
+})
+
+t.test(
+  'a client with a history stores no manifest that contradicts its invite, whatever recovery a node claims',
+  async (t) => {
+    const place = await startFakeMembers(t, { members: 1, epochs: 2 })
+    const { id: federationId, manifests } = place.federation
+    const manifest = manifestPinOf({ epoch: 1, id: federationId })
+    const invite = formatInvite({ federationId, manifest, addresses: [place.at(0).address] })
+    for (const recoveryId of [undefined, federationId]) {
+      const memory = createInMemoryStore()
+      await memory.saveManifests(manifests.slice(0, 1))
+      place.twists.set(0, (truth) =>
+        truth.kind === 'hello' ? { ...truth, version: ordersVersion, recoveryId } : truth,
+      )
+      await t.rejects(
+        place.enter({ invite, memory }).then((client) => client.lookup('bob')),
+        { code: 'outdated', message: /that the invite names/ },
+      )
+      t.equal((await memory.loadManifests()).length, 1)
     }
   },
 )

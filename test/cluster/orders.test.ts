@@ -1,6 +1,7 @@
 /** Tests the limits and verdicts of the exchange of orders. test/simulation/orders.test.ts tests convergence. */
 
 import t from 'tap'
+import { FrozenSet } from '../../cluster/checkpoints/frozen-set.js'
 import type { PeerMessage } from '../../cluster/messages.js'
 import { createOrderService } from '../../cluster/orders/order-service.js'
 import { emptySummary } from '../../cluster/rules/range-set.js'
@@ -9,6 +10,7 @@ import type { Federation } from '../../node/membership/federation.js'
 import { parseRequestedEntries } from '../../node/orders/requested-entries.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { dayMs } from '../../proto/basics/days.js'
+import { orderLeafOf } from '../../proto/checkpoints/name-proof.js'
 import { orderProposalKind, signApprovalNotice } from '../../proto/members/approval-notice.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
 import { encodeOrder, type Order } from '../../proto/orders/order.js'
@@ -147,6 +149,24 @@ t.test('an order of a closed epoch needs the handover, or f + 1 witnesses', asyn
     "nobody, once a checkpoint has this node's orders",
   )
 })
+
+t.test(
+  "a checkpoint proves one member's refused order, but not another one beside it",
+  async (t) => {
+    const [genuine, superseded] = [approvedAt(2), approvedAt(1)]
+    const { root } = FrozenSet.of([orderLeafOf(federationId, 'mallory', genuine)])
+    const driver = {
+      acceptsInHandover: () => false,
+      seal: { epoch: 1, timeMs: 0, ordersRoot: emptySummary.digest },
+      announcedCheckpoint: { epoch: 1, timeMs: 0, ordersRoot: root, signatures: [] },
+    }
+    const { receive, book } = setUp([], undefined, laterChain.slice(0, 2), driver)
+    for (const order of [genuine, superseded])
+      t.equal(receive(idOf(1), { kind: 'order', order }), 'ignore')
+    receive(idOf(1), { kind: 'orders-digest', count: 2, digest: federationId })
+    t.strictSame(book.orders, [genuine])
+  },
+)
 
 t.test('a full book takes orders of the current epoch only', async (t) => {
   for (const [chain, sizeBytes, verdict] of [

@@ -1,5 +1,7 @@
 /** Tests the manifest that an invite names. test/released shows that older clients read such invites. */
+
 import t from 'tap'
+import { withInvitationCode as withLink } from '../../client/web/page/invitation-link.js'
 import { formatInvitationCode } from '../../proto/invites/invitation-code.js'
 import { formatInvite, parseInvite, withInvitationCode } from '../../proto/invites/invite.js'
 import { manifestPinOf } from '../../proto/invites/manifest-pin.js'
@@ -33,3 +35,10 @@ for (const format of [formatInvite, formatShortInvite]) {
       t.strictSame(parseInvite(`${format(plain)}${after}`), plain)
   })
 }
+
+t.test("the page takes a link's pin only if that is newer than its own", async (t) => {
+  const older = { ...plain, manifest: manifestPinOf({ epoch: 3, id: labelBytes('older') }) }
+  for (const own of [plain, older]) t.strictSame(withLink(formatInvite(invite), own), invite)
+  t.strictSame(withLink(formatInvite(older), invite), invite)
+  t.strictSame(withLink(formatInvite({ ...invite, recoveryId: labelBytes('other') }), plain), plain)
+})

@@ -1,13 +1,15 @@
 /** Tests poll links and result files, including the detection of corruption. */
+
 import t from 'tap'
 import { countResultFiles } from '../../client/core/polls/count-result.js'
 import { countPollFile } from '../../client/library/polls/count-poll-file.js'
 import { mergePollFiles } from '../../client/library/polls/merge-poll-files.js'
 import { formatInvite } from '../../proto/invites/invite.js'
+import { manifestPinOf } from '../../proto/invites/manifest-pin.js'
 import { formatPollLink, parsePollLink } from '../../proto/invites/poll-link.js'
 import type { Ballot } from '../../proto/polls/ballot.js'
 import { readPollResult, writePollResult } from '../../proto/polls/result-file.js'
-import { labelBytes, testFederation } from '../support/federation.js'
+import { extendFederation, labelBytes, testFederation } from '../support/federation.js'
 import { matches } from '../support/matches.js'
 import { testBallot, testPoll, testResult } from '../support/polls.js'
 import { recoverFederation } from '../support/recovered-federation.js'
@@ -140,4 +142,21 @@ t.test('a poll of a successor is counted only with an invite that names it', asy
   const { files, invite } = resultOf([0, 1])
   await t.rejects(countResultFiles(files), { code: 'invalid-input', message: /successor/ })
   matches(t, await countResultFiles(files, { invite }), { members: { counted: 3 } })
+})
+
+t.test('a result is refused if its members contradict the invite', async (t) => {
+  const later = extendFederation(four)
+  const files = [testResult(later, testPoll(later), [], [[], [], []])]
+  const inviteWith = (id: Uint8Array) =>
+    formatInvite({
+      federationId: four.federationId,
+      manifest: manifestPinOf({ epoch: 1, id }),
+      addresses: ['node'],
+    })
+  matches(t, await countResultFiles(files, { invite: inviteWith(later.chain[1].manifest.id) }), {
+    members: { counted: 3 },
+  })
+  await t.rejects(countResultFiles(files, { invite: inviteWith(fileHash) }), {
+    message: /other members in epoch 1/,
+  })
 })

@@ -105,9 +105,13 @@ export async function examineDivergentHello(
     if (shared < Math.min(ours.length, theirs.length)) {
       throw misbehaviour(address, 'manifest', `Manifest ${shared} is not the one pinned here.`)
     }
+    assertInvitedManifest(deps.invite, knowledge.chain, theirs, address)
     state.divergent.delete(address)
     return { chain, presence, isVouchedFor: true }
   }
+  // The manifests before an offered recovery are stored without asking, so they must agree with the invite.
+  if (chain.length > ours.length && ours.length <= (deps.invite.manifest?.epoch ?? 0))
+    assertInvitedManifest(deps.invite, undefined, theirs, address)
   const offer = offerIn(theirs, chain, state.invitedId)
   state.divergent.set(address, offer?.recovery.kind ?? 'needs-invite')
   if (offer) recordOffer(deps, state, offer)

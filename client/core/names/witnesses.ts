@@ -4,7 +4,7 @@
  * docs/protocol/old-keys.md, "Clients".
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { faultsTolerated } from '../../../proto/decisions/quorum.js'
+import { witnessesNeeded } from '../../../proto/decisions/quorum.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
@@ -98,10 +98,7 @@ interface Question {
   readonly agrees: (statement: Statement) => boolean
 }
 
-/**
- * Asks until a member proves the statement, or f + 1 members agree with it. Even where f is 0, a second member is asked and
- * must not disagree, because a founder's backup has a member's node key beside the old voting key.
- */
+/** Asks until a member proves the statement, or enough members agree with it. */
 async function askWitnesses(
   context: Context,
   { name, node, agrees }: Question,
@@ -113,14 +110,11 @@ async function askWitnesses(
   const { members } = federation.newest
   const first = federation.introductionOf(node)?.presence.nodeKey
   const others = members.filter(({ nodeKey }) => !(first && equalBytes(nodeKey, first)))
-  const least = faultsTolerated(members.length) + 1
-  const enough = Math.max(least, 2)
+  const enough = witnessesNeeded(members.length)
   let agreeing = members.length - others.length
   let isDenied = false
   await askUntilEnough({
-    candidates: shuffled(others, random).filter(
-      ({ nodeKey }) => agreeing < least || !federation.timedOutInLastMinute(nodeKey),
-    ),
+    candidates: shuffled(others, random),
     needed: enough - agreeing,
     hedgeDelayMs: federation.doubtMs,
     clock,
@@ -141,6 +135,6 @@ async function askWitnesses(
       return isAgreed
     },
   })
-  if (agreeing >= (isDenied ? enough : least)) return 'vouched'
+  if (agreeing >= enough) return 'vouched'
   return agreeing > 0 && !isDenied ? 'uncontested' : 'refuted'
 }

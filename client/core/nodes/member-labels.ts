@@ -1,7 +1,7 @@
 /** Fetches the labels and contacts that a quorum of operators has given to the members. See docs/protocol/orders.md. */
 
 import { bytesToHex, compareBytes, equalBytes } from '../../../proto/basics/bytes.js'
-import { faultsTolerated } from '../../../proto/decisions/quorum.js'
+import { witnessesNeeded } from '../../../proto/decisions/quorum.js'
 import { RefusedError } from '../../../proto/errors.js'
 import type { LabelEntry } from '../../../proto/orders/entry.js'
 import { type OrderedEntry, openMemberLabel } from '../../../proto/orders/proof.js'
@@ -31,12 +31,12 @@ export async function fetchMemberLabels(
 ): Promise<MemberLabel[]> {
   const labels = await fetchFromAnyNode(federation, deadline)
   const { epoch, members } = federation.newest
-  // The keys of a closed epoch may be stolen, and checkpoints do not cover labels. So f + 1 members must have those.
+  // The keys of a closed epoch may be stolen, and checkpoints do not cover labels. So several members must have those.
   const hasOld = labels.some((one) => one.epoch < epoch)
   const witnessed = hasOld ? await fetchFromAllMembers(federation, deadline) : []
   const isWitnessed = ({ id, nodeKey }: OrderedLabel) =>
-    witnessed.filter((one) => equalBytes(one.id, id) && equalBytes(one.nodeKey, nodeKey)).length >
-    faultsTolerated(members.length)
+    witnessed.filter((one) => equalBytes(one.id, id) && equalBytes(one.nodeKey, nodeKey)).length >=
+    witnessesNeeded(members.length)
   return labels
     .filter((one) => one.epoch === epoch || isWitnessed(one))
     .map(({ nodeKey, label, contact }) => ({ nodeKey, label, contact }))

@@ -1,7 +1,9 @@
 /** Verifies poll result files offline, and counts their ballots. See docs/protocol/polls.md, "Counting". */
+
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { parseInvite } from '../../../proto/invites/invite.js'
+import { hasPinnedManifest } from '../../../proto/invites/manifest-pin.js'
 import { type BallotCount, countBallots } from '../../../proto/polls/counting.js'
 import { type CheckSigners, isValidBallot } from '../../../proto/polls/poll-checks.js'
 import {
@@ -40,7 +42,15 @@ export async function countResultFiles(
   const yieldIfDue = createEventLoopYielder()
   try {
     const results = fileContents.map((text) => readPollResult(text))
-    const recoveryId = invite === undefined ? undefined : parseInvite(invite).recoveryId
+    const { recoveryId, manifest: pin } = invite === undefined ? {} : parseInvite(invite)
+    if (
+      pin &&
+      results.some(({ manifests }) => manifests[pin.epoch] && !hasPinnedManifest(manifests, pin))
+    )
+      throw new RefusedError(
+        'wrong-federation',
+        `The file has other members in epoch ${pin.epoch} than the invite names.`,
+      )
     const [manifest] = results.map((result) => verifyPollResult(result, signatures, recoveryId))
     const result = mergePollResults(results)
     const quorum = manifest?.quorum ?? 0

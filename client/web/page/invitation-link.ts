@@ -9,13 +9,15 @@ import { type FederationInvite, parseEnteredInvite, RefusedError } from '../../l
 export type InvitationFault = 'cut' | 'foreign'
 
 /**
- * Returns the invitation code and the federation recovery that a link names, or the reason why the link is unusable.
+ * Returns the invitation code, recovery and manifest that a link names, or the reason why the link is unusable.
  * @param link The invite in the URL that the user opened.
  */
 export function parseInvitationCodeOrFault(
   link: string | undefined,
   { federationId }: FederationInvite,
-): Pick<FederationInvite, 'code' | 'recoveryId'> & { readonly fault?: InvitationFault } {
+): Pick<FederationInvite, 'code' | 'recoveryId' | 'manifest'> & {
+  readonly fault?: InvitationFault
+} {
   if (link === undefined) return {}
   let parsed: FederationInvite
   try {
@@ -25,18 +27,29 @@ export function parseInvitationCodeOrFault(
     throw error
   }
   return equalBytes(parsed.federationId, federationId)
-    ? { code: parsed.code, ...(parsed.recoveryId && { recoveryId: parsed.recoveryId }) }
+    ? {
+        code: parsed.code,
+        ...(parsed.recoveryId && { recoveryId: parsed.recoveryId }),
+        ...(parsed.manifest && { manifest: parsed.manifest }),
+      }
     : { fault: 'foreign' }
 }
 
 /**
- * Returns `invite` with the link's invitation code added, if the link is for the same federation. A truncated link is
- * ignored, so that it does not lock out a user who already has a name.
+ * Returns `invite` with the link's invitation code and newer manifest added, if the link is for the same federation. A
+ * truncated link is ignored, so that it does not lock out a user who already has a name.
  */
 export function withInvitationCode(
   link: string | undefined,
   invite: FederationInvite,
 ): FederationInvite {
-  const { code } = parseInvitationCodeOrFault(link, invite)
-  return invite.code === undefined && code !== undefined ? { ...invite, code } : invite
+  const { code, recoveryId, manifest } = parseInvitationCodeOrFault(link, invite)
+  const isNewer =
+    recoveryId?.join() === invite.recoveryId?.join() &&
+    (manifest?.epoch ?? 0) > (invite.manifest?.epoch ?? 0)
+  return {
+    ...invite,
+    ...(invite.code === undefined && code !== undefined && { code }),
+    ...(isNewer && { manifest }),
+  }
 }

@@ -5,8 +5,13 @@
  */
 import type { PeerMessage } from '../../../cluster/messages.js'
 import type { NodeId } from '../../../cluster/ports.js'
-import { rangeSetOf } from '../../../cluster/rules/range-set.js'
-import { answerRangeRequest, readRangeRequest } from '../../../cluster/rules/reconciliation.js'
+import { emptySummary, rangeSetOf } from '../../../cluster/rules/range-set.js'
+import {
+  answerRangeRequest,
+  childPrefixesOf,
+  type RangeMessage,
+  readRangeRequest,
+} from '../../../cluster/rules/reconciliation.js'
 import type { Hex } from '../../../cluster/rules/slot.js'
 import { bytesToHex, compareBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import type { Checkpoint } from '../../../proto/checkpoints/checkpoint.js'
@@ -104,7 +109,14 @@ export class OldKeyThief {
     }
     const ranges = answerRangeRequest(setOf(served), readRangeRequest(message.ranges))
     if (message.kind === 'want-ranges') reply({ kind: 'ranges', ranges })
-    else reply({ kind: 'checkpoint-ranges', namesRoot: message.namesRoot, ranges })
+    else {
+      const { namesRoot } = message
+      reply({
+        kind: 'checkpoint-ranges',
+        namesRoot,
+        ranges: scenario.seed % 3 ? ranges : withMisplacedRoot(namesRoot),
+      })
+    }
   }
 
   /**
@@ -227,6 +239,18 @@ function once<Value>(make: () => Value): () => Value {
 function setOf(certificates: readonly Certificate[]) {
   const pairs = certificates.map(({ registration: { slot, id } }) => ({ slot, id }))
   return rangeSetOf(pairs.sort((a, b) => compareBytes(a.slot, b.slot)))
+}
+
+/** Returns an answer that hashes to the root, although it calls fifteen of the sixteen ranges empty. */
+function withMisplacedRoot(digest: Uint8Array): RangeMessage {
+  const summaryOf = (prefix: string) => (prefix === '0' ? { count: 1, digest } : emptySummary)
+  return {
+    ranges: childPrefixesOf('').map((prefix) => ({
+      kind: 'summary',
+      prefix,
+      ...summaryOf(prefix),
+    })),
+  }
 }
 
 function withCorruptRotation(certificate: Certificate): Certificate {

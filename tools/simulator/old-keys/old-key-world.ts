@@ -3,6 +3,7 @@ import type { PeerMessage } from '../../../cluster/messages.js'
 import type { NodeId, Overlay, TurnWrites } from '../../../cluster/ports.js'
 import type { Hex } from '../../../cluster/rules/slot.js'
 import { expectSuccession } from '../../../cluster/rules/validity.js'
+import { noWrites } from '../../../node/damage/old-store.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { dayMs } from '../../../proto/basics/days.js'
 import { catchRefusal } from '../../../proto/errors.js'
@@ -22,16 +23,6 @@ import { OldKeyThief, thiefId } from './old-key-thief.js'
 import { WholeNode } from './whole-node.js'
 
 const eventsMax = 500_000
-
-export const noWrites: TurnWrites = {
-  batchNumbers: [],
-  slots: [],
-  dropped: [],
-  certificates: [],
-  manifests: [],
-  closings: [],
-  evidence: [],
-}
 
 export interface OldKeyWorldOptions {
   readonly planted?: string | undefined

@@ -5,13 +5,14 @@
 import '../../../node/keys/sha256.js'
 import { oldOrderFaults } from '../../../cluster/orders/planted-faults.js'
 import { oldKeyFaults } from '../../../cluster/rules/planted-faults.js'
+import { noWrites } from '../../../node/damage/old-store.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Claim } from '../../../proto/names/claim.js'
 import { markAsVerified } from '../../../proto/signatures/signatures.js'
 import { nextManifestOf } from '../genesis.js'
 import { registrationOf } from './epoch-keys.js'
 import { makeOldKeyScenario, type OldKeyScenario } from './old-key-scenario.js'
-import { noWrites, OldKeyWorld, type OldKeyWorldOptions } from './old-key-world.js'
+import { OldKeyWorld, type OldKeyWorldOptions } from './old-key-world.js'
 import type { WholeNode } from './whole-node.js'
 
 export const faultsWithOldKeys = [...oldKeyFaults, ...oldOrderFaults] as const
