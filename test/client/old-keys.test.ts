@@ -1,6 +1,9 @@
 /** Tests a default client against nodes that serve certificates and orders which are forged with the keys of epoch 0. */
 // Simulated time would pass while the client loads this module on demand.
 
+import { contextOf } from '../../client/core/connect.js'
+import { deadlineIn } from '../../client/core/deadlines.js'
+import { fetchMemberLabels } from '../../client/core/nodes/member-labels.js'
 import { encodeOrderProof } from '../../proto/orders/order.js'
 import { ordersVersion } from '../../proto/requests/requests.js'
 import { signOrderWithKeys } from '../support/orders.js'
@@ -187,10 +190,8 @@ t.test('a label of a closed epoch is shown only if two members have it', async (
         return truth.kind === 'hello' ? { ...truth, version: ordersVersion } : truth
       })
     }
-    t.equal(
-      (await (await place.enter({ memory: createInMemoryStore() })).memberLabels()).length,
-      holders - 1,
-    )
+    const { federation, clock } = contextOf(await place.enter({ memory: createInMemoryStore() }))
+    t.equal((await fetchMemberLabels(federation, deadlineIn(clock, 60_000))).length, holders - 1)
   }
 })
 

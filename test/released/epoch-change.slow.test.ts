@@ -2,14 +2,18 @@
  * Two members of 0.3.0 (cc07c4f) and two current ones change the epoch, so every quorum needs both versions. Clients of
  * both versions stay online, or join afterwards.
  */
+
 import { join } from 'node:path'
 import t from 'tap'
 import type { Rookery } from '../../client/library/index.js'
 import { decodeCheckpoint } from '../../proto/checkpoints/checkpoint.js'
+import { formatInvitationCode } from '../../proto/invites/invitation-code.js'
+import { formatInvite, parseInvite, withInvitationCode } from '../../proto/invites/invite.js'
+import { formatShortInvite } from '../../proto/invites/short-invite.js'
 import { fetchNodeStatus } from '../../tools/cluster/node-status.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
-import { currentVersion, earlierVersion } from './earlier-version.js'
+import { currentVersion, earlierVersion, importFrom } from './earlier-version.js'
 import { startFederation } from './mixed-federation.js'
 import { runNodeCommand } from './node-command.js'
 import { untilReceived } from './texts.js'
@@ -91,6 +95,21 @@ t.test('a federation with members and clients of cc07c4f changes its epoch', asy
     }
     await Promise.all(Object.values(clients).map((client) => client.close()))
   })
+
+  await t.test(
+    'the older version reads both forms of an invite with a manifest and a code',
+    async (t) => {
+      const older = await importFrom(earlier, 'proto/invites/invite.js')
+      const { manifest, ...plain } = parseInvite((await run(0, 'invite')).invite)
+      const code = formatInvitationCode(new Uint8Array(16), plain.federationId)
+      t.equal(manifest?.epoch, 1)
+      for (const format of [formatInvite, formatShortInvite])
+        t.strictSame(older.parseInvite(withInvitationCode(format({ ...plain, manifest }), code)), {
+          ...plain,
+          code,
+        })
+    },
+  )
 
   await t.test('every member has the same valid names', async (t) => {
     await federation.untilSynchronised()

@@ -31,7 +31,7 @@ const seedOf: Record<PlantedFault, number> = {
   'nobody-asks-for-vouchers': 50,
   'number-gives-two-names': 163,
   'vouchers-are-counted': 2,
-  'number-stays-good': 197,
+  'number-stays-good': 3199,
   'vouchers-never-expire': 50,
   'former-members-vouch': 50,
   'unchecked-prevotes': 29,

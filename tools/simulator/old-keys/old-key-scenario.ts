@@ -41,7 +41,7 @@ export interface OldKeyScenario {
   }
   /** Whether the new members of an epoch first start when it has begun. Otherwise they run as mirrors before. */
   readonly areCandidatesOffline: boolean
-  /** An honest node that restarts just when the latecomer returns. */
+  /** An honest node that restarts just when the latecomer returns, and again when it has a name that the checkpoint lacks. */
   readonly restarts: number | undefined
   /** The number of further names at the start. With many, a comparison takes several requests. */
   readonly furtherNames: number

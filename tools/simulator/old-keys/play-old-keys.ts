@@ -68,10 +68,13 @@ function playHistory(world: OldKeyWorld): void {
   }
   if (latecomer.awaitsCheckpoint) startLatecomer(world)
   register(world, 'last')
-  runUntilNone(world, () => {
-    const [lag] = nodes.flatMap((node) => describeLag(world, node) ?? [])
-    return lag
-  })
+  const firstLag = () => nodes.flatMap((node) => describeLag(world, node) ?? [])[0]
+  runUntilNone(world, firstLag)
+  const restarting = nodes.find(({ index }) => index === scenario.restarts)
+  if (restarting === undefined) return
+  restarting.crash()
+  world.start(restarting)
+  runUntilNone(world, firstLag)
 }
 
 /** Runs the world, with an attack now and then, until nothing is left to wait for. */
