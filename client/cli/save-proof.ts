@@ -65,7 +65,7 @@ function whyUnproven(found: ResultOf<'lookup'>): string {
   const { freshness } = found
   // A lookup with a wrong clock ends here too, since a quorum's answer does not depend on clocks.
   if (freshness?.state === 'confirmed') {
-    return "No node has a checkpoint of the last ten minutes by this computer's clock. Check the clock, or try again later."
+    return "No node has shown a checkpoint of the last ten minutes, by this computer's clock, that proves this answer. Check the clock, or try again later. A name from before the last change of members needs a node of version 0.4.0 or later."
   }
   const cause = freshness?.state === 'unconfirmed' ? freshness.cause : 'outdated'
   return causeTexts[cause]

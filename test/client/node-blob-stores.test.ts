@@ -52,6 +52,7 @@ async function answersOf(versions: Readonly<Record<string, number>>) {
   }
   const deps: VerifiedAnswersDeps = {
     federationId: federation.id,
+    invite: { federationId: federation.id, addresses: [] },
     memory,
     signatures: portableSignatures,
     clock,
@@ -79,7 +80,7 @@ t.test('an older node has no blob store, and old and new nodes each need one Hel
     t.equal((await answers.cachedOrFreshIntroduction('earlier', deadline)).hasBlobStore, false)
     t.equal((await answers.cachedOrFreshIntroduction('present', deadline)).hasBlobStore, true)
   }
-  const versions = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]
+  const versions = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
   matches(t, asked, [{ versions }, { versions }])
   t.equal(asked.length, 2, 'no Hello more than before')
 })

@@ -58,7 +58,7 @@ t.test('answers Hello, Presence and Challenge requests', async (t) => {
     'hello',
   )
   matches(t, hello, {
-    version: 11,
+    version: 12,
     more: false,
     timeMs: clock(),
     limits: { requestBytesMax, sessionSeconds: 86_400 },
