@@ -9,8 +9,9 @@
 
 import type { ServedCheckpoint } from '../../cluster/checkpoints/checkpoint-service.js'
 import { RefusedError } from '../../proto/errors.js'
-import { provenLookupPackets, replyPacketBytes } from '../../proto/limits.js'
+import { replyPacketBytes } from '../../proto/limits.js'
 import { signAbsence } from '../../proto/names/absence.js'
+import { provenLookupPacketsOf } from '../../proto/requests/reply-packets.js'
 import {
   encodeResponse,
   type LookupOutcome,
@@ -21,7 +22,7 @@ import type { Handler, HandlerDeps } from './context.js'
 import { unsettledRetryMs } from './limits.js'
 
 /**
- * Answers the first name, and as many of the further ones, in order, as fit into the same reply packet, or into two if
+ * Answers the first name, and as many of the further ones, in order, as fit into the same reply packet, or into more if
  * they come with proofs. The request's last reply block is reserved for retransmitting a lost packet. The list ends before
  * the first name that would be refused. The client asks for the rest again, and then learns of the refusal.
  */
@@ -44,7 +45,7 @@ export const answerLookup: Handler<'lookup'> = (deps, { requestId }, request) =>
     ...lookUp(name),
     ...(served && { checkpoint: served.encoded }),
   } as const
-  const bytesMax = replyPacketBytes * (served ? provenLookupPackets : 1)
+  const bytesMax = replyPacketBytes * (served ? provenLookupPacketsOf(request) : 1)
   let body: ResponseBody = first
   const answered: LookupOutcome[] = []
   for (const further of more) {

@@ -54,7 +54,7 @@ t.test('answers Hello, Presence and Challenge requests', async (t) => {
   const caller = new Caller(node, clock)
 
   const hello = expectKind(
-    await caller.ask({ kind: 'hello', versions: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] }),
+    await caller.ask({ kind: 'hello', versions: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13] }),
     'hello',
   )
   matches(t, hello, {

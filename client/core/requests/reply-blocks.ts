@@ -2,8 +2,8 @@
  * Decides how many reply blocks to attach to a request. Creating a block costs as much as creating a packet, so each
  * request only replaces the blocks that the node has used. See docs/protocol/requests.md, "Reply blocks".
  */
-import { provenLookupPackets, replyBlocksKept } from '../../../proto/limits.js'
-import { countReplyPackets } from '../../../proto/requests/reply-packets.js'
+import { replyBlocksKept } from '../../../proto/limits.js'
+import { countReplyPackets, provenLookupPacketsOf } from '../../../proto/requests/reply-packets.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
 import { replyBlocksMax } from '../limits.js'
 
@@ -96,6 +96,6 @@ function hasLongResponse(
 function packetsOfAnswer(body: RequestBody): number {
   // A client that has manifests rarely lacks one. If it does, the node asks for more blocks.
   if (body.kind === 'hello' && body.knownEpoch !== undefined) return 1
-  if (body.kind === 'lookup' && body.withProofs) return provenLookupPackets
+  if (body.kind === 'lookup' && body.withProofs) return provenLookupPacketsOf(body)
   return hasLongResponse(body) ? countReplyPackets(body.bytesMax) : (answerPackets[body.kind] ?? 1)
 }
