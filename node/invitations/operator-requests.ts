@@ -1,6 +1,7 @@
 /** Handles the operator's `invitations` requests to a running node. */
 import { quoteTruncated } from '../../proto/basics/truncate.js'
 import { type InvitationCode, parseInvitationCode } from '../../proto/invites/invitation-code.js'
+import { trailingManifestPin } from '../../proto/invites/manifest-pin.js'
 import { cleanTypedName } from '../../proto/names/names.js'
 import type { Federation } from '../membership/federation.js'
 import { OperatorError } from '../operator/protocol.js'
@@ -63,9 +64,10 @@ function cancelCodesAndBarNames(
   return invitations.cancelCodes(targets.flatMap((one) => parseCodeOrLink(one)?.secret ?? []))
 }
 
-/** Parses an invitation code that is given alone or at the end of a link. */
+/** Parses an invitation code that is given alone or in a link. */
 function parseCodeOrLink(text: string): InvitationCode | undefined {
-  return parseInvitationCode(text) ?? parseInvitationCode(text.split('-').at(-1) ?? '')
+  const lastPart = text.trim().replace(trailingManifestPin, '').split('-').at(-1) ?? ''
+  return parseInvitationCode(text) ?? parseInvitationCode(lastPart)
 }
 
 export function parseStringList(args: unknown): readonly string[] {

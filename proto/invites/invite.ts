@@ -1,5 +1,5 @@
 /**
- * Invites to a federation: `rookery:<federation id>@<mixnet address>[,<mixnet address>...][-<invitation code>]`. The
+ * Invites to a federation: `rookery:<federation id>@<mixnet address>[,<mixnet address>...][-<invitation code>][,<manifest pin>]`. The
  * code allows registering a name where names are by invitation. Older clients read an invite only up to the code. After a
  * recovery, a dot and the id of its record follow the federation id. After a change of epoch, a comma and a manifest pin
  * (manifest-pin.ts) end the invite.

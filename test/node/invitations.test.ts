@@ -356,7 +356,7 @@ t.test('an operator prints invitations and reserves names for the community', as
   const { invitations } = JSON.parse(listed.stdout)
   matches(t, invitations[0], {
     code: /^[A-Z2-7]{40}$/,
-    link: /^https:\/\/chat\.example\/#\/\?rookery:.*-[A-Z2-7]{40}$/,
+    link: /^https:\/\/chat\.example\/#\/\?rookery:.*-[A-Z2-7]{40},:1\.[0-9a-f]{32}$/,
   })
   t.match((await run('invitations', 'stop', invitations[0].link)).stdout, /Cancelled 1 invitation/)
   t.match((await run('invitations')).stdout, /open: 4 created by you/)
