@@ -18,7 +18,7 @@ import { newestRecoveryOf } from '../../proto/members/recovery.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { type DataPaths, dataPaths } from '../keys/data-directory.js'
 import { writeDurably } from '../keys/durable-file.js'
-import { createKeyFile, openKeyFile, readPublicKey } from '../keys/key-file.js'
+import { createKeyFile, KeyFileError, openKeyFile, readPublicKey } from '../keys/key-file.js'
 import { openVotingKeyFiles } from '../keys/voting-keys.js'
 
 /** A recovery that this node has stopped voting for, but has not installed. */
@@ -33,6 +33,20 @@ export interface PendingRecovery {
 const folderPattern = /^recovery-[0-9a-f]{16}$/
 const offeredKeyName = 'offered.key'
 const boundKeyName = (recordId: Uint8Array): string => `${bytesToHex(recordId)}.key`
+
+/** Adds the remedy to the error of a key file. A member that loses a voting key cannot contradict itself, so deleting one is safe. */
+function withRemedy<T>(read: () => T): T {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof KeyFileError)
+      error.message += '\nIf the file is damaged, delete it and repeat this command.'
+    throw error
+  }
+}
+
+const readOfferedKey = (path: string): Uint8Array =>
+  withRemedy(() => readPublicKey(path, 'voting key'))
 
 export class RecoveryDirectory implements Omit<RecoveryKeys, 'nodeKey'> {
   readonly #paths: DataPaths
@@ -53,7 +67,7 @@ export class RecoveryDirectory implements Omit<RecoveryKeys, 'nodeKey'> {
   offerKey(): Uint8Array {
     const path = this.#preparePath(offeredKeyName)
     if (!existsSync(path)) createKeyFile(path, 'voting key', this.#passphrase)
-    return readPublicKey(path, 'voting key')
+    return readOfferedKey(path)
   }
 
   attemptKey(recordId: Uint8Array): Signer | undefined {
@@ -109,10 +123,7 @@ export class RecoveryDirectory implements Omit<RecoveryKeys, 'nodeKey'> {
   findKeyForRecord(recordId: Uint8Array, listed: Uint8Array | undefined): string | undefined {
     return this.#allFolders()
       .flatMap((folder) => [join(folder, boundKeyName(recordId)), join(folder, offeredKeyName)])
-      .find(
-        (path) =>
-          listed && existsSync(path) && equalBytes(readPublicKey(path, 'voting key'), listed),
-      )
+      .find((path) => listed && existsSync(path) && equalBytes(readOfferedKey(path), listed))
   }
 
   /**
@@ -144,7 +155,8 @@ export class RecoveryDirectory implements Omit<RecoveryKeys, 'nodeKey'> {
 
   #openFirstKey(paths: readonly string[]): Signer | undefined {
     const path = paths.find((one) => existsSync(one))
-    return path === undefined ? undefined : openKeyFile(path, 'voting key', this.#passphrase)
+    if (path === undefined) return undefined
+    return withRemedy(() => openKeyFile(path, 'voting key', this.#passphrase))
   }
 
   #preparePath(name: string): string {

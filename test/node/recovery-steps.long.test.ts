@@ -1,5 +1,13 @@
 /** The steps of `rookery-node recover` on stopped nodes: locks, mistakes of operators, and crashes. */
-import { copyFileSync, cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import {
+  copyFileSync,
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
 import { openSlot } from '../../cluster/rules/slot-opening.js'
@@ -155,6 +163,34 @@ t.test('mistakes are refused, and change nothing', async (t) => {
   matches(t, await combine(stale), { code: 1, stderr: /approves another plan/ })
   const second = await approveAndCombine([a, b, c], await planRecovery([a, b, c]))
   matches(t, second, { registrations: 2, signedWithVotingKey: [String, String, String] })
+})
+
+t.test('a damaged key of an unfinished recovery is named, and its remedy works', async (t) => {
+  const { root, a, b, c, d, store } = foundStoppedMembers(t)
+  store(a, ['ada'])
+  async function damageAndFollowRemedy(key: RegExp, ...step: string[]) {
+    const folder = join(a, readdirSync(a).find((name) => name.startsWith('recovery-')) ?? '')
+    const path = join(folder, readdirSync(folder).find((name) => key.test(name)) ?? '')
+    writeFileSync(path, '')
+    const failed = await run(a, 'recover', ...step)
+    matches(t, failed, { code: 1, stderr: /delete it and repeat this command/ })
+    t.ok(failed.stderr.includes(`${path} is damaged`))
+    rmSync(path)
+    return runRecoveryStep(a, ...step)
+  }
+  await runRecoveryStep(a, 'export', '--out', join(root, 'first'))
+  await damageAndFollowRemedy(/^offered/, 'export', '--out', join(root, 'second'))
+
+  const planned = await planRecovery([a, b, c, d])
+  const confirmed = ['--recovery', planned.fingerprint]
+  const approve = ['approve', planned.plan, ...confirmed, '--out', join(root, 'approval')]
+  await runRecoveryStep(a, ...approve)
+  await damageAndFollowRemedy(/^voting-0/, ...approve)
+
+  const { file } = await approveAndCombine([a, b, c, d], planned)
+  const installed = await damageAndFollowRemedy(/^[0-9a-f]{64}/, 'install', file, ...confirmed)
+  matches(t, installed, { role: 'member-without-key' })
+  matches(t, await run(a, 'verify'), { code: 0, stdout: /^1 certificates? up to epoch 1, all/ })
 })
 
 t.test('only a plan with its own voting key shows a member the fingerprint', async (t) => {
