@@ -99,6 +99,17 @@ export interface TurnWrites {
   readonly mayBeLost?: boolean
 }
 
+/** Writes that change nothing, as a base for those that change one kind of data. */
+export const emptyWrites: TurnWrites = {
+  batchNumbers: [],
+  slots: [],
+  dropped: [],
+  certificates: [],
+  manifests: [],
+  closings: [],
+  evidence: [],
+}
+
 /**
  * The durable store of a member. Reads see committed writes even before these are durable. Any exception is a fault
  * that stops the driver.

@@ -16,6 +16,7 @@ import { type BackupRecord, readBackupRecord, readInventory, writeInventory } fr
 import { describeFinding, describeLoss, needsRepair } from './remedies.js'
 import { setAside } from './set-aside.js'
 
+/** The result of a node's checks of its own files. */
 export interface FilesStatus {
   /** The end of the last full check in ISO 8601, or null if none has finished since the start. */
   readonly checkedAt: string | null

@@ -1,6 +1,6 @@
 /** Reads the parts of a database of names that damage has spared. */
 import { statSync } from 'node:fs'
-import type { TurnWrites } from '../../cluster/ports.js'
+import { emptyWrites, type TurnWrites } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
 import { nodeSignatures } from '../keys/signatures.js'
@@ -53,13 +53,7 @@ export function tryReadChain(path: string): ManifestChain | undefined {
 }
 
 export const noWrites: TurnWrites = {
-  batchNumbers: [],
-  slots: [],
-  dropped: [],
-  certificates: [],
-  manifests: [],
-  closings: [],
-  evidence: [],
+  ...emptyWrites,
   // Closing the new store syncs it. An explicit sync could start a thread that keeps the log open beyond that.
   mayBeLost: true,
 }

@@ -1,5 +1,6 @@
 /** Creates certified names as members decide them under load: in batches of 48 votes, with real signatures. */
 
+import { emptyWrites } from '../../cluster/ports.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { lockDirectoryAndOpenStores } from '../../node/open-stores.js'
 import { defaultSettings } from '../../node/settings.js'
@@ -11,15 +12,6 @@ import type { Signer } from '../../proto/signatures/signatures.js'
 import { makeSignedNameClaims } from './claims.js'
 
 const batchSize = 48
-const noWrites = {
-  batchNumbers: [],
-  slots: [],
-  dropped: [],
-  certificates: [],
-  manifests: [],
-  closings: [],
-  evidence: [],
-}
 
 export interface SignedNames {
   /** Adds `count` more names to the store at this path. */
@@ -72,14 +64,14 @@ export async function createSignedNames(directories: readonly string[]): Promise
         const certificates = createNextCertificateBatch(Math.min(left, batchSize))
         const [one] = certificates
         if (one !== undefined) certificateBytes = encodeCertificate(one.certificate).length
-        store.commit({ ...noWrites, certificates }, () => undefined)
+        store.commit({ ...emptyWrites, certificates }, () => undefined)
       }
       store.close()
     },
     own(member, path) {
       const store = openNameStore(path)
       const batchNumbers = [{ epoch: 0, member, number: batchNumber, vote: undefined }]
-      store.commit({ ...noWrites, batchNumbers }, () => undefined)
+      store.commit({ ...emptyWrites, batchNumbers }, () => undefined)
       store.close()
     },
     get certificateBytes() {

@@ -1,9 +1,9 @@
 /** Connects whole nodes and a thief by ordered links, as TCP does, and checks everything that a node stores. */
 import type { PeerMessage } from '../../../cluster/messages.js'
 import type { NodeId, Overlay, TurnWrites } from '../../../cluster/ports.js'
+import { emptyWrites } from '../../../cluster/ports.js'
 import type { Hex } from '../../../cluster/rules/slot.js'
 import { expectSuccession } from '../../../cluster/rules/validity.js'
-import { noWrites } from '../../../node/damage/old-store.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { dayMs } from '../../../proto/basics/days.js'
 import { catchRefusal } from '../../../proto/errors.js'
@@ -170,7 +170,7 @@ export class OldKeyWorld {
     }))
     for (const { disk, orders, index } of this.nodes.slice(0, keys.manifest.members.length)) {
       const batchNumbers = [{ epoch: 0, member: index, number: 1, vote: undefined }]
-      disk.commit({ ...noWrites, certificates, batchNumbers }, () => {})
+      disk.commit({ ...emptyWrites, certificates, batchNumbers }, () => {})
       orders.set(bytesToHex(this.order.id), encodeOrder(this.order))
     }
   }

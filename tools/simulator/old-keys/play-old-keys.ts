@@ -4,8 +4,8 @@
  */
 import '../../../node/keys/sha256.js'
 import { oldOrderFaults } from '../../../cluster/orders/planted-faults.js'
+import { emptyWrites } from '../../../cluster/ports.js'
 import { oldKeyFaults } from '../../../cluster/rules/planted-faults.js'
-import { noWrites } from '../../../node/damage/old-store.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Claim } from '../../../proto/names/claim.js'
 import { markAsVerified } from '../../../proto/signatures/signatures.js'
@@ -51,7 +51,7 @@ function playHistory(world: OldKeyWorld): void {
     for (const node of areCandidatesOffline ? present : nodes) {
       if (node.running || node.index === latecomer.node) continue
       // A candidate is set up with the genesis file of the epoch that admits it.
-      node.disk.commit({ ...noWrites, manifests: chain.slice(1, epoch) }, () => {})
+      node.disk.commit({ ...emptyWrites, manifests: chain.slice(1, epoch) }, () => {})
       world.start(node)
     }
     if (epoch === 0) continue
@@ -128,7 +128,7 @@ function startLatecomer(world: OldKeyWorld): void {
     if (node.index === scenario.restarts) node.crash()
     else if (node.index !== scenario.latecomer.node) continue
     else if (scenario.latecomer.hasManifests)
-      node.disk.commit({ ...noWrites, manifests: chain.slice(1) }, () => {})
+      node.disk.commit({ ...emptyWrites, manifests: chain.slice(1) }, () => {})
     world.start(node)
   }
 }
