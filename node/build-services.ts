@@ -23,6 +23,8 @@ export function buildServices(
   data: NodeStores,
   lifecycle: NodeLifecycle,
   onFault: OnFault,
+  /** Receives each service as soon as it exists, so that it can be closed if a later one fails. */
+  onBuilt: (services: object) => void,
 ) {
   const { clock, elapsedMs = () => performance.now() } = options
   const timers = realTimers(clock)
@@ -44,19 +46,28 @@ export function buildServices(
     runReportingFault(() => invitations.onCertified(certificate), onFault)
     eraser.onCertified(certificate)
   })
+  onBuilt(names)
   const invitations = buildInvitationCodeStore(shared, names)
+  onBuilt({ invitations })
   const orders = startOrders(shared, names, (name) => messaging.endSessions(name))
+  onBuilt({ orders })
   const checkpoints = startCheckpoints(shared, names, orders)
+  onBuilt({ checkpoints })
   const messaging = buildMessaging(shared, names, orders.book)
+  onBuilt(messaging)
   const eraser = buildRetirementEraser(shared, messaging, invitations)
+  onBuilt({ eraser })
   const polls = buildPollService(shared, names, messaging)
+  onBuilt({ polls })
   const requests = buildRequestHandling(
     shared,
     { ...names, invitations, polls, checkpoints, orders: orders.book },
     messaging,
     () => ownMixnet.measured,
   )
+  onBuilt(requests)
   const ownMixnet = buildOwnMixnet(shared, names, messaging, () => requests.quality)
+  onBuilt({ ownMixnet })
   return {
     ...names,
     ...messaging,

@@ -105,9 +105,16 @@ async function buildAndStartServices(
   let hasFaulted = false
   const paths = dataPaths(options.dataDirectory)
   const data = openDataDirectory(options, paths, shutdown)
-  const parts = buildServices(options, data, lifecycle, stopNodeOnFault)
-  shutdown.add(startFileChecks(options, data, parts))
-  registerShutdownSteps(parts, shutdown)
+  const built: Partial<NodeDeps> = {}
+  shutdown.add(() => data.files.stop())
+  registerShutdownSteps(built, shutdown)
+  shutdown.add(() => {
+    lifecycle.state = 'stopping'
+  })
+  const parts = buildServices(options, data, lifecycle, stopNodeOnFault, (services) =>
+    Object.assign(built, services),
+  )
+  startFileChecks(options, data, parts)
   shutdown.add(
     startNamesRootUpdates({
       store: data.store,
@@ -189,8 +196,8 @@ async function buildAndStartServices(
 
   /** Stops the whole node on a fault in any service: no service may rely on data that another could not read. */
   function stopNodeOnFault(reason: unknown): void {
-    parts.frameHandler.refuseFurtherRequests()
-    parts.driver.stopWithFault(reason)
+    built.frameHandler?.refuseFurtherRequests()
+    built.driver?.stopWithFault(reason)
     if (!hasFaulted && lifecycle.state !== 'stopping') {
       hasFaulted = true
       data.files.addFindings(explainWithFindings(reason, paths))
@@ -237,12 +244,12 @@ function openDataDirectory(
   return data
 }
 
-/** Starts the background checks of the data directory, and returns a function that stops them. */
+/** Starts the background checks of the data directory. */
 function startFileChecks(
   { settings, clock, loggers }: NodeOptions,
   { files }: NodeStores,
   { driver }: NodeDeps,
-): () => void {
+): void {
   files.start({
     everyMs: settings.fileCheckMs,
     clock,
@@ -251,30 +258,31 @@ function startFileChecks(
       if (files.areNamesDamaged) driver.onVotingKeysRemoved()
     },
   })
-  return () => files.stop()
 }
 
-function registerShutdownSteps(deps: NodeDeps, shutdown: ShutdownSequence): void {
-  const { driver, late, verification, nymchat, messages, shelf, rings, epochReport } = deps
-  const { quality, ownMixnet } = deps
-  shutdown.add(() => ownMixnet.stop())
-  shutdown.add(() => quality.stop())
-  shutdown.add(() => deps.proposals.stop())
-  shutdown.add(() => deps.orders.stop())
-  shutdown.add(() => deps.checkpoints.stop())
-  shutdown.add(() => epochReport.stop())
-  shutdown.add(() => messages.close())
-  shutdown.add(() => shelf.close())
-  shutdown.add(() => rings.close())
-  shutdown.add(() => deps.invitations.close())
-  shutdown.add(() => deps.eraser.close())
-  shutdown.add(() => deps.audit.close())
-  shutdown.add(() => deps.polls.close())
-  shutdown.add(() => nymchat.close())
+/** Registers the steps that close those services that exist when the node stops. */
+function registerShutdownSteps(built: Partial<NodeDeps>, shutdown: ShutdownSequence): void {
+  shutdown.add(() => built.ownMixnet?.stop())
+  shutdown.add(() => built.quality?.stop())
+  shutdown.add(() => built.proposals?.stop())
+  shutdown.add(() => built.orders?.stop())
+  shutdown.add(() => built.checkpoints?.stop())
+  shutdown.add(() => built.epochReport?.stop())
+  shutdown.add(() => built.messages?.close())
+  shutdown.add(() => built.shelf?.close())
+  shutdown.add(() => built.rings?.close())
+  shutdown.add(() => built.invitations?.close())
+  shutdown.add(() => built.eraser?.close())
+  shutdown.add(() => built.audit?.close())
+  shutdown.add(() => built.polls?.close())
+  shutdown.add(() => built.nymchat?.close())
   // The overlay and the verification close after the driver, which may still send messages or wait for a verification.
-  shutdown.add(() => late.close())
-  shutdown.add(() => verification.close())
-  shutdown.add(() => new Promise((idle) => driver.close(() => idle())))
+  shutdown.add(() => built.late?.close())
+  shutdown.add(() => built.verification?.close())
+  shutdown.add(async () => {
+    const { driver } = built
+    if (driver) await new Promise<void>((idle) => driver.close(() => idle()))
+  })
 }
 
 /** Starts the node's periodic maintenance, and returns a function that stops it. */

@@ -135,6 +135,7 @@ export class FileWatch {
   }
 
   stop(): void {
+    if (this.#options === undefined) return
     this.#options = undefined
     clearTimeout(this.#timer)
     this.#child?.kill()
