@@ -3,6 +3,7 @@
 
 import { contextOf } from '../../client/core/connect.js'
 import { deadlineIn } from '../../client/core/deadlines.js'
+import { verifyAndStoreCertificate } from '../../client/core/names/lookup-at-node.js'
 import { fetchMemberLabels } from '../../client/core/nodes/member-labels.js'
 import { encodeOrderProof } from '../../proto/orders/order.js'
 import { ordersVersion } from '../../proto/requests/requests.js'
@@ -110,6 +111,36 @@ t.test(
     t.equal(await memory.loadCertificate('bob'), undefined)
   },
 )
+
+t.test('a forged certificate in the answer to a registration is not stored', async (t) => {
+  const place = await start(t)
+  const client = await place.enterAt(mirror)
+  const { node } = await client.lookup('bob')
+  const context = contextOf(client)
+  await t.rejects(
+    verifyAndStoreCertificate(
+      context,
+      'bob',
+      place.rotated,
+      node,
+      deadlineIn(context.clock, 60_000),
+    ),
+    {
+      message: /signed with old keys/,
+    },
+  )
+  t.equal((await context.memory.loadCertificate('bob'))?.registration.sequence, 0)
+})
+
+t.test('a pushed certificate of a closed epoch is ignored', async (t) => {
+  const place = await start(t)
+  const client = await place.enterAt(mirror)
+  await client.lookup('bob')
+  await place.nodes[mirror].push({ kind: 'decided', certificate: place.rotated })
+  // The answer to this lookup arrives after the push.
+  matches(t, await client.lookup('bob'), { holder: { sequence: 0 } })
+  t.strictSame(place.eventsOf('decided'), [])
+})
 
 t.test('a false proof of inclusion is misbehaviour', async (t) => {
   const place = await start(t)
