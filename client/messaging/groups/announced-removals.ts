@@ -1,9 +1,11 @@
 /**
  * Handles removals that take effect before their commit. A commit needs the sequencer, which may be down for days. So
  * the member who removes a name also announces it in the group, and every client that receives the announcement stops
- * sending to that name.
+ * sending to that name. The order of commits has the last word: an announcement ends when a commit removes or demotes its
+ * author.
  */
 
+import { describeReason } from '../../../proto/reasons.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { supportsAnnouncedRemovals } from '../mls/leaf-capabilities.js'
 import { changesPerGroupMax } from '../runtime/limits.js'
@@ -12,16 +14,26 @@ import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
 import { type ContentSendOptions, encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { AnnouncedRemoval, GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { loadMlsState, memberDevicesOf } from './group-states.js'
-import { isMemberWithoutDevice, latestSuccessorKeyOf, recipientNamesWithOwn } from './membership.js'
+import { loadMlsState, memberDevicesOf, memberNamesOf } from './group-states.js'
+import {
+  hasUncommittedRemoval,
+  isMemberWithoutDevice,
+  latestSuccessorKeyOf,
+  recipientNamesWithOwn,
+} from './membership.js'
 import { applyOwnRemoval } from './own-removal.js'
 import {
   dropPendingAdditions,
+  giveUpChange,
   isRemovalQueued,
   joinedUnreplacedGroups,
   ownTurnIndex,
+  pendingChangeRowKey,
   queueGroupChange,
+  syncGroupsWithRegistration,
 } from './pending-changes.js'
+import { hasLeftWithoutCommit } from './removed-senders.js'
+import { hasPermission } from './roles/permissions.js'
 
 export interface RemovalAnnouncement {
   /** The name that is removed. */
@@ -66,11 +78,14 @@ export async function recordAnnouncedRemoval(
     if (isBeingAdded) queueGroupChange(deps, transaction, key, { want: 'remove', name })
   } else {
     // A late announcement could hit a name that was removed and invited again since. Its sender repeats it in each new epoch.
-    if (epoch !== group.epoch || !active.includes(name)) return
+    if (epoch !== group.epoch || memberDevicesOf(group, name).length === 0) return
+    if (group.removals?.some((one) => one.name === name && one.by === by)) return
     const turnMs = ownTurnIndex(group, '', memberDevicesOf(group, name)) * deps.timings.turnMs
     const dueAtMs = deps.clock.nowMs() + deps.timings.removalTakeoverMs + turnMs
     const removals = [...(group.removals ?? []), { name, by, atMs, dueAtMs }]
     transaction.put('groups', { ...group, removals })
+    // Each author's announcement is kept, since it may outlast the first one. The chat shows only the first.
+    if (!active.includes(name)) return
   }
   dropPendingAdditions(transaction, key, name)
   const { conversation } = group
@@ -99,6 +114,64 @@ export async function announceAndQueueRemoval(
     atMs: deps.timeMs(),
   })
   await sendRemovalAnnouncement(deps, transaction, key, name)
+}
+
+/**
+ * Ends the announced removals whose authors a commit has removed or demoted. No member might ever commit them, and the members
+ * who heard them would shut out a name that the others still count in.
+ */
+export function endUnauthorizedRemovals(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  before: GroupRow,
+  committer: string,
+): void {
+  const group = transaction.find('groups', before.key)
+  if (group?.removals === undefined) return
+  const managers = memberNamesOf(group).filter((name) => hasPermission(group, name, 'manage'))
+  const removals = group.removals.flatMap((removal) => {
+    if (managers.includes(removal.by)) return [removal]
+    // An author who left was not overruled, so the removal stays while a member can commit it.
+    const hasAuthorLeft =
+      removal.hasAuthorLeft || hasLeftWithoutCommit(transaction, before, removal.by)
+    const canBeCommitted = managers.some((name) => !hasUncommittedRemoval(group, name))
+    return hasAuthorLeft && canBeCommitted ? [{ ...removal, hasAuthorLeft }] : []
+  })
+  const after = { ...group, removals }
+  transaction.put('groups', after)
+  for (const name of new Set(group.removals.map((removal) => removal.name))) {
+    if (hasUncommittedRemoval(after, name) || hasLeftWithoutCommit(transaction, after, name))
+      continue
+    dropQueuedRemoval(deps, transaction, group, name)
+    addSystemMessage(deps, transaction, {
+      conversation: group.conversation,
+      note: 'added',
+      sender: committer,
+      names: [name],
+      text: 'removal-ended',
+    })
+    const contact = transaction.find('contacts', name)
+    if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
+  }
+}
+
+/** Drops our pending removal of a name, with a warning if the user had asked for it. */
+function dropQueuedRemoval(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { key, removals = [] }: GroupRow,
+  name: string,
+): void {
+  const change = transaction.find('wishes', pendingChangeRowKey(key, { want: 'remove', name }))
+  if (change === undefined) return
+  if (removals.some((one) => one.name === name && one.by === deps.name))
+    giveUpChange(
+      deps,
+      transaction,
+      change,
+      describeReason({ code: 'admins-only', action: 'do that' }),
+    )
+  else transaction.remove('wishes', change.key)
 }
 
 /** Announces our removals again after a commit that did not include them. */

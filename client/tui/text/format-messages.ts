@@ -100,7 +100,10 @@ export function formatSystemMessage({
     joined: `${sender} added ${affectedNames}.`,
     'joined-later':
       'This device joined here. You can copy earlier messages from your other devices.',
-    added: describeMembersAdded(sender, affectedNames, text),
+    added:
+      text === 'removal-ended'
+        ? `The removal of ${affectedNames} did not take effect.`
+        : describeMembersAdded(sender, affectedNames, text),
     removed: `${sender} removed ${affectedNames}.`,
     left:
       text === 'no-device'

@@ -172,3 +172,59 @@ t.test('a removed member cannot regain its rights by saying later that it has le
   await forge(bob, { kind: 'group-note', note: 'renamed', text: 'Mine' }, beforeLeavingMs)
   t.equal(bob.messenger.conversation(key)?.title, 'Walks')
 })
+
+/** Returns a group with the admins alice and bob. Alice has announced a removal, and her client stopped before the commit. */
+async function afterAnnouncementOf(t: Test, target: string, { isLeaving = false } = {}) {
+  const place = createWorld(5020)
+  const { clock, office } = place
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  const dave = await openUser(place, 'dave')
+  t.teardown(() => closeAll([alice, bob, carol, dave].filter(({ isAlive }) => isAlive)))
+  await alice.messenger.invite(key, ['dave'])
+  await alice.messenger.changeRoles(key, { promote: ['bob'] })
+  await clock.pass(hourMs)
+  await dave.messenger.acceptRequest(key)
+  await clock.pass(hourMs)
+  office.silent.add('alice')
+  await alice.messenger.remove(key, target)
+  if (isLeaving) await alice.messenger.leave(key)
+  await clock.pass(60_000)
+  alice.kill()
+  office.silent.clear()
+  return { clock, alice, bob, carol, dave, key }
+}
+
+for (const how of ['removes', 'demotes']) {
+  t.test(`an announced removal ends when a commit ${how} its author`, async (t) => {
+    const { clock, alice, bob, dave, key } = await afterAnnouncementOf(t, 'bob')
+    if (how === 'removes') await bob.messenger.remove(key, 'alice')
+    else await bob.messenger.changeRoles(key, { demote: ['alice'], promote: ['dave'] })
+    await clock.pass(hourMs)
+    await alice.open()
+    await clock.pass(3 * dayMs)
+    for (const each of [bob, dave]) await each.messenger.sendGroup(key, each.name)
+    await clock.pass(hourMs)
+    for (const each of [bob, dave]) t.strictSame((await each.texts(key)).sort(), ['bob', 'dave'])
+    t.ok((await notesOf(dave, key)).includes('bob added bob removal-ended'))
+    if (how === 'demotes') t.match(alice.warnings().join(), /'bob' could not be removed/)
+  })
+}
+
+t.test('a removal that two admins have announced outlasts the first of them', async (t) => {
+  const { clock, bob, dave, key } = await afterAnnouncementOf(t, 'carol')
+  bob.world.office.silent.add('alice')
+  await bob.messenger.remove(key, 'alice')
+  await clock.pass(60_000)
+  await bob.messenger.remove(key, 'carol')
+  await clock.pass(60_000)
+  bob.world.office.silent.clear()
+  await clock.pass(hourMs)
+  t.strictSame(dave.messenger.conversation(key)?.members, ['bob'])
+  t.strictSame(await removals(dave, key), ['alice removed carol', 'bob removed alice'])
+})
+
+t.test('an announced removal outlasts an author who leaves', async (t) => {
+  const { clock, dave, key } = await afterAnnouncementOf(t, 'carol', { isLeaving: true })
+  await clock.pass(3 * dayMs)
+  t.strictSame(dave.messenger.conversation(key)?.members, ['bob'])
+})

@@ -17,7 +17,7 @@ import { syncNewOwnDevices } from '../../send/own-devices.js'
 import { resendToRejoined } from '../../send/resend.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { repeatAnnouncements } from '../announced-removals.js'
+import { endUnauthorizedRemovals, repeatAnnouncements } from '../announced-removals.js'
 import { deviceRemovalReasonOf, handleNamesWithoutDevices } from '../departures.js'
 import {
   dropUnsettledCommitRows,
@@ -177,6 +177,7 @@ export function recordMembershipChanges(
   explained: readonly string[],
   { admissions = [], origin = before }: { admissions?: readonly Admission[]; origin?: GroupRow },
 ): void {
+  endUnauthorizedRemovals(deps, transaction, before, sender)
   updateRemovalsAfterCommit(deps, transaction, before, after)
   const known = transaction.find('conversations', after.conversation)
   if (known === undefined) return
@@ -187,7 +188,13 @@ export function recordMembershipChanges(
     addedAndRemovedNames(before, after),
   )
   const { added, removed } = addedAndRemovedNames(origin, after)
-  applyRoleEffects(deps, transaction, sender, origin, after)
+  applyRoleEffects(
+    deps,
+    transaction,
+    sender,
+    origin,
+    transaction.find('groups', after.key) ?? after,
+  )
   const { key } = conversation
   const adding = { conversation: key, note: 'added', sender } as const
   const invited = added.filter((name) => !admissions.some((one) => one.name === name))

@@ -395,7 +395,8 @@ async function applyOwnCommit(
   for (const change of transaction.list('wishes')) {
     if (change.group !== after.key) continue
     const isDone = isRoleChange(change)
-      ? after.roles === undefined || isRoleChangeDone(after, deps.name, change)
+      ? (after.roles === undefined && after.creator !== deps.name) ||
+        isRoleChangeDone(after, deps.name, change)
       : isChangeFulfilled(change, after, pending.added)
     if (isDone) transaction.remove('wishes', change.key)
   }

@@ -16,6 +16,8 @@ export interface AnnouncedRemoval {
   readonly name: string
   /** The member who announced the removal. */
   readonly by: string
+  /** True if that member has left the group by choice since. */
+  readonly hasAuthorLeft?: boolean
   /** When this device commits the removal, if no other device has. */
   readonly dueAtMs: number
 }

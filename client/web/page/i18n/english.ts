@@ -356,6 +356,7 @@ export const english = {
     joinedLater:
       'Earlier messages are not on this device. To get them, open the settings on your other device and transfer your chats.',
     removed: (who: Actor, whom: string) => `${who ?? 'You'} removed ${whom}.`,
+    removalEnded: (name: string) => `The removal of ${name} did not take effect.`,
     noDevice: (who: Actor) =>
       `${who ? `${who} no longer has` : 'You no longer have'} a device in this group.`,
     left: (who: Actor) => `${who ?? 'You'} left.`,

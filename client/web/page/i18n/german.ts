@@ -348,6 +348,7 @@ export const german: Translations = {
     removed: (who, whom) => `${subjectWithHaben(who)} ${whom} entfernt.`,
     left: (who) => `${subjectWithHaben(who)} die Gruppe verlassen.`,
     renamed: (who, title) => `${subjectWithHaben(who)} die Gruppe in „${title}“ umbenannt.`,
+    removalEnded: (name) => `${name} wurde doch nicht entfernt.`,
     noDevice: (who) => `${subjectWithHaben(who)} kein Gerät mehr in dieser Gruppe.`,
     recreated: (who) => `${subjectWithHaben(who)} diesen Chat neu erstellt.`,
     deleted: (who) => `${subjectWithHaben(who)} diese Nachricht gelöscht.`,

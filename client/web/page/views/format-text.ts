@@ -61,6 +61,7 @@ export function systemMessageText(
     case 'joined':
       return notes.brought(who, listed(notes.you))
     case 'added': {
+      if (text === 'removal-ended') return notes.removalEnded(listed(notes.you))
       const arrival = notes.byLink[text as keyof typeof notes.byLink] as
         | typeof notes.brought
         | undefined
