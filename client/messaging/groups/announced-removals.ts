@@ -131,11 +131,13 @@ export function endUnauthorizedRemovals(
   const managers = memberNamesOf(group).filter((name) => hasPermission(group, name, 'manage'))
   const removals = group.removals.flatMap((removal) => {
     if (managers.includes(removal.by)) return [removal]
-    // An author who left was not overruled, so the removal stays while a member can commit it.
-    const hasAuthorLeft =
-      removal.hasAuthorLeft || hasLeftWithoutCommit(transaction, before, removal.by)
+    // An author who has left, or whom a member has succeeded, was not overruled. The removal stays while a member can commit it.
+    const isAuthorGone =
+      removal.isAuthorGone ||
+      hasLeftWithoutCommit(transaction, before, removal.by) ||
+      !hasPermission(before, committer, 'manage')
     const canBeCommitted = managers.some((name) => !hasUncommittedRemoval(group, name))
-    return hasAuthorLeft && canBeCommitted ? [{ ...removal, hasAuthorLeft }] : []
+    return isAuthorGone && canBeCommitted ? [{ ...removal, isAuthorGone }] : []
   })
   const after = { ...group, removals }
   transaction.put('groups', after)

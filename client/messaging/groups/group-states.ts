@@ -50,6 +50,7 @@ export type LocalGroupFields = Pick<
   | 'isSuperseded'
   | 'encrypted'
   | 'unchecked'
+  | 'planted'
   | 'inviter'
   | 'leafUpdate'
 >
@@ -84,11 +85,21 @@ function putEncodedStateAndRow(
   state: Uint8Array,
   marks: LocalGroupFields,
 ): GroupRow {
-  const { groupId, epoch, creatorName, sequencerNodeKey, members, ownLeaf, roles, olderDevices } =
-    describeGroup(group)
+  const {
+    groupId,
+    epoch,
+    creatorName,
+    sequencerNodeKey,
+    members,
+    ownLeaf,
+    roles,
+    olderDevices,
+    upkeep,
+  } = describeGroup(group)
   const { conversation, isConfirmed, isSuperseded, encrypted } = marks
   const isIn = (key: Uint8Array) => members.some(({ deviceKey }) => equalBytes(deviceKey, key))
   const unchecked = marks.unchecked?.filter(isIn) ?? []
+  const planted = marks.planted?.filter((one) => hasKey(unchecked, one)) ?? []
   const key = bytesToHex(groupId)
   const before = transaction.find('groups', key)
   // The stored row is used, because the caller's `marks` may predate an announced removal in the same transaction.
@@ -108,6 +119,8 @@ function putEncodedStateAndRow(
     ownLeaf,
     ...(roles && { roles, olderDevices }),
     ...(unchecked.length > 0 && { unchecked }),
+    ...(planted.length > 0 && { planted }),
+    ...(upkeep && { upkeep }),
     ...(removals.length > 0 && { removals }),
     ...(awaited.length > 0 && { awaited }),
     ...(!isConfirmed && marks.inviter !== undefined && { inviter: marks.inviter }),
@@ -134,6 +147,8 @@ function isSameGroup(a: GroupRow, b: GroupRow): boolean {
     JSON.stringify(a.roles) === JSON.stringify(b.roles) &&
     areSame(a.olderDevices ?? [], b.olderDevices ?? []) &&
     areSame(a.unchecked ?? [], b.unchecked ?? []) &&
+    (a.upkeep === undefined) === (b.upkeep === undefined) &&
+    areSame(a.upkeep?.neverUpdated ?? [], b.upkeep?.neverUpdated ?? []) &&
     areSame(keysOf(a), keysOf(b))
   )
 }

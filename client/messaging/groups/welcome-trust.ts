@@ -41,8 +41,9 @@ export function trustInWelcome(
   if (hasPermission(known, sender, 'manage') || sender === deps.name) return 'full'
   // Any member can trigger a resync. Only a real absence shows that the roles may have changed without us.
   if (resync?.isAfterAbsence || known.inviter === sender) return 'full'
+  // If the member who removed our leaf withholds the Welcome, another member sends one.
   const isExpected =
-    resync?.renewedBy === sender ||
+    resync?.renewedBy !== undefined ||
     (resync?.isForgotten && isResyncUnanswered(deps, reading, known.key))
   return isExpected && keepsRolesAndAdminDevice(known, welcome) ? 'renewal' : 'none'
 }

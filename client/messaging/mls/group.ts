@@ -14,7 +14,7 @@ import {
   groupMetadataOf,
   groupMetadataType,
 } from './group-metadata.js'
-import { generateOwnPackage, lifetimeRoundedToDays } from './key-packages.js'
+import { generateOwnPackage, lifetimeRoundedToDays, upkeepType } from './key-packages.js'
 import { decodeRoles, encodeRoles, type Roles, rolesType } from './roles.js'
 
 /**
@@ -51,6 +51,13 @@ export interface GroupDescription extends GroupMetadata {
   readonly roles: Roles | undefined
   /** In a group with admins, the keys of devices whose leaves do not announce that they enforce roles. */
   readonly olderDevices: readonly Uint8Array[]
+  /** Undefined unless every leaf has the capability `upkeepType`. */
+  readonly upkeep: Upkeep | undefined
+}
+
+export interface Upkeep {
+  /** The keys of the devices whose leaves are still those of their key packages. */
+  readonly neverUpdated: readonly Uint8Array[]
 }
 
 const groupVersion = 1
@@ -130,9 +137,18 @@ export function describeGroup(group: MlsGroupHandle): GroupDescription {
     members,
     roles: state.roles,
     olderDevices: older.map(({ deviceKey }) => deviceKey),
+    upkeep: upkeepOf(state.ratchetTree),
     ownLeaf: state.privatePath.leafIndex,
     isActive: state.groupActiveState.kind === 'active',
   }
+}
+
+export function upkeepOf(tree: ClientState['ratchetTree']): Upkeep | undefined {
+  const leaves = tree.flatMap((node) => (node?.nodeType === 'leaf' ? [node.leaf] : []))
+  if (!leaves.every(({ capabilities }) => capabilities.extensions.includes(upkeepType)))
+    return undefined
+  const original = leaves.filter(({ leafNodeSource }) => leafNodeSource === 'key_package')
+  return { neverUpdated: original.map((leaf) => memberFromLeaf(0, leaf).deviceKey) }
 }
 
 export function membersOf(tree: ClientState['ratchetTree']): Member[] {

@@ -307,6 +307,9 @@ export const removalRecordLifetimeMs = 30 * 86_400_000
  */
 export const successionDelayMs = 20 * 60_000
 
+/** How long a new member may take to confirm a fetched message before it is invited again. Receipts take ten minutes on average. */
+export const firstReceiptTimeoutMs = 3_600_000
+
 // Join requests
 
 /**

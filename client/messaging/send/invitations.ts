@@ -13,6 +13,7 @@ import {
   ownTurnIndex,
   queueGroupChange,
 } from '../groups/pending-changes.js'
+import { mayLackWelcome } from '../groups/roles/device-upkeep.js'
 import { hasPermission } from '../groups/roles/permissions.js'
 import type { Member } from '../mls/group.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
@@ -102,6 +103,24 @@ export async function reinviteSilentMember(
     const { deviceKey } = leaf
     queueGroupChange(deps, transaction, key, { want: 'renew', name, deviceKey, delayMs })
   }
+}
+
+/**
+ * Whether the recipient of a message shows no sign of having joined the group. Its receipt is then awaited only briefly
+ * before `reinviteSilentMember`.
+ */
+export async function mayHaveMissedWelcome(
+  transaction: Transaction,
+  { group: key, recipient, timesAgain }: OutboxRow,
+): Promise<boolean> {
+  const group = transaction.find('groups', key)
+  if (group === undefined || group.conversation.startsWith('@') || timesAgain) return false
+  const devices = memberDevicesOf(group, recipient)
+  if (devices.length === 0 || !devices.every((device) => mayLackWelcome(group, device)))
+    return false
+  return (
+    recipient !== group.creator && !(await hasHeardFrom(transaction, group.conversation, recipient))
+  )
 }
 
 /** Whether a name has recently sent or confirmed a message in a conversation. */

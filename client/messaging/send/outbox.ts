@@ -25,7 +25,7 @@ import {
   retryAtMs,
 } from '../runtime/messenger-deps.js'
 import { lookUpIfRegistered } from '../runtime/step-with-lookups.js'
-import { jitteredBackoffMs } from '../runtime/timings.js'
+import { firstReceiptTimeoutMs, jitteredBackoffMs } from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import type { Delivery, HistoryRow } from '../store/rows/history-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
@@ -34,6 +34,7 @@ import { awaitsNewDevice, waitForNewDevice } from './awaited-devices.js'
 import { directAddressOf } from './direct-mode.js'
 import {
   hasHeardFrom,
+  mayHaveMissedWelcome,
   reinviteAfterExpiredWelcome,
   reinviteSilentMember,
   removeUninvitableDevices,
@@ -394,7 +395,10 @@ async function handleFetched(
     await revertToUnconfirmed(transaction, row)
   else if (!isOut) await recordDelivery(transaction, row, { state: 'delivered', reason })
   const { clock, timings } = deps
-  const dueAtMs = clock.nowMs() + timings.confirmMs * 2 ** (row.timesAgain ?? 0)
+  const confirmMs = (await mayHaveMissedWelcome(transaction, row))
+    ? Math.min(firstReceiptTimeoutMs, timings.confirmMs)
+    : timings.confirmMs
+  const dueAtMs = clock.nowMs() + confirmMs * 2 ** (row.timesAgain ?? 0)
   transaction.put('outbox', { ...row, stage: 'fetched', envelope: new Uint8Array(), dueAtMs })
 }
 

@@ -2,7 +2,10 @@
 import { type Content, encodeContent } from '../../../client/messaging/content/content.js'
 import { encodeInner } from '../../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
-import { createPendingMlsCommit } from '../../../client/messaging/mls/committing.js'
+import {
+  createPendingMlsCommit,
+  type MembershipChange,
+} from '../../../client/messaging/mls/committing.js'
 import {
   createDeviceMlsEngine,
   type DeviceMlsEngine,
@@ -10,14 +13,16 @@ import {
 import {
   createGroup,
   decodeGroup,
+  describeGroup,
   encodeGroup,
   type MlsGroupHandle,
   type NewGroup,
 } from '../../../client/messaging/mls/group.js'
+import { makeKeyPackage } from '../../../client/messaging/mls/key-packages.js'
 import { encryptApplicationMessage } from '../../../client/messaging/mls/messages.js'
 import type { RoleClaim } from '../../../client/messaging/mls/roles.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
-import { type Device, federationId } from './people.js'
+import { Device, federationId } from './people.js'
 
 /** Sends any content, and resolves when the victim has processed it. `storedAtMs` is its arrival in the victim's mailbox. */
 export type Forger = (victim: Device, content: Content, storedAtMs?: number) => Promise<void>
@@ -108,6 +113,41 @@ export async function forgeGroup(
   // The first Welcome makes a member ask whether its state is current. The second one is meant to replace that state.
   for (let times = 0; times < 2; times++) await deliver(victim, welcome, sender.world.clock.nowMs())
   return forgerOf(engine, next)
+}
+
+/**
+ * Stops the device's own client, and makes a commit that removes the devices of `remove` and adds an unlisted device under the
+ * name `plant`. The victims get the commit, and no Welcome is sent.
+ */
+export async function forgeCommit(
+  device: Device,
+  key: string,
+  victims: readonly Device[],
+  {
+    remove,
+    plant,
+    ...change
+  }: Omit<MembershipChange, 'remove'> & { readonly remove?: string; readonly plant?: string },
+): Promise<void> {
+  await device.messenger.close()
+  const { world } = device
+  const nowMs = world.clock.nowMs()
+  const engine = await engineOf(device)
+  const group = decodeGroup(
+    engine,
+    (await device.memory.get('states', key))?.state ?? new Uint8Array(),
+  )
+  const { members, roles } = describeGroup(group)
+  const options = { nowMs, lifetimeMs: 30 * 86_400_000, isLastResort: false }
+  const planted = plant && (await makeKeyPackage(await engineOf(new Device(world, plant)), options))
+  const { commit, next } = await createPendingMlsCommit(engine, group, {
+    add: planted ? [planted.package] : [],
+    remove: members.filter(({ name }) => name === remove).map(({ leafIndex }) => leafIndex),
+    claim: roles && { admins: roles.admins, rights: roles.rights, isFirst: false, requests: [] },
+    ...change,
+  })
+  await device.memory.commit([{ table: 'states', put: { key, state: encodeGroup(next) } }])
+  for (const victim of victims) await deliver(victim, commit, nowMs)
 }
 
 function engineOf({ name, signer, world }: Device) {

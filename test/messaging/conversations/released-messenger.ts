@@ -9,7 +9,7 @@ import type { openMessenger } from '../../../client/messaging/messenger.js'
 import { repositoryFile } from '../../support/vectors.js'
 import { Device, register, type World } from './people.js'
 
-type Version = '2cf1d87' | 'f24a687'
+type Version = '2cf1d87' | 'f24a687' | 'cc07c4f'
 
 export async function loadReleasedMessenger(
   version: Version = '2cf1d87',

@@ -36,6 +36,7 @@ import { resendToNewDevices } from '../resend-to-new-devices.js'
 import { keepLeafUpdate, pruneLeafUpdates } from '../resync/missed-leaf-updates.js'
 import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
 import { markStateStale, postponeResync } from '../resync/stale-groups.js'
+import { plantedDevicesAfter } from '../roles/device-upkeep.js'
 import { hasPermission, isAdmin } from '../roles/permissions.js'
 import { applyRoleEffects, sendMissedRoles } from '../roles/role-effects.js'
 import { openWinningCommit } from './commit-order.js'
@@ -57,7 +58,7 @@ export async function applyCommit(
   { message, origin = before }: CommitContext = {},
 ): Promise<void> {
   dropUnsettledCommitRows(transaction, before.key)
-  if (received.isSelfRenewed)
+  if (received.isSelfRenewed || isDisplaced(deps, before, received))
     return markWaitingForWelcome(deps, transaction, before.key, received.committer.name)
   const conversation = transaction.find('conversations', before.conversation)
   if (received.isSelfRemoved) {
@@ -81,6 +82,7 @@ export async function applyCommit(
     ...before,
     isConfirmed,
     unchecked,
+    planted: plantedDevicesAfter(before, received, unlisted),
   })
   if (conversation?.kind === 'pair' && memberNamesOf(after).length > 2) {
     // A direct conversation must not have a third name, so this MLS group is no longer read or written.
@@ -117,11 +119,26 @@ export async function applyCommit(
   markRejoinRequestsDone(deps, transaction, before, received.added)
   await repeatAnnouncements(deps, transaction, after.key)
   await announceSuccessorToNewDevices(deps, transaction, after.key, received.added)
-  for (const { name } of unlisted) {
+  // A member who is no admin may have removed a device that its name still lists.
+  const displaced = hasPermission(before, received.committer.name, 'manage') ? [] : received.removed
+  for (const { name } of [...unlisted, ...displaced]) {
     const contact = transaction.find('contacts', name)
     if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
   }
   retryWaitingMessages(transaction, after.key)
+}
+
+/**
+ * Whether a member who is no admin has removed this device although our name lists it. The other members then add it again.
+ * @throws LookupNeeded
+ */
+function isDisplaced(
+  { nameCache, name, engine }: MessengerDeps,
+  before: GroupRow,
+  { isSelfRemoved, committer }: ReceivedCommit,
+): boolean {
+  if (!isSelfRemoved || hasPermission(before, committer.name, 'manage')) return false
+  return !nameCache.hasDroppedDevice(name, engine.deviceKey)
 }
 
 /**

@@ -19,6 +19,7 @@ import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasKey } from '../group-states.js'
 import { removedAtMs } from '../removed-senders.js'
+import { isSuccessionTampered, isUpkeepAllowed } from './device-upkeep.js'
 
 /**
  * An action that needs permission. `manage` is only for admins, and covers removing members, changing roles or the
@@ -125,13 +126,11 @@ export function isCommitAllowed(
   )
   const isRenewed = (device: Device): boolean =>
     [added, removed, requesters].every((devices) => includesDevice(devices, device))
-  // A device under the name of another member could be a fake, and would have that member's role.
   const isInvited = ({ name }: Device): boolean =>
     hasPermission(group, sender, 'invite') && !members.some((leaf) => leaf.name === name)
-  return (
-    removed.every((device) => device.name === sender || isRenewed(device)) &&
-    added.every((device) => device.name === sender || isRenewed(device) || isInvited(device))
-  )
+  const mayChange = (device: Device): boolean =>
+    device.name === sender || isRenewed(device) || isUpkeepAllowed(group, staying, device)
+  return removed.every(mayChange) && added.every((device) => mayChange(device) || isInvited(device))
 }
 
 /** Whether a commit makes its sender the only admin, and changes nothing else. */
@@ -178,7 +177,7 @@ function isAdminSuccessor(
     !nameCache.isDeviceListed(leaf.name, leaf.deviceKey) &&
     (reading.find('contacts', leaf.name)?.unlistedAtMs?.[bytesToHex(leaf.deviceKey)] ?? 0) <= atMs
   const isGone = (leaf: Device): boolean => (hasLeft && leaf.name === ownName) || wasUnlisted(leaf)
-  return adminSuccessorOf(reading, group, isGone) === name
+  return adminSuccessorOf(reading, group, isGone) === name && !isSuccessionTampered(group, name)
 }
 
 /**

@@ -20,7 +20,12 @@ import type { WorkQueue } from '../../runtime/work-queues.js'
 import { requireWritableGroup } from '../../send/outgoing-messages.js'
 import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-import { hasKey, memberNamesOf, requireGroupConversation } from '../group-states.js'
+import {
+  hasKey,
+  memberDevicesOf,
+  memberNamesOf,
+  requireGroupConversation,
+} from '../group-states.js'
 import {
   type GroupChange,
   giveUpChange,
@@ -28,6 +33,7 @@ import {
   pendingChangeRowKey,
   queueGroupChange,
 } from '../pending-changes.js'
+import { isOwnUpkeepJustified } from './device-upkeep.js'
 import {
   adminSuccessorOf,
   assertPermission,
@@ -186,9 +192,20 @@ export function filterAllowedChanges(
   group: GroupRow,
   changes: readonly GroupChangeRow[],
 ): GroupChangeRow[] {
-  const allowed = changes.filter((change) => isOwnChangePermitted(deps, transaction, group, change))
+  const allowed = changes.filter(
+    (change) =>
+      isOwnChangePermitted(deps, transaction, group, change) ||
+      isOwnUpkeepJustified(transaction, group, change, changes),
+  )
   for (const change of changes.filter((one) => !allowed.includes(one))) {
-    if (isByUser(group, deps.name, change)) {
+    if (promotesPlantedDevice(group, change)) {
+      giveUpChange(
+        deps,
+        transaction,
+        change,
+        describeReason({ code: 'device-being-removed', name: change.name }),
+      )
+    } else if (isByUser(group, deps.name, change)) {
       giveUpChange(
         deps,
         transaction,
@@ -200,6 +217,14 @@ export function filterAllowedChanges(
   // The commit by which a member takes over as admin may change nothing else.
   const succession = allowed.filter(({ want }) => want === 'succeed')
   return succession.length > 0 ? succession : allowed
+}
+
+/** Whether a member has planted a device under the name since the user asked for its promotion. */
+function promotesPlantedDevice(group: GroupRow, { want, name }: GroupChange): boolean {
+  return (
+    want === 'promote' &&
+    memberDevicesOf(group, name).some((key) => hasKey(group.planted ?? [], key))
+  )
 }
 
 function isByUser(group: GroupRow, ownName: string, change: GroupChangeRow): boolean {
@@ -226,7 +251,7 @@ function isOwnChangePermitted(
     }
     return !hasPermission(group, sender, 'manage') && isCommitAllowed(deps, reading, group, commit)
   }
-  if (hasPermission(group, sender, 'manage')) return true
+  if (hasPermission(group, sender, 'manage')) return !promotesPlantedDevice(group, change)
   if (isRoleChange(change)) return false
   if (name === sender) return true
   if (want === 'renew') return request !== undefined

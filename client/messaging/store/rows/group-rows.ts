@@ -1,4 +1,5 @@
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
+import type { Upkeep } from '../../mls/group.js'
 import type { Roles } from '../../mls/roles.js'
 import type { StoredEnvelope } from './queue-rows.js'
 import type { Row } from './row.js'
@@ -16,8 +17,8 @@ export interface AnnouncedRemoval {
   readonly name: string
   /** The member who announced the removal. */
   readonly by: string
-  /** True if that member has left the group by choice since. */
-  readonly hasAuthorLeft?: boolean
+  /** True if that member has since left the group, or was succeeded as admin. */
+  readonly isAuthorGone?: boolean
   /** When this device commits the removal, if no other device has. */
   readonly dueAtMs: number
 }
@@ -40,6 +41,10 @@ export interface GroupRow extends Row {
    * (`../groups/unchecked-members.ts`).
    */
   readonly unchecked?: readonly Uint8Array[]
+  /** Those of them that a member has added under another member's name (`../groups/roles/device-upkeep.ts`). */
+  readonly planted?: readonly Uint8Array[]
+  /** Present if the clients of all devices let any member maintain devices, and can move to another sequencer. */
+  readonly upkeep?: Upkeep | undefined
   readonly removals?: readonly AnnouncedRemoval[]
   /** The members that temporarily have no device in the group (`../groups/departures.ts`). */
   readonly awaited?: readonly string[]
