@@ -296,6 +296,8 @@ export type WarningCode =
   | 'not-joined'
   /** Messages were dropped after waiting too long for what they depend on, such as a commit. */
   | 'given-up'
+  /** A home node deleted envelopes before this device fetched them. Their conversations are unknown. */
+  | 'mailbox-gap'
   /** A group cannot continue in its present state. `recreate` moves the conversation to a new group. */
   | 'group-stuck'
   /**

@@ -44,6 +44,7 @@ import { handleLookupResult } from './groups/unchecked-members.js'
 import type { HomeState, Mail, Mailbox, MailboxOptions } from './mail/mail.js'
 import { createDeviceMlsEngine } from './mls/engine.js'
 import { handleEnvelope } from './receive/inbox.js'
+import { createReadPositions } from './receive/mailbox-gaps.js'
 import {
   isAnyHomeNodeOnline,
   type MessengerDeps,
@@ -368,6 +369,7 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
     take: (arrived) => handleEnvelope(deps, arrived),
     keyPackages: createKeyPackageSupply(deps),
     words: createOwnTokenStore(deps),
+    positions: createReadPositions(deps),
     onRead: (node, atMs) => recordMailboxRead(deps, node, atMs),
   })
   mailbox = opened

@@ -226,6 +226,8 @@ export interface NewNote {
   readonly text?: string
   /** The time of the note. Defaults to the current time. */
   readonly atMs?: number
+  /** The id of the note. Defaults to a random one. */
+  readonly id?: Uint8Array
 }
 
 export function addSystemMessage(
@@ -236,7 +238,7 @@ export function addSystemMessage(
   const { conversation, note, sender, names, text = '' } = newNote
   if (isDeletedGroup(transaction, conversation)) return
   const atMs = newNote.atMs ?? deps.timeMs()
-  const id = deps.random(messageIdBytes)
+  const id = newNote.id ?? deps.random(messageIdBytes)
   const row: HistoryRow = {
     key: messageKeyOf(conversation, sender, id),
     shelf: conversation,

@@ -162,6 +162,8 @@ export function dropUnsettledCommitRows(transaction: Transaction, key: string): 
 export function removeMlsGroupRows(transaction: Transaction, key: string): void {
   const group = transaction.find('groups', key)
   for (const table of ['groups', 'states'] as const) transaction.remove(table, key)
+  // The keys of retained epochs are in the group's partition.
+  transaction.removeBelowPosition('states', key, Number.MAX_SAFE_INTEGER)
   dropUnsettledCommitRows(transaction, key)
   for (const change of transaction.list('wishes'))
     if (change.group === key) transaction.remove('wishes', change.key)

@@ -1,5 +1,6 @@
 /** Schedules the requests to our mailbox at one home node: fetches, acknowledgements, pings, and what this device publishes there. */
 import { retryDelayMs } from '../../../proto/basics/exponential-delay.js'
+import type { WaitingMessage } from '../../../proto/requests/messages.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
 import { type Deadline, deadlineIn } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
@@ -12,10 +13,12 @@ import { MailboxReader } from './mailbox-reader.js'
 import { type ExchangeTokens, PublishedContactTokens } from './published-contact-tokens.js'
 import { PublishedKeyPackages } from './published-key-packages.js'
 import { type PushSetting, publishPushToken } from './published-push-token.js'
+import { QueuePosition } from './queue-position.js'
 
 export interface HomeMailboxDeps extends Omit<HomeSessionDeps, 'waiters'> {
   readonly keyPackages: KeyPackageSupply
   readonly words: MailboxOptions['words']
+  readonly positions: MailboxOptions['positions']
   /** Whether the name had never listed another device when the mailbox was opened. */
   readonly isOnlyDevice: boolean
   readonly incoming: IncomingEnvelopes
@@ -41,6 +44,7 @@ export class HomeMailbox {
   readonly #session: HomeSession
   readonly #published: PublishedKeyPackages
   readonly #contactTokens: PublishedContactTokens
+  readonly #position: QueuePosition | undefined
   readonly #reader: MailboxReader
   readonly #waiters = new FetchWaiters()
   #due: DueTimes = {
@@ -69,7 +73,9 @@ export class HomeMailbox {
     this.#deps = deps
     this.#published = new PublishedKeyPackages(node, deps.keyPackages, deps.context.clock)
     this.#contactTokens = new PublishedContactTokens(deps.words, node, deps.timings.wordsMs)
+    this.#position = deps.positions && new QueuePosition(node, deps.positions)
     this.#reader = new MailboxReader({
+      position: this.#position,
       incoming: deps.incoming,
       fetch: (request, check, isFirstPage) =>
         this.#requestAndPostponePing(
@@ -169,9 +175,13 @@ export class HomeMailbox {
   }
 
   /** Acknowledges a pushed envelope. A home node that does not have the envelope ignores the acknowledgement. */
-  acknowledgePushedEnvelope(messageId: Uint8Array, isNew: boolean): void {
+  acknowledgePushedEnvelope({ messageId, place }: WaitingMessage, isNew: boolean): void {
     // After the next login the envelope is fetched again, recognised as a duplicate, and acknowledged.
     if (this.#session.state.state !== 'live') return
+    if (this.#position?.recordPushed(place) === false) {
+      this.scheduleFetch()
+      return
+    }
     this.#reader.queueAcknowledgement(messageId, isNew)
     const { acknowledgeMs, acknowledgedAtOnce } = this.#deps.timings
     const delayMs = this.#reader.pendingAcknowledgements >= acknowledgedAtOnce ? 0 : acknowledgeMs
@@ -351,6 +361,7 @@ export class HomeMailbox {
     this.#readAtMs = this.#nowMs + this.#clockOffsetMs
     try {
       await onRead(this.node, this.#readAtMs)
+      await this.#position?.save()
     } catch (error) {
       // A failure of the store is reported when the next envelope is processed.
       if (!(error instanceof ClientError)) throw error

@@ -209,6 +209,14 @@ export interface OwnContactTokens {
   ): Promise<readonly ContactToken[]>
 }
 
+/** Stores how far this device has read its queue at each home node, so that it notices envelopes that have expired. */
+export interface ReadPositions {
+  /** Returns the position of the last envelope from a node, if one was saved. */
+  lastAt(node: Uint8Array): number | undefined
+  /** Saves a position durably. `hasGap` says that the node has dropped envelopes since the previous one. */
+  save(node: Uint8Array, position: number, state: { readonly hasGap: boolean }): Promise<void>
+}
+
 export interface MailboxOptions {
   readonly name: string
   readonly device: Signer
@@ -216,6 +224,8 @@ export interface MailboxOptions {
   readonly keyPackages: KeyPackageSupply
   /** Our contact tokens. Without them, home nodes cannot tell contacts from strangers. */
   readonly words?: OwnContactTokens
+  /** Without stored positions, expired envelopes go unnoticed. */
+  readonly positions?: ReadPositions
   /**
    * Called when everything that a home node held for us has been fetched: once per run, and then every hour.
    * @param atMs The time by that node's clock.

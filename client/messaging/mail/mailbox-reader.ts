@@ -8,12 +8,14 @@ import { misbehaviour } from '../../core/errors.js'
 import type { AnswerTo } from '../../core/nodes/verified-answers.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
 import type { ReceivedEnvelope } from './mail.js'
+import type { QueuePosition } from './queue-position.js'
 import { acknowledgementsMax, firstPageBytes, laterPageBytes, pagesMax } from './timings.js'
 
 type Fetch = Extract<RequestBody, { kind: 'fetch' }>
 
 export interface MailboxReaderDeps {
   readonly incoming: IncomingEnvelopes
+  readonly position: QueuePosition | undefined
   /** Sends a Fetch. `check` throws if the answer is invalid. */
   readonly fetch: (
     request: Fetch,
@@ -105,6 +107,7 @@ export class MailboxReader {
       )
       for (const message of messages) {
         this.#expected.delete(bytesToHex(message.messageId))
+        this.#deps.position?.recordFetched(message.place)
         const outcome = await this.#deps.incoming.take(toReceivedEnvelope(message))
         if (outcome !== 'known') counts[outcome] += 1
         if (outcome !== 'rejected')
@@ -125,6 +128,7 @@ export class MailboxReader {
     this.#isNew = false
     onAcknowledgementsDue(false)
     if (batch.length === 0) return
+    await this.#deps.position?.save()
     this.waiting = await acknowledge(batch.map(hexToBytes), deadline)
     for (const id of batch) this.#acknowledgements.delete(id)
     if (this.#acknowledgements.size > 0) onAcknowledgementsDue(true)

@@ -1,5 +1,6 @@
 /** Opens and runs our own mailbox, at all home nodes of our name. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import type { WaitingMessage } from '../../../proto/requests/messages.js'
 import type { RingPlace } from '../../../proto/requests/push.js'
 import type { Context, OnlineLane } from '../../core/context.js'
 import {
@@ -107,7 +108,7 @@ class OpenMailbox implements Mailbox {
   constructor(
     online: OnlineLane,
     recipients: RecipientDirectory,
-    { name, device, take, keyPackages, words, onRead = async () => {} }: MailboxOptions,
+    { name, device, take, keyPackages, words, positions, onRead = async () => {} }: MailboxOptions,
     timings: MailboxTimings,
     own: RecipientInfo,
   ) {
@@ -130,6 +131,7 @@ class OpenMailbox implements Mailbox {
       timings,
       onChange,
       onRead,
+      positions,
       ring,
       checkSuspension,
     }
@@ -140,9 +142,7 @@ class OpenMailbox implements Mailbox {
       context.onPushed('arrived', ({ message }) => {
         const isOffered =
           message !== undefined &&
-          incoming.offer(message, (outcome) =>
-            this.#arrangePushAcknowledgement(message.messageId, outcome),
-          )
+          incoming.offer(message, (outcome) => this.#arrangePushAcknowledgement(message, outcome))
         if (!isOffered) for (const home of this.#homeMailboxes) home.scheduleFetch()
       }),
       context.onPushed('expiring', () => {
@@ -257,17 +257,17 @@ class OpenMailbox implements Mailbox {
    * Senders prefer the first home node that answers, so the others are fetched from only if that one lacks the
    * envelope.
    */
-  #arrangePushAcknowledgement(messageId: Uint8Array, outcome: EnvelopeOutcome): void {
+  #arrangePushAcknowledgement(message: WaitingMessage, outcome: EnvelopeOutcome): void {
     const homes = this.#homeMailboxes
     const first = homes.find(({ state }) => state.state === 'live')
     const hintOthers = () => {
       for (const home of homes) if (home !== first) home.scheduleFetch()
     }
     if (outcome === 'rejected') for (const home of homes) home.scheduleFetchAfterRejection()
-    else if (homes.length === 1) first?.acknowledgePushedEnvelope(messageId, outcome === 'taken')
+    else if (homes.length === 1) first?.acknowledgePushedEnvelope(message, outcome === 'taken')
     else if (first === undefined || outcome === 'known')
       for (const home of homes) home.scheduleFetch()
-    else first.fetchPushedEnvelope(messageId, hintOthers)
+    else first.fetchPushedEnvelope(message.messageId, hintOthers)
   }
 
   /** Opens the mailboxes at new home nodes, and closes those at former ones. */

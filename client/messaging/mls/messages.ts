@@ -80,7 +80,9 @@ export type ReceiveResult =
    * has won only if the sequencer returns exactly its bytes.
    */
   | { readonly kind: 'own' }
-  | { readonly kind: 'old-epoch' | 'replayed' | 'undecryptable'; readonly reason: string }
+  /** With `mayBeNew`, so many later messages came first that the key may have been deleted unused. */
+  | { readonly kind: 'replayed'; readonly reason: string; readonly mayBeNew: boolean }
+  | { readonly kind: 'old-epoch' | 'undecryptable'; readonly reason: string }
 
 export type ReceivedCommit = Extract<ReceiveResult, { kind: 'commit' }>
 
@@ -162,8 +164,12 @@ async function decodeAndDecryptMessage(
   try {
     const sender = await unverifiedSenderOf(engine, state, privateMessage)
     if (sender === 'own') return { kind: 'own' }
-    if (sender === 'replayed') {
-      return { kind: 'replayed', reason: 'Its key was used already, or given up.' }
+    if (sender === 'replayed' || sender === 'overtaken') {
+      return {
+        kind: 'replayed',
+        reason: 'Its key was used already, or given up.',
+        mayBeNew: sender === 'overtaken',
+      }
     }
     return isCommit
       ? await receiveCommit(engine, state, privateMessage, sender.leafIndex)
@@ -190,7 +196,7 @@ async function unverifiedSenderOf(
   engine: DeviceMlsEngine,
   state: ClientState,
   message: PrivateMessage,
-): Promise<Member | 'own' | 'replayed'> {
+): Promise<Member | 'own' | 'replayed' | 'overtaken'> {
   const isCurrent = message.epoch === state.groupContext.epoch
   const past = state.historicalReceiverData.get(message.epoch)
   const secret = isCurrent ? state.keySchedule.senderDataSecret : past?.senderDataSecret
@@ -208,7 +214,10 @@ async function unverifiedSenderOf(
   if (ratchet === undefined) throw new Error('Its sender has no keys.')
   const isGone =
     data.generation < ratchet.generation && ratchet.unusedGenerations[data.generation] === undefined
-  return isGone ? 'replayed' : sender
+  if (!isGone) return sender
+  const skipped = Object.keys(ratchet.unusedGenerations).map(Number)
+  const isFull = skipped.length >= keyRetentionLimitsFor(countLeaves(tree)).retainKeysForGenerations
+  return isFull && data.generation < Math.min(...skipped) ? 'overtaken' : 'replayed'
 }
 
 async function decryptApplicationMessage(

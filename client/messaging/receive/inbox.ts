@@ -7,7 +7,8 @@ import { bytesToHex, concatBytes } from '../../../proto/basics/bytes.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import { ClientError } from '../../core/errors.js'
 import { decodeInner } from '../content/inner-message.js'
-import { addSystemMessage, clampedArrivalTimeMs } from '../conversations/history.js'
+import { noteUnreadableMessage } from '../conversations/gap-notes.js'
+import { clampedArrivalTimeMs } from '../conversations/history.js'
 import { openEnvelope } from '../envelope/envelope.js'
 import {
   appendUnconfirmedCommit,
@@ -16,7 +17,8 @@ import {
   unconfirmedCommitOf,
 } from '../groups/commits/commit-order.js'
 import { applyCommit } from '../groups/commits/incoming-commits.js'
-import { hasKey, loadMlsState, memberDevicesOf } from '../groups/group-states.js'
+import { decryptInAnyEpoch } from '../groups/commits/retained-epochs.js'
+import { hasKey, memberDevicesOf } from '../groups/group-states.js'
 import { handleJoinRequest } from '../groups/join-links/incoming-join-requests.js'
 import { handleJoinRefusal } from '../groups/join-links/outgoing-join-requests.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../groups/leave-notes.js'
@@ -30,13 +32,8 @@ import { isCommitAllowed } from '../groups/roles/permissions.js'
 import { handleRefusedCommit } from '../groups/roles/role-effects.js'
 import { handleWelcome } from '../groups/welcomes.js'
 import type { ReceivedEnvelope as Arrived } from '../mail/mail.js'
-import {
-  decryptAndVerifyMessage,
-  type MlsMessageHeader,
-  type ReceivedCommit,
-  readMessageHeader,
-} from '../mls/messages.js'
-import { seenEnvelopesMax, waitingMax, waitingPerGroupMax } from '../runtime/limits.js'
+import { type ReceivedCommit, readMessageHeader } from '../mls/messages.js'
+import { seenEnvelopesMax, waitingTriesMin } from '../runtime/limits.js'
 import {
   clampDueTime,
   isRetryable,
@@ -56,15 +53,12 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { WaitingRow } from '../store/rows/queue-rows.js'
 import { seenPartition, type Transaction } from '../store/transactions.js'
 import { handleApplicationMessage } from './incoming-messages.js'
-
-/** An MLS message from an opened envelope. */
-interface OpenedMessage {
-  /** The key of its envelope, from `deduplicationKeyOf`. */
-  readonly key: string
-  readonly message: Uint8Array
-  readonly facts: MlsMessageHeader
-  readonly arrivedAtMs: number
-}
+import {
+  deferMessage,
+  giveUpWaiting,
+  type OpenedMessage,
+  postponeWaiting,
+} from './waiting-messages.js'
 
 /**
  * Opens an envelope from our mailbox and handles its message. Duplicates are ignored.
@@ -81,7 +75,7 @@ export async function handleEnvelope(deps: MessengerDeps, arrived: Arrived): Pro
       if (await isSeen(transaction)) return
       markEnvelopeSeen(transaction, key)
       if (mustWaitInOrder(transaction, incoming))
-        deferMessage(deps, transaction, incoming, 'in-order')
+        await deferMessage(deps, transaction, incoming, 'in-order')
       else await handleMlsMessage(deps, transaction, incoming)
     })
   } catch (error) {
@@ -90,7 +84,7 @@ export async function handleEnvelope(deps: MessengerDeps, arrived: Arrived): Pro
     await deps.transactions.step(async (transaction) => {
       if (await isSeen(transaction)) return
       markEnvelopeSeen(transaction, key)
-      deferMessage(deps, transaction, incoming, 'uncertified')
+      await deferMessage(deps, transaction, incoming, 'uncertified')
     })
   }
 }
@@ -192,12 +186,15 @@ async function handlePrivateMessage(
   incoming: OpenedMessage,
 ): Promise<void> {
   const isCommit = incoming.facts.kind === 'private' && incoming.facts.contentType === 'commit'
-  const isNext = incoming.facts.kind === 'private' && incoming.facts.epoch === row.epoch
-  if (isCommit && isNext && mustDeferNextCommit(transaction, row.key)) {
+  const epoch = incoming.facts.kind === 'private' ? incoming.facts.epoch : 0
+  if (isCommit && epoch === row.epoch && mustDeferNextCommit(transaction, row.key)) {
     return deferMessage(deps, transaction, incoming, 'unproven')
   }
-  const group = await loadMlsState(deps, transaction, row.key)
-  const received = await decryptAndVerifyMessage(deps.engine, group, incoming.message)
+  const received = await decryptInAnyEpoch(deps, transaction, row.key, epoch, incoming.message)
+  const noteLoss = async (): Promise<void> => {
+    if (!isCommit)
+      await noteUnreadableMessage(deps, transaction, row.conversation, incoming.arrivedAtMs)
+  }
   switch (received.kind) {
     case 'application':
       await handleApplicationMessage(deps, transaction, row, received, incoming.arrivedAtMs)
@@ -219,6 +216,7 @@ async function handlePrivateMessage(
       if (transaction.find('unproven', row.key) !== undefined) {
         return deferMessage(deps, transaction, incoming, 'unproven')
       }
+      await noteLoss()
       const sentence = `Could not decrypt a message: ${received.reason}`
       const conversation = row.conversation
       return transaction.emitAfterCommit({
@@ -230,8 +228,9 @@ async function handlePrivateMessage(
     }
     case 'old-epoch':
       if (isCommit) recheckOwnCommit(transaction, row.key)
-      return
+      return noteLoss()
     case 'replayed':
+      return received.mayBeNew ? noteLoss() : undefined
     case 'own':
       return
   }
@@ -270,72 +269,6 @@ async function handleUnconfirmedCommit(
 
 // ---------------------------------------------------------------- Messages that cannot be decrypted yet
 
-function deferMessage(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  incoming: OpenedMessage,
-  why: WaitingRow['why'],
-): void {
-  const { clock, timings } = deps
-  const nowMs = clock.nowMs()
-  const { key, message, facts, arrivedAtMs } = incoming
-  const group = facts.kind === 'private' ? bytesToHex(facts.groupId) : ''
-  evictWaitingMessage(deps, transaction, group, key)
-  const laterAtMs = nowMs + timings.catchUpMs
-  const dueAtMs: Record<WaitingRow['why'], number> = {
-    'unknown-group': laterAtMs,
-    'future-epoch': laterAtMs,
-    'no-room': laterAtMs,
-    uncertified: nowMs,
-    unproven: laterAtMs,
-    'in-order': 0,
-  }
-  transaction.put('waiting', {
-    key,
-    shelf: group,
-    place: transaction.nextNumber(),
-    group,
-    why,
-    message,
-    arrivedAtMs,
-    attempts: 0,
-    epoch: facts.kind === 'private' ? facts.epoch : 0,
-    untilMs: nowMs + timings.waitingMs,
-    dueAtMs: dueAtMs[why],
-  })
-}
-
-/** Gives up the oldest waiting message if too many wait. Messages of groups that we are not in go first. */
-function evictWaitingMessage(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  group: string,
-  key: string,
-): void {
-  const others = transaction.list('waiting').filter((row) => row.key !== key)
-  const ofGroup = others.filter((row) => row.group === group)
-  const full = ofGroup.length >= waitingPerGroupMax ? ofGroup : others
-  if (full === others && others.length < waitingMax) return
-  // Anyone can send messages for unknown groups, and could otherwise push out the real ones.
-  const foreign = full.filter((row) => transaction.find('groups', row.group) === undefined)
-  const candidates = foreign.length > 0 ? foreign : full
-  const [oldest] = candidates.sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
-  if (oldest !== undefined) giveUpWaiting(deps, transaction, oldest)
-}
-
-/**
- * Drops a waiting message and warns the user. For an unknown group there is no conversation to warn in, and the sender
- * will resend the message.
- */
-function giveUpWaiting(deps: MessengerDeps, transaction: Transaction, row: WaitingRow): void {
-  transaction.remove('waiting', row.key)
-  const conversation = transaction.find('groups', row.group)?.conversation
-  if (conversation === undefined) return
-  addSystemMessage(deps, transaction, { conversation, note: 'messages-lost', sender: deps.name })
-  const sentence = 'A message could not be decrypted, because the keys for it never arrived.'
-  transaction.emitAfterCommit({ kind: 'warning', code: 'given-up', sentence, conversation })
-}
-
 /**
  * Returns the work queue of a waiting message. Messages of one group share a queue. A Welcome names no group, so each
  * has its own.
@@ -344,8 +277,8 @@ function workQueueNameOf({ group, key }: WaitingRow): string {
   return group === '' ? `welcome ${key}` : group
 }
 
-function waitingDueAtMs(deps: MessengerDeps, { dueAtMs, untilMs }: WaitingRow): number {
-  return Math.min(clampDueTime(deps, dueAtMs, longestRetryDelayMs(deps.timings)), untilMs)
+function waitingDueAtMs(deps: MessengerDeps, { dueAtMs }: WaitingRow): number {
+  return clampDueTime(deps, dueAtMs, longestRetryDelayMs(deps.timings))
 }
 
 export function waitingMessageDueTimes(deps: MessengerDeps): WorkQueue[] {
@@ -366,7 +299,15 @@ export async function runWaitingMessages(deps: MessengerDeps, queue: string): Pr
     .list('waiting')
     .filter((row) => workQueueNameOf(row) === queue && waitingDueAtMs(deps, row) <= nowMs)
     .sort((a, b) => a.epoch - b.epoch || (a.place ?? 0) - (b.place ?? 0))
-  for (const row of rows) {
+  const epoch = transactions.find('groups', queue)?.epoch ?? Number.POSITIVE_INFINITY
+  const isEarly = (row: WaitingRow): boolean => row.why === 'future-epoch' && row.epoch > epoch
+  // Thousands of messages may wait for one commit, so they are postponed together.
+  await transactions.step(async (transaction) => {
+    if (transaction.find('groups', queue)?.epoch !== epoch) return
+    for (const row of rows.filter(isEarly))
+      if (transaction.find('waiting', row.key)) await postponeWaiting(deps, transaction, row)
+  })
+  for (const row of rows.filter((one) => !isEarly(one))) {
     if (signal.aborted) return
     try {
       await stepWithLookups(deps, (transaction) => retryWaitingMessage(deps, transaction, row))
@@ -375,8 +316,10 @@ export async function runWaitingMessages(deps: MessengerDeps, queue: string): Pr
       await transactions.step(async (transaction) => {
         const attempts = row.attempts + 1
         const dueAtMs = retryAtMs(deps, attempts)
-        if (transaction.find('waiting', row.key))
-          transaction.put('waiting', { ...row, attempts, dueAtMs })
+        if (transaction.find('waiting', row.key) === undefined) return
+        if (attempts > waitingTriesMin && row.untilMs <= nowMs)
+          return giveUpWaiting(deps, transaction, row)
+        transaction.put('waiting', { ...row, attempts, dueAtMs })
       })
     }
   }
@@ -397,19 +340,13 @@ async function retryWaitingMessage(
   transaction: Transaction,
   row: WaitingRow,
 ): Promise<void> {
-  const { key, message, arrivedAtMs, untilMs } = row
+  const { key, message, arrivedAtMs } = row
   if (transaction.find('waiting', key) === undefined) return
-  if (untilMs <= deps.clock.nowMs()) return giveUpWaiting(deps, transaction, row)
   const facts = readMessageHeader(message)
   transaction.remove('waiting', key)
   if (facts === undefined) return
   await handleMlsMessage(deps, transaction, { key, message, facts, arrivedAtMs })
-  // If the message still cannot be decrypted, it keeps its original deadline and is retried less and less often.
+  // If the message still cannot be decrypted, it keeps its position and its deadline.
   const again = transaction.find('waiting', key)
-  if (again === undefined) return
-  const attempts = row.attempts + 1
-  const { catchUpMs, checkMaxMs } = deps.timings
-  const delayMs = Math.min(catchUpMs * (attempts + 1), Math.max(catchUpMs, checkMaxMs))
-  const dueAtMs = deps.clock.nowMs() + delayMs
-  transaction.put('waiting', { ...row, why: again.why, attempts, dueAtMs })
+  if (again !== undefined) await postponeWaiting(deps, transaction, { ...row, why: again.why })
 }

@@ -37,11 +37,16 @@ export const conversationsMax = 10_000
 export const deletedMessageIdsMax = 2_000
 /** The maximum number of stored versions of an edited message: the original and the most recent ones. */
 export const messageVersionsMax = 10
-/**
- * The maximum number of messages that cannot be decrypted yet, per group and in total. Each has at most 65,000 bytes.
- */
-export const waitingPerGroupMax = 256
-export const waitingMax = 512
+/** The space for messages of our groups that cannot be decrypted yet. It is as large as a mailbox. */
+export const waitingBytesMax = 64 * 2 ** 20
+/** The separate space for Welcomes and for messages of unknown groups, which anyone can send. */
+export const foreignWaitingBytesMax = 16 * 2 ** 20
+/** A waiting message counts with at least this size, which limits their number. */
+export const waitingMessageBytesMin = 4_096
+/** The number of attempts, over about four days online, before a message of one of our groups can expire unread. */
+export const waitingTriesMin = 32
+/** The maximum number of retained epochs of a group. It allows two updates by each device of the largest group. */
+export const retainedEpochsMax = 256
 /** The number of processed envelopes that are remembered, to recognise duplicates. */
 export const seenEnvelopesMax = 50_000
 /** The maximum number of single-use key packages whose secrets are stored, whether published or about to be. */

@@ -310,6 +310,12 @@ export const successionDelayMs = 20 * 60_000
 /** How long a new member may take to confirm a fetched message before it is invited again. Receipts take ten minutes on average. */
 export const firstReceiptTimeoutMs = 3_600_000
 
+/** The longest time for which an epoch's keys are retained for an unread home node. Its messages have expired by then. */
+export const retainedEpochMsMax = 14 * 86_400_000
+
+/** A retained epoch outlives the reads within this time, because clocks differ and envelopes may be on their way. */
+export const retainedEpochMarginMs = 10 * 60_000
+
 // Join requests
 
 /**

@@ -163,5 +163,5 @@ export const notificationSchemas: Schemas = {
   "progress": {"type":"object","properties":{"doing":{"type":"string"},"progress":{"type":"string"},"line":{"type":"string"},"isMinor":{"type":"boolean"}}},
   "ready": {"type":"object"},
   "state-change": {"$ref":"#/components/schemas/message"},
-  "warning": {"anyOf":[{"type":"object","properties":{"code":{"enum":["change-undone","given-up","group-stuck","home-node-replaced","home-nodes","memory","not-changed","not-joined","not-listed","trouble","unreadable"]},"sentence":{"type":"string"},"conversation":{"type":"string"}},"required":["code","sentence"]},{"type":"object","properties":{"code":{"enum":["federation-recovery","name-conflict","name-warning"]},"sentence":{"type":"string"}},"required":["code","sentence"]}]},
+  "warning": {"anyOf":[{"type":"object","properties":{"code":{"enum":["change-undone","given-up","group-stuck","home-node-replaced","home-nodes","mailbox-gap","memory","not-changed","not-joined","not-listed","trouble","unreadable"]},"sentence":{"type":"string"},"conversation":{"type":"string"}},"required":["code","sentence"]},{"type":"object","properties":{"code":{"enum":["federation-recovery","name-conflict","name-warning"]},"sentence":{"type":"string"}},"required":["code","sentence"]}]},
 }

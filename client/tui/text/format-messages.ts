@@ -127,7 +127,10 @@ export function formatSystemMessage({
     demoted: `${sender} took the admin role from ${affectedNames}.`,
     rights: `${sender} set the rights of members who are not admins: ${text.replaceAll(',', ', ') || 'none'}.`,
     'unknown-members': 'You have no other chat with anyone in this group.',
-    'messages-lost': `Messages from ${sender} may be missing${because}.`,
+    'messages-lost':
+      direction === 'out'
+        ? `Some messages may be missing here${because}.`
+        : `Messages from ${sender} may be missing${because}.`,
     'key-changed': `The key of ${affectedNames === '' ? sender : affectedNames} has changed${keyChangeSuffixOf(text)}. Compare the safety number, then accept it.`,
   }
   return note === undefined ? text : descriptions[note]

@@ -4,7 +4,7 @@ import { encodeMlsMessage } from 'ts-mls'
 import { ClientError } from '../../../client/core/errors.js'
 import { encodeInner } from '../../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
-import { waitingMax } from '../../../client/messaging/runtime/limits.js'
+import { foreignWaitingBytesMax } from '../../../client/messaging/runtime/limits.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { createWorld, Device, federationId, openUser, register, type World } from './people.js'
 import { noFaults } from './post-office.js'
@@ -129,14 +129,14 @@ async function junk(
   return { messageId, envelope, storedAtMs: undefined }
 }
 
-function noMessage({ random }: World, epoch: bigint, groupId = random(32)): Uint8Array {
+function noMessage({ random }: World, epoch: bigint, groupId = random(32), bytes = 64): Uint8Array {
   return encodeMlsMessage({
     ...({ version: 'mls10', wireformat: 'mls_private_message' } as const),
     privateMessage: {
       ...({ groupId, epoch, contentType: 'application' } as const),
       authenticatedData: new Uint8Array(),
       encryptedSenderData: random(28),
-      ciphertext: random(64),
+      ciphertext: new Uint8Array(bytes),
     },
   })
 }
@@ -177,11 +177,13 @@ t.test('evicts buffered messages of unknown groups before those of known ones', 
   const early = noMessage(place, 99n, hexToBytes(group?.key ?? ''))
   const take = office.direct.get(bob.address)
   await take?.(await junk(place, bob, early))
-  for (let i = 0; i < waitingMax + 10; i++) {
-    await take?.(await junk(place, bob, noMessage(place, 1n)))
+  const large = noMessage(place, 1n, place.random(32), 60_000)
+  const fitting = Math.floor(foreignWaitingBytesMax / large.length)
+  for (let i = 0; i < fitting + 10; i++) {
+    await take?.(await junk(place, bob, large))
   }
   const waiting = await bob.memory.all('waiting')
-  t.equal(waiting.length, waitingMax)
+  t.equal(waiting.length, fitting + 1)
   t.ok(waiting.some((row) => row.group === group?.key))
   for (const each of [alice, bob]) await each.messenger.close()
 })

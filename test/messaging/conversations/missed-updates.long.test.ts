@@ -5,14 +5,12 @@ import { matches } from '../../support/matches.js'
 import { closeAtEnd } from './hostile.js'
 import { createWorld, type Device, openDevices, openUser, type World } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './released-messenger.js'
-import { createGroupOfThree, notesOf } from './three-members.js'
+import { createGroupOfThree, epochOf, notesOf, updateLeaf } from './three-members.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
 const dayMs = 24 * hourMs
 const released = await loadReleasedMessenger('f24a687')
-
-const epochOf = async ({ memory }: Device) => (await memory.all('groups'))[0]?.epoch ?? 0
 
 async function personOf(place: World, name: string, isReleased: boolean): Promise<Device> {
   const [device] = isReleased
@@ -20,20 +18,6 @@ async function personOf(place: World, name: string, isReleased: boolean): Promis
     : await openDevices(place, name)
   if (device === undefined) throw new Error('No device.')
   return device
-}
-
-/** Makes the device update its leaf now, as if a month had passed. */
-async function updateLeaf(device: Device, times = 1): Promise<void> {
-  for (let done = 0; done < times; done++) {
-    await device.messenger.close()
-    const [group] = await device.memory.all('groups')
-    if (group === undefined) throw new Error('No group.')
-    const put = { ...group, leafUpdate: { dueAtMs: 0, isReady: true } }
-    await device.memory.commit([{ table: 'groups', put }])
-    await device.open()
-    await device.world.clock.pass(minuteMs)
-    if ((await epochOf(device)) !== group.epoch + 1) throw new Error('No update was made.')
-  }
 }
 
 async function expectNoLoss(t: Test, device: Device, key: string) {

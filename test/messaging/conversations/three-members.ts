@@ -28,3 +28,19 @@ export async function notesOf(device: Device, key: string): Promise<string[]> {
     .filter(({ kind }) => kind === 'note')
     .map(({ sender, note, names = [], text }) => `${sender} ${note} ${names} ${text}`.trim())
 }
+
+export const epochOf = async ({ memory }: Device) => (await memory.all('groups'))[0]?.epoch ?? 0
+
+/** Makes the device update its leaf now, as if a month had passed. */
+export async function updateLeaf(device: Device, times = 1): Promise<void> {
+  for (let done = 0; done < times; done++) {
+    await device.messenger.close()
+    const [group] = await device.memory.all('groups')
+    if (group === undefined) throw new Error('No group.')
+    const put = { ...group, leafUpdate: { dueAtMs: 0, isReady: true } }
+    await device.memory.commit([{ table: 'groups', put }])
+    await device.open()
+    await device.world.clock.pass(60_000)
+    if ((await epochOf(device)) !== group.epoch + 1) throw new Error('No update was made.')
+  }
+}

@@ -40,6 +40,7 @@ import { plantedDevicesAfter } from '../roles/device-upkeep.js'
 import { hasPermission, isAdmin } from '../roles/permissions.js'
 import { applyRoleEffects, sendMissedRoles } from '../roles/role-effects.js'
 import { openWinningCommit } from './commit-order.js'
+import { retainDroppedEpochs } from './retained-epochs.js'
 import { announceSuccessorToNewDevices } from './successors.js'
 
 interface CommitContext {
@@ -78,6 +79,7 @@ export async function applyCommit(
     ({ name, deviceKey }) => !deps.nameCache.isDeviceKnown(name, deviceKey),
   )
   const unchecked = [...(before.unchecked ?? []), ...unlisted.map(({ deviceKey }) => deviceKey)]
+  await retainDroppedEpochs(deps, transaction, before.key, received.group)
   const after = saveMlsStateAndRow(transaction, withVerifiedRoles(deps, before, received), {
     ...before,
     isConfirmed,
@@ -175,7 +177,9 @@ function markWaitingForWelcome(
 
 /** Makes the undecrypted messages of a group due at once, because the state that they waited for may have arrived. */
 export function retryWaitingMessages(transaction: Transaction, group: string): void {
+  const epoch = transaction.find('groups', group)?.epoch ?? 0
   for (const row of transaction.list('waiting')) {
+    if (row.why === 'future-epoch' && row.epoch > epoch) continue
     if (row.group === group && row.dueAtMs > 0) transaction.put('waiting', { ...row, dueAtMs: 0 })
   }
 }

@@ -69,6 +69,7 @@ import {
 import { claimSlot, type Slot } from './commit-slots.js'
 import { handleCommitConflict, recordMembershipChanges } from './incoming-commits.js'
 import { nextLeafUpdate } from './leaf-updates.js'
+import { retainDroppedEpochs } from './retained-epochs.js'
 import {
   isSequencerGone,
   needsCommitsFromMembers,
@@ -384,6 +385,7 @@ async function applyOwnCommit(
   const isRemoving = describeGroup(next).members.length < before.members.length + added.length
   // A commit that only adds members keeps our leaf.
   const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(deps) }
+  await retainDroppedEpochs(deps, transaction, before.key, next)
   const after = saveMlsStateAndRow(transaction, next, { ...before, encrypted: 0, ...schedule })
   pruneLeafUpdates(transaction, before.key, before.epoch)
   removeAbsenceRecord(transaction, before.key)

@@ -7,6 +7,7 @@
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { absenceClockSkewMsMax, absenceRecordIntervalMs } from '../../runtime/timings.js'
+import { deleteObsoleteEpochs } from '../commits/retained-epochs.js'
 import { groupsLeftSince } from '../leave-notes.js'
 import { joinedUnreplacedGroups } from '../pending-changes.js'
 import { startResync } from './stale-groups.js'
@@ -57,7 +58,14 @@ export async function recordMailboxRead(
     // The last read at any home node counts, because a device that was away has read none of them.
     const reads = transaction.list('homes')
     const readAtOwnMs = deps.clock.nowMs()
-    transaction.put('homes', { key: bytesToHex(node), readAtMs: atMs, readAtOwnMs })
+    const key = bytesToHex(node)
+    transaction.put('homes', {
+      ...transaction.find('homes', key),
+      key,
+      readAtMs: atMs,
+      readAtOwnMs,
+    })
+    deleteObsoleteEpochs(deps, transaction)
     if (reads.length === 0) return
     const byNodes = reads.map((read) => read.readAtMs)
     const byUs = reads.map((read) => read.readAtOwnMs ?? read.readAtMs)

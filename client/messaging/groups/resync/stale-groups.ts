@@ -13,7 +13,7 @@ import { messageIdBytes } from '../../../../proto/limits.js'
 import { suspensionOf } from '../../contacts/suspended-names.js'
 import type { Content } from '../../content/content.js'
 import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-request.js'
-import { addSystemMessage } from '../../conversations/history.js'
+import { noteUnreadableMessage } from '../../conversations/gap-notes.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
@@ -134,17 +134,16 @@ export function finishResync(deps: MessengerDeps, transaction: Transaction, key:
  * Gives up the waiting messages of epochs that this device never had, and adds a `messages-lost` note.
  * @param epoch The first epoch that can be decrypted.
  */
-function dropWaitingMessages(
+async function dropWaitingMessages(
   deps: MessengerDeps,
   transaction: Transaction,
   group: string,
   conversation: string,
   epoch: number,
-): void {
+): Promise<void> {
   const lost = transaction.list('waiting').filter((row) => row.group === group && row.epoch < epoch)
   for (const row of lost) transaction.remove('waiting', row.key)
-  if (lost.length > 0)
-    addSystemMessage(deps, transaction, { conversation, note: 'messages-lost', sender: deps.name })
+  if (lost[0]) await noteUnreadableMessage(deps, transaction, conversation, lost[0].arrivedAtMs)
 }
 
 /**
@@ -164,7 +163,7 @@ export async function completeRejoin(
   transaction.put('groups', rejoined)
   await resendOutdatedSettings(deps, transaction, key, sinceMs)
   finishResync(deps, transaction, key)
-  dropWaitingMessages(deps, transaction, key, conversation, epoch)
+  await dropWaitingMessages(deps, transaction, key, conversation, epoch)
   const newest = await Promise.all(
     [updatesPartitionOf(conversation), conversation].map((shelf) =>
       transaction.readHistoryPage(shelf, Number.MAX_SAFE_INTEGER, historyPageMax),
@@ -240,7 +239,7 @@ export async function runResync(deps: MessengerDeps, key: string): Promise<void>
       dropPendingChangesAndCommits(transaction, key)
       const old = transaction.find('groups', key)
       if (old !== undefined) await restartDirectConversation(deps, transaction, old)
-      dropWaitingMessages(deps, transaction, key, pair, Number.MAX_SAFE_INTEGER)
+      await dropWaitingMessages(deps, transaction, key, pair, Number.MAX_SAFE_INTEGER)
     })
   } catch (error) {
     // The resync is retried when its row is due again.

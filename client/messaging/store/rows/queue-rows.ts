@@ -120,4 +120,8 @@ export interface HomeNodeRow extends Row {
   readonly readAtMs: number
   /** The same time by our own clock. Absent if it was not recorded. */
   readonly readAtOwnMs?: number
+  /** The position of the last envelope from this node, and when it was read, by the nodes' clocks. */
+  readonly last?: { readonly position: number; readonly atMs: number }
+  /** When the user was last warned of a gap in this node's positions. */
+  readonly gapWarnedAtMs?: number
 }

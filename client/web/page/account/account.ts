@@ -65,6 +65,8 @@ export class Account {
   readonly isDeviceRemoved = signal(false)
   /** True if a home node has left the federation or the name has only one, and this browser could not change that. */
   readonly needsOtherHomeNodes = signal(false)
+  /** Whether envelopes have expired unfetched, until the user dismisses the notice. */
+  readonly hasMailboxGap = signal(false)
   /** Counts the events and decisions about a recovery of the federation. */
   readonly recoveryEvents = signal(0)
   /** Counts the warnings about changes of the user's name, and their dismissals. */
@@ -143,6 +145,7 @@ export class Account {
         this.needsOtherHomeNodes.value = true
       if (event.kind === 'federation-recovery' || event.kind === 'name-conflict')
         this.recoveryEvents.value += 1
+      if (event.kind === 'warning' && event.code === 'mailbox-gap') this.hasMailboxGap.value = true
       if (event.kind === 'name-warning') this.nameWarningEvents.value += 1
       if (event.kind === 'freshness-changed')
         this.unconfirmed.value = needsFreshnessNotice(event.freshness) ? event.freshness : undefined

@@ -33,6 +33,7 @@ const english = {
   ifStolen:
     'If not, somebody has your 24 words or a backup. Replace your key now: in the settings, open “Lost or stolen device”.',
   openSettings: 'Open the settings',
+  mailboxGap: 'Some messages may be missing: they expired before this device could fetch them.',
   dismiss: 'Dismiss',
 }
 
@@ -70,6 +71,8 @@ const german: typeof english = {
   ifStolen:
     'Wenn nicht, hat jemand deine 24 Wörter oder eine Sicherung. Ersetze jetzt deinen Schlüssel: Öffne in den Einstellungen „Gerät verloren oder gestohlen“.',
   openSettings: 'Einstellungen öffnen',
+  mailboxGap:
+    'Es könnten Nachrichten fehlen: Sie sind abgelaufen, bevor dieses Gerät sie abholen konnte.',
   dismiss: 'Ausblenden',
 }
 

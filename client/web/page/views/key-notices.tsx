@@ -1,4 +1,4 @@
-/** Says that keys could not be confirmed, and warns about changes of the user's name. It is loaded when there is a reason. */
+/** Says that keys could not be confirmed, and warns about expired messages and changes of the user's name. It is loaded when there is a reason. */
 import { useEffect, useState } from 'preact/hooks'
 import type { Freshness, NameWarning } from '../../../library/browser.js'
 import type { Account } from '../account/account.js'
@@ -53,6 +53,20 @@ export function KeyNotices({ account, onDialog, isInChat = false }: KeyNoticesPr
             <Warning key={warning.id} account={account} onDialog={onDialog} warning={warning} />
           ))}
         </section>
+      )}
+      {account.hasMailboxGap.value && (
+        <p class={banner} role="status">
+          {noticeTranslations.value.mailboxGap}{' '}
+          <button
+            type="button"
+            class="link"
+            onClick={() => {
+              account.hasMailboxGap.value = false
+            }}
+          >
+            {noticeTranslations.value.dismiss}
+          </button>
+        </p>
       )}
       {unconfirmed && (
         <p class={banner} role="status">

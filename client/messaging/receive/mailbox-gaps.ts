@@ -1,0 +1,43 @@
+/** Stores our positions at the home nodes, and warns the user when envelopes have expired there. */
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import type { ReadPositions } from '../mail/mail.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { isDiskFullError, type Transaction } from '../store/transactions.js'
+
+const dayMs = 86_400_000
+const sentence =
+  'Some messages may be missing: a home node deleted them before this device could fetch them.'
+
+export function createReadPositions({ transactions, timeMs }: MessengerDeps): ReadPositions {
+  return {
+    lastAt: (node) => transactions.find('homes', bytesToHex(node))?.last?.position,
+    async save(node, position, { hasGap }) {
+      try {
+        await transactions.step(async (transaction) => {
+          const row = transaction.find('homes', bytesToHex(node))
+          // The first complete read creates the row, and the position is saved again after it.
+          if (row === undefined) return
+          const atMs = timeMs()
+          // One absence leaves a gap at each home node, which shows only with the next envelope from that node.
+          const mustWarn = hasGap && !hasWarnedSince(transaction, row.last?.atMs ?? 0, atMs)
+          transaction.put('homes', {
+            ...row,
+            last: { position, atMs },
+            ...(mustWarn && { gapWarnedAtMs: atMs }),
+          })
+          if (mustWarn)
+            transaction.emitAfterCommit({ kind: 'warning', code: 'mailbox-gap', sentence })
+        })
+      } catch (error) {
+        // A full disk must not end the session. The position is saved with the next acknowledgement.
+        if (!isDiskFullError(error)) throw error
+      }
+    },
+  }
+}
+
+/** Whether the user was warned after `sinceMs`, or within the last day. */
+function hasWarnedSince(transaction: Transaction, sinceMs: number, nowMs: number): boolean {
+  const fromMs = Math.min(sinceMs, nowMs - dayMs)
+  return transaction.list('homes').some(({ gapWarnedAtMs = 0 }) => gapWarnedAtMs > fromMs)
+}

@@ -1,0 +1,131 @@
+/** Checks that a message that has reached a mailbox is shown or its loss is marked, in whatever order commits arrive. */
+import t, { type Test } from 'tap'
+import type { MailboxOptions, ReceivedEnvelope } from '../../../client/messaging/mail/mail.js'
+import { pastEpochsMax } from '../../../client/messaging/runtime/limits.js'
+import { matches } from '../../support/matches.js'
+import { closeAtEnd } from './hostile.js'
+import { createWorld, type Device } from './people.js'
+import { createGroupOfThree, notesOf, updateLeaf } from './three-members.js'
+
+const minuteMs = 60_000
+const hourMs = 60 * minuteMs
+const dayMs = 24 * hourMs
+const secondNode = new Uint8Array(32).fill(2)
+
+/** Gives carol a second home node that is down. It gets the envelopes that are sent during `divert`. */
+async function groupWithOutage(t: Test) {
+  const world = createWorld(6601)
+  const members = await createGroupOfThree(world)
+  const { alice, bob, carol } = members
+  closeAtEnd(t, alice, bob, carol)
+  await world.clock.pass(hourMs)
+  await carol.messenger.close()
+  const held: ReceivedEnvelope[] = []
+  let isDiverting = false
+  let client: MailboxOptions
+  carol.options = {
+    async openMailbox(options) {
+      client = options
+      const take = async (one: ReceivedEnvelope) =>
+        isDiverting ? void held.push(one) : options.take(one)
+      const mailbox = await world.office.openMailbox({ ...options, take })
+      const down = { node: secondNode, state: 'unreachable', reason: 'It is down.' } as const
+      return {
+        ...mailbox,
+        get homes() {
+          return [...mailbox.homes, down]
+        },
+      }
+    },
+  }
+  await carol.open()
+  return {
+    ...members,
+    ...world,
+    mailbox: () => client,
+    async divert(send: () => Promise<unknown>) {
+      isDiverting = true
+      await send()
+      await world.clock.pass(minuteMs)
+      isDiverting = false
+    },
+    async endOutage() {
+      for (const envelope of held.splice(0)) await client.take(envelope)
+      await client.onRead?.(secondNode, world.clock.nowMs())
+      await world.clock.pass(minuteMs)
+    },
+  }
+}
+
+const lossesOf = async (device: Device, key: string) =>
+  (await notesOf(device, key)).filter((note) => note.includes('messages-lost'))
+
+for (const [days, shown, notes] of [
+  [13, ['1', '2', '3'], 0],
+  [15, [], 1],
+] as const) {
+  t.test(`commits overtake messages at a home node that is down for ${days} days`, async (t) => {
+    const { alice, bob, carol, key, clock, divert, endOutage } = await groupWithOutage(t)
+    await divert(async () => {
+      for (const text of ['1', '2', '3']) await alice.messenger.sendGroup(key, text)
+    })
+    await alice.messenger.close()
+    await updateLeaf(bob, pastEpochsMax)
+    await updateLeaf(carol)
+    await updateLeaf(bob)
+    await clock.pass(days * dayMs + 2 * hourMs)
+    await endOutage()
+    t.strictSame(await carol.texts(key), shown)
+    t.equal((await lossesOf(carol, key)).length, notes)
+    t.equal((await carol.memory.all('states')).length, 1, 'the retained keys are deleted')
+  })
+}
+
+t.test('a removed member deletes the retained keys', async (t) => {
+  const { alice, bob, carol, key, clock } = await groupWithOutage(t)
+  await updateLeaf(bob, pastEpochsMax)
+  t.ok((await carol.memory.all('states')).length > 1)
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(minuteMs)
+  t.strictSame(await carol.memory.all('states'), [])
+})
+
+t.test(
+  '300 messages wait for their commit, also while the device is closed for weeks',
+  async (t) => {
+    const { alice, bob, carol, key, clock, office, divert, endOutage } = await groupWithOutage(t)
+    await divert(() => updateLeaf(alice))
+    await alice.messenger.close()
+    office.silent.add('alice')
+    const texts = Array.from({ length: 300 }, (_, i) => `News ${i}`)
+    for (const text of texts) await bob.messenger.sendGroup(key, text)
+    const held = async () => (await carol.memory.all('waiting')).length
+    await clock.until(async () => (await held()) >= texts.length, 'all fetched')
+    for (const { messenger } of [bob, carol]) await messenger.close()
+    await clock.pass(20 * dayMs)
+    await carol.open()
+    await clock.pass(minuteMs)
+    await endOutage()
+    const shown = carol.events.flatMap((event) =>
+      event.kind === 'message' && event.message.kind === 'text' ? [event.message.text] : [],
+    )
+    t.strictSame(shown, texts)
+    t.strictSame(await lossesOf(carol, key), [])
+  },
+)
+
+t.test('the gaps that one absence leaves at two home nodes cause one warning', async (t) => {
+  const { carol, clock, mailbox, endOutage } = await groupWithOutage(t)
+  await endOutage()
+  const readBoth = async (position: number, state: { hasGap: boolean }) => {
+    for (const node of [new Uint8Array(32), secondNode]) {
+      await mailbox().positions?.save(node, position, state)
+      await clock.pass(2 * dayMs)
+    }
+  }
+  await readBoth(10, { hasGap: false })
+  await readBoth(20, { hasGap: true })
+  matches(t, carol.warnings(), [/^mailbox-gap/])
+  await readBoth(30, { hasGap: true })
+  t.equal(carol.warnings().length, 2, 'the next absence causes another one')
+})
