@@ -10,11 +10,11 @@ import { describeExcessRows, findWorkGrowth } from '../../tools/year/growth.js'
 import {
   DeliveryLedger,
   describeDifferingDeviceViews,
-  findDeliveryFault,
   isValidTransition,
   type ReportedState,
   type SimulationFault,
 } from '../../tools/year/ledger.js'
+import { findDeliveryFault } from '../../tools/year/released-promises.js'
 import {
   contactSubject,
   type DeviceMoment,

@@ -91,7 +91,10 @@ function expectForgeryEffects(
   const { conversation, sender, own, foreign, member } = setting
   if (name === 'timer' || name === 'text with a timer')
     simulation.lifetimes.markLifetimeUncertain(sender, conversation)
-  if (name === 'announced removal') simulation.ledger.leave(conversation, member)
+  if (name === 'announced removal') {
+    simulation.ledger.leave(conversation, member)
+    simulation.ledger.doubtMembership(conversation, member)
+  }
   const targets = { edit: own, deletion: own, reaction: foreign, 'deletion as an admin': foreign }
   const message = Object.entries(targets).find(([kind]) => kind === name)?.[1]
   if (message === undefined) return

@@ -3,11 +3,12 @@
 import { dayMs } from './simulated-time.js'
 import { hasRight } from './simulated-user.js'
 import type { Simulation, SimulationEvent } from './simulation.js'
+import { firstLineOf } from './traces.js'
 
 const lifetimeDays = [0, 1, 7, 28] as const
 
 /** Picks an online user, one of their devices, and a chat in which that user can send messages. */
-async function pickUserDeviceAndChat({ chance, here, decisions, retired }: Simulation) {
+export async function pickUserDeviceAndChat({ chance, here, decisions, retired }: Simulation) {
   const person = chance.pick(here.filter(({ isStranger }) => !isStranger))
   const device = person && chance.pick(person.open)
   if (person === undefined || device === undefined) return undefined
@@ -68,6 +69,7 @@ export const chatEvents: readonly SimulationEvent[] = [
       }
       await device.acceptChangedContactKeys()
       forget()
+      simulation.ledger.recordOwnDeletion(person.name, (await device.texts(key)).map(firstLineOf))
       await device.runInSimulatedTime((rookery) => rookery.deleteConversation(key))
       forget()
       return `${device.id} deletes ${title}`

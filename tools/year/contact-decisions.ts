@@ -3,14 +3,9 @@
  * simulation checks that their other devices learn of the decision soon.
  */
 import type { Device } from './device.js'
-import {
-  type DeliveryLedger,
-  deliveryDeadlineMs,
-  type SimulationFault,
-  type TrackedMessage,
-} from './ledger.js'
+import type { DeliveryLedger, SimulationFault, TrackedMessage } from './ledger.js'
+import { deliveryDeadlineMs, syncWindowMs } from './released-promises.js'
 import type { SeededRandom } from './seeded-random.js'
-import { dayMs } from './simulated-time.js'
 import type { SimulatedUser } from './simulated-user.js'
 import type { SimulatedFederation } from './town.js'
 
@@ -36,11 +31,6 @@ interface ContactDecision {
   readonly open: Set<Device>
 }
 
-/**
- * The time within which a device must come online to learn of a decision. A device that was offline for longer may have
- * missed it for good.
- */
-const syncWindowMs = 10 * dayMs
 /** A decision waits for ten minutes on average before it leaves for the other devices. */
 const unsentMs = 3_600_000
 const isDirect = (conversation: string) => conversation.startsWith('@')
@@ -89,6 +79,32 @@ export class ContactDecisions {
 
   isBlocked(person: string, name: string): boolean {
     return this.#latest.get(keyOf(person, `@${name}`))?.answer === 'block'
+  }
+
+  wasBlockedSince(person: string, name: string, sinceMs: number): boolean {
+    const { answer, atMs = 0 } = this.#latest.get(keyOf(person, `@${name}`)) ?? {}
+    return answer === 'block' || (answer === 'unblock' && atMs >= sinceMs)
+  }
+
+  /**
+   * Handles the decisions that a restored folder has lost. A user with one device makes them again. Otherwise the
+   * other device has to supply them.
+   */
+  async repeatAfterRestore(
+    person: SimulatedUser,
+    device: Device,
+    savedAtMs: number,
+  ): Promise<void> {
+    for (const [key, { answer, atMs, known, open }] of this.#latest) {
+      if (!key.startsWith(`${person.name} `) || atMs < savedAtMs) continue
+      const conversation = key.slice(person.name.length + 1)
+      if (person.open.length > 1) {
+        known.delete(device)
+        open.add(device)
+      } else if ((await hasAppliedDecision(device, conversation, answer)) === undefined)
+        this.#latest.delete(key)
+      else await applyDecision(device, conversation, answer)
+    }
   }
 
   /**

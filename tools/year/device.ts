@@ -32,6 +32,10 @@ interface DeviceEnvironment {
   readonly folder: string
 }
 
+const currentBuild = { openInPlace, readInvite, openHome, openPageHome }
+/** The functions with which a device opens its client. */
+export type ClientBuild = typeof currentBuild
+
 interface DeviceInfo {
   readonly id: string
   readonly name: string
@@ -50,6 +54,8 @@ export class Device {
   readonly id: string
   readonly name: string
   readonly store: StoreKind
+  /** The version of the client. A change applies when the device is next opened. */
+  build: ClientBuild = currentBuild
   /** The offset of the device's clock, in milliseconds. Positive if the clock is ahead, negative if it is behind. */
   aheadMs = 0
   /**
@@ -89,6 +95,11 @@ export class Device {
     return this.#environment.folder
   }
 
+  /** Whether the device runs the client of 0.3.0. */
+  get isReleased(): boolean {
+    return this.build !== currentBuild
+  }
+
   get isOpen(): boolean {
     return this.#rookery !== undefined
   }
@@ -113,9 +124,9 @@ export class Device {
     }
     // The device's clock is injected into the client together with the transports.
     const ways = { openCarrier, openSeparateCarrier: openCarrier, clock }
-    const opening = openInPlace({
+    const opening = this.build.openInPlace({
       place: storage,
-      invite: readInvite(invite),
+      invite: this.build.readInvite(invite),
       ways,
       options: { onEvent: (event) => this.onEvent(event), fetchesPictures: this.fetchesPictures },
       settings: { invite },
@@ -203,8 +214,13 @@ export class Device {
     const { folder } = this.#environment
     const storage: HomeStorage =
       this.store === 'page'
-        ? await openPageHome({ name: this.id, passphrase, scryptCost })
-        : openHome({ folder, create: true, passphrase: async () => passphrase, scryptCost })
+        ? await this.build.openPageHome({ name: this.id, passphrase, scryptCost })
+        : this.build.openHome({
+            folder,
+            create: true,
+            passphrase: async () => passphrase,
+            scryptCost,
+          })
     return {
       ...storage,
       messages: async (name, deviceKey) => {

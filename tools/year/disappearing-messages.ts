@@ -1,11 +1,11 @@
 /** Checks that disappearing messages are removed from every device on time, and not earlier. */
 
-import type { Message, MessengerEvent } from '../../client/messaging/events.js'
+import type { Conversation, Message, MessengerEvent } from '../../client/messaging/events.js'
 import { expiryUnreadMsMax } from '../../client/messaging/runtime/timings.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { SimulationContext } from './contact-decisions.js'
 import type { Device } from './device.js'
-import { deliveryDeadlineMs } from './ledger.js'
+import { deliveryDeadlineMs } from './released-promises.js'
 import { deviceSubject } from './rights.js'
 import { hourMs } from './simulated-time.js'
 import { firstLineOf, forgedPrefix } from './traces.js'
@@ -179,21 +179,29 @@ export class LifetimeChecker {
     const { here, chance } = this.#simulation
     for (const device of here.flatMap(({ open }) => open)) {
       if (device.disk !== 'works' || !chance.oneIn(2)) continue
-      const all = await device.runInSimulatedTime((one) => one.conversations())
-      for (const { key, lifetimeMs, standing } of all) {
-        if (lifetimeMs === 0 || standing !== 'open') continue
-        const unread = await device.runInSimulatedTime((one) =>
-          one.newMessages(key, { limit: 200 }),
-        )
-        await device.runInSimulatedTime((one) => one.markRead(unread))
-        for (const message of unread) {
-          const shown = this.#shown.get(`${device.id} ${message.key}`)
-          if (shown !== undefined) shown.readAtMs ??= this.#nowMs
-          const read = `${device.name} ${message.key}`
-          if (!this.#firstReadAtMs.has(read)) this.#firstReadAtMs.set(read, this.#nowMs)
-        }
+      await this.readChats(device, ({ lifetimeMs }) => lifetimeMs > 0)
+    }
+  }
+
+  /** Lets a user read the unread messages of the chosen chats on one device. */
+  async readChats(device: Device, isChosen: (chat: Conversation) => boolean): Promise<void> {
+    const all = await device.runInSimulatedTime((one) => one.conversations())
+    for (const { key, standing } of all.filter(isChosen)) {
+      if (standing !== 'open') continue
+      const unread = await device.runInSimulatedTime((one) => one.newMessages(key, { limit: 200 }))
+      await device.runInSimulatedTime((one) => one.markRead(unread))
+      for (const message of unread) {
+        const shown = this.#shown.get(`${device.id} ${message.key}`)
+        if (shown !== undefined) shown.readAtMs ??= this.#nowMs
+        const read = `${device.name} ${message.key}`
+        if (!this.#firstReadAtMs.has(read)) this.#firstReadAtMs.set(read, this.#nowMs)
       }
     }
+  }
+
+  /** Forgets when a device showed and read its messages, because its restored folder does not know that either. */
+  recordRestore(device: Device): void {
+    for (const [key, one] of this.#shown) if (one.device === device) this.#shown.delete(key)
   }
 
   /** Reports messages that a device still stores although they should have disappeared. */

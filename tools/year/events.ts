@@ -1,7 +1,9 @@
 /** The list of all events that happen in a simulation besides ordinary messaging, with their frequencies. */
+
 import { chatEvents } from './chat-events.js'
 import { failureEvents } from './failure-events.js'
 import { groupEvents } from './group-events.js'
+import { habitEvents } from './habit-events.js'
 import { hostileMemberEvent } from './hostile-member.js'
 import { hostileOutsiderEvents } from './hostile-outsiders.js'
 import { acceptKeyLater, addDevice, nameEvents } from './name-events.js'
@@ -230,4 +232,5 @@ export const allEvents: readonly SimulationEvent[] = [
   ...failureEvents,
   hostileMemberEvent,
   ...hostileOutsiderEvents,
+  ...habitEvents,
 ]

@@ -44,6 +44,10 @@ export class GroupChanges {
     this.#reportFault = fault
   }
 
+  get pending(): readonly RequestedChange[] {
+    return this.#pending
+  }
+
   trackRequestedChange(change: RequestedChange): void {
     this.stopTrackingChange(change.group, change.topic)
     this.#pending.push(change)

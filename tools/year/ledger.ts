@@ -1,11 +1,19 @@
 /**
  * Records which messages were sent, on which devices they were shown, and which delivery states their senders saw. It
- * reports messages that break the delivery guarantee. This module does no I/O.
+ * reports what no version may do, and applies `released-promises.ts` to the clients of 0.3.0. This module does no I/O.
  */
-import { resendsMax } from '../../client/messaging/runtime/limits.js'
-import { defaultTimings } from '../../client/messaging/runtime/timings.js'
+
 import type { DeliveryState } from '../../client/messaging/store/rows/history-rows.js'
 import { GroupChanges } from './group-changes.js'
+import type { PromiseNumber, Waiver } from './promises/rules.js'
+import {
+  type DeliveryConditions,
+  deliveryDeadlineMs,
+  findDeliveryFault,
+  isStoredButUnconfirmed,
+  type LateDevices,
+  restsOnNodeReport,
+} from './released-promises.js'
 import { type RevocableRight, RightsLedger, type SimulationFault } from './rights.js'
 import { dayMs } from './simulated-time.js'
 
@@ -14,47 +22,12 @@ export type { SimulationFault }
 export interface ReportedState {
   readonly state: DeliveryState | 'held'
   readonly reason?: string | undefined
+  /** Whether a receipt has arrived. Absent if the sender is held to the promises of 0.3.0. */
+  readonly isConfirmed?: boolean | undefined
   readonly atMs: number
 }
 
-/**
- * Describes whether the clients of a sender and a recipient have had the chance to deliver a message. All times are in
- * milliseconds; Infinity means that the time does not matter.
- */
-export interface DeliveryConditions {
-  readonly nowMs: number
-  /** The time for which the sender and the recipient have both been online, with a working network between them. */
-  readonly togetherMs: number
-  /**
-   * The time for which the recipient has had the conversation accepted. It is 0 if the recipient has not accepted it,
-   * or has blocked the sender.
-   */
-  readonly wantedMs: number
-  /** The recipient's devices that should show the message by now. */
-  readonly devices: readonly string[]
-  /**
-   * The time at which the sender last returned from an absence of weeks, during which receipts expired. Infinity if the
-   * sender has left the group.
-   */
-  readonly writerBackAtMs?: number | undefined
-  /** Its reader has left the group or was removed, and has not been invited again. */
-  readonly isReaderOut?: boolean
-  /** The devices that may be unable to follow the message's group until a node is back. */
-  readonly cutOff?: readonly string[]
-}
-
-/**
- * The devices of a recipient that should show a message, although they were offline when the recipient's other devices
- * showed it.
- */
-export interface LateDevices {
-  /** All devices that may still receive the message. */
-  readonly expected: readonly string[]
-  /** The expected devices that have been back online for long enough to show the message. */
-  readonly back: readonly string[]
-}
-
-interface DeliveryRecord {
+export interface DeliveryRecord {
   /** The number of times that each device has shown the message, by device id. */
   readonly shown: Map<string, number>
   told: ReportedState | undefined
@@ -69,6 +42,8 @@ interface DeliveryRecord {
 }
 
 export interface TrackedMessage {
+  /** The number of messages that were written before this one. */
+  readonly serial?: number
   readonly text: string
   readonly from: string
   /** The id of the sending device. */
@@ -80,128 +55,23 @@ export interface TrackedMessage {
   readonly fates: ReadonlyMap<string, DeliveryRecord>
 }
 
-/**
- * The delivery deadline. Once the sender and the recipient have both been online for this long, every message must have
- * arrived, and its sender must know that.
- */
-export const deliveryDeadlineMs = 1.5 * dayMs
-/**
- * The time for which a sender may see `delivered` on the word of the recipient's home node alone. A message that was
- * fetched but not confirmed is resent after a day and a half, and its recipient is invited again if they never joined
- * the group.
- */
-const deliveredByNodeMs = 3.5 * dayMs
-/**
- * The longest wait for the receipt of a message that was fetched. For this long, the sender may see the message as
- * unconfirmed.
- */
-const unconfirmedMs = defaultTimings.confirmMs * 2 ** resendsMax + deliveryDeadlineMs
-/** The minimum time before a client or node may give up on a message. */
-export const giveUpMsMin = 13 * dayMs
-/** The age after which a message is no longer resent to recipients that come online later (`resend.ts`). */
-const resendAgeMsMax = 28 * dayMs
+const promiseByKind: Readonly<Record<string, PromiseNumber>> = {
+  'shown twice': 1,
+  'shown to a non-member': 2,
+  'state went back': 4,
+}
 
 const stateRanks = { waiting: 0, sent: 1, queued: 2, stored: 3, held: 3, delivered: 4 } as const
 
 /** Returns whether a sender may see the delivery state `after` following the state `before`. */
 export function isValidTransition(before: ReportedState, after: ReportedState): boolean {
+  if (before.isConfirmed) return after.state === 'delivered' && after.isConfirmed === true
   if (before.state === after.state) return true
-  // A `delivered` with a reason rests only on the word of the recipient's home node, so it may be taken back.
-  if (before.state === 'delivered') return before.reason !== undefined
+  if (before.state === 'delivered') return before.isConfirmed === false || restsOnNodeReport(before)
   if (before.state === 'held' || after.state === 'held') return true
   if (before.state === 'expired' || before.state === 'failed') return after.state === 'delivered'
   if (after.state === 'expired' || after.state === 'failed') return true
   return stateRanks[after.state] > stateRanks[before.state]
-}
-
-/**
- * Checks the delivery of one message to one recipient.
- * @returns A description of the fault, or undefined as long as nothing is wrong.
- */
-export function findDeliveryFault(
-  { shown, told: reported, cutOff = [] }: Pick<DeliveryRecord, 'shown' | 'told' | 'cutOff'>,
-  conditions: DeliveryConditions,
-  sentAtMs: number,
-): string | undefined {
-  const {
-    nowMs,
-    togetherMs,
-    wantedMs,
-    devices,
-    writerBackAtMs = 0,
-    cutOff: cutOffNow = [],
-  } = conditions
-  // The message waits until the sender decides whether to trust the recipient's new key, and the sender has been told
-  // so.
-  if (/^The key of .* has changed/.test(reported?.reason ?? '')) return undefined
-  const isOverdue = togetherMs > deliveryDeadlineMs
-  const state = reported?.state ?? 'waiting'
-  const reportedForMs = Math.min(togetherMs, nowMs - (reported?.atMs ?? 0))
-  // docs/messages.md, "24 words": "Each of your groups invites you again when a member accepts the new key."
-  const isUnreadable =
-    isStoredButUnconfirmed(reported) || (shown.size === 0 && awaitsNewDevice(reported))
-  if (isUnreadable && reportedForMs < unconfirmedMs) return undefined
-  if (shown.size === 0) {
-    if (
-      state === 'delivered' &&
-      (reported?.reason === undefined || reportedForMs > deliveredByNodeMs)
-    ) {
-      return 'was never shown, and is called delivered'
-    }
-    if (state === 'expired' && cutOff.length > 0) return undefined
-    if (state === 'expired' || state === 'failed') {
-      const reportedAtMs = reported?.atMs ?? 0
-      const lostAtMs = Math.min(reportedAtMs, sentAtMs + resendAgeMsMax)
-      const hadTimeToArrive = togetherMs - (nowMs - lostAtMs) > deliveryDeadlineMs
-      const isToldOut = / is no longer in the group\.$/.test(reported?.reason ?? '')
-      // docs/messages.md, "Admins": "A member who leaves stays in the list until an admin is online, but reads no more messages."
-      if (isToldOut && conditions.isReaderOut) return undefined
-      if (reportedAtMs - sentAtMs > giveUpMsMin) {
-        return hadTimeToArrive
-          ? `was given up: ${state}, although both were there before`
-          : undefined
-      }
-      // A recipient that never joined the group, or has left it, will not read the messages that wait there.
-      if (isToldOut) return undefined
-      return `was given up early: ${state}, ${reported?.reason ?? 'without a reason'}`
-    }
-    if (isUnconfirmableAfterLeaving(reported) || state === 'delivered' || cutOffNow.length > 0)
-      return undefined
-    if (state !== 'held') return isOverdue ? `never came; its writer is told '${state}'` : undefined
-    const isAccepted = isOverdue && wantedMs > deliveryDeadlineMs
-    return isAccepted ? 'is held, although its writer was accepted long ago' : undefined
-  }
-  if (!isOverdue || isUnconfirmableAfterLeaving(reported)) return undefined
-  // The receipt expired while the sender was offline, so the sender rightly sees the message as not confirmed.
-  if (state === 'expired' && sentAtMs < writerBackAtMs) return undefined
-  if (state !== 'delivered') return `was shown, and is called ${state}`
-  // A device that was offline may show the message before it learns that the sender is blocked, while the other devices
-  // hide it.
-  if (wantedMs <= deliveryDeadlineMs) return undefined
-  const missing = devices.filter((device) => !shown.has(device) && !cutOff.includes(device))
-  return missing.length > 0 ? `is missing on ${missing.join(' and ')}` : undefined
-}
-
-function isStoredButUnconfirmed(reported: ReportedState | undefined): boolean {
-  return (
-    reported?.state === 'stored' &&
-    /has not confirmed that it can read it/.test(reported.reason ?? '')
-  )
-}
-
-function awaitsNewDevice(reported: ReportedState | undefined): boolean {
-  const hasReason = /has a new device that has not been added/.test(reported?.reason ?? '')
-  return hasReason && (reported?.state === 'waiting' || reported?.state === 'stored')
-}
-
-/**
- * Returns whether the sender has left the group, and has been told that delivery can therefore no longer be confirmed.
- */
-function isUnconfirmableAfterLeaving(reported: ReportedState | undefined): boolean {
-  const hasLeftReason = /cannot confirm it: you are no longer in the group\.$/.test(
-    reported?.reason ?? '',
-  )
-  return reported?.state === 'stored' && hasLeftReason
 }
 
 /**
@@ -231,14 +101,27 @@ export class DeliveryLedger {
   /** The messages with a settled delivery that some device, which was offline, may still have to show. */
   readonly #late = new Map<string, TrackedMessage>()
   readonly #onFault: (fault: SimulationFault) => void
-  /** The names that have left a conversation, as strings of the conversation's origin and the name. */
-  readonly #departures = new Set<string>()
+  readonly #isHeldToRelease: (name: string) => boolean
+  /** The value of `written` when a name last left a conversation, by the conversation's origin and the name. */
+  readonly #departures = new Map<string, number>()
+  /** The value of `written` when a direct conversation was last deleted, by writer and conversation. */
+  readonly #deletedChats = new Map<string, number>()
+  readonly #deleted = new Set<string>()
+  /** Each entry is a name and a message that it has deleted for itself, or that one of its devices has shown. */
+  readonly #ownDeletions = new Set<string>()
+  readonly #everShown = new Set<string>()
+  readonly #doubtfulMemberships = new Set<RevocableRight>()
   readonly rights: RightsLedger
   readonly changes: GroupChanges
   written = 0
   shown = 0
 
-  constructor(fault: (fault: SimulationFault) => void) {
+  /** @param isHeldToRelease Whether the messages from and to a name are judged by the promises of 0.3.0. */
+  constructor(
+    fault: (fault: SimulationFault) => void,
+    isHeldToRelease: (name: string) => boolean = () => true,
+  ) {
+    this.#isHeldToRelease = isHeldToRelease
     this.#onFault = fault
     this.rights = new RightsLedger(fault)
     this.changes = new GroupChanges(fault)
@@ -251,7 +134,7 @@ export class DeliveryLedger {
         { shown: new Map(), told: undefined, isSettled: false, isAwaited: false },
       ]),
     )
-    this.#unsettled.set(message.text, { ...message, fates })
+    this.#unsettled.set(message.text, { ...message, fates, serial: this.written })
     this.written += 1
   }
 
@@ -267,6 +150,7 @@ export class DeliveryLedger {
   show(text: string, name: string, device: string, listing?: RevocableRight): void {
     const message = this.find(text)
     if (message === undefined) return
+    this.#everShown.add(`${name} ${text}`)
     const { conversation, from, revoked = new Set() } = message
     const isMember = conversation.startsWith('@')
       ? name === from || conversation === `@${name}`
@@ -311,14 +195,16 @@ export class DeliveryLedger {
     }
     // An event repeats the states of all recipients when anything about the message changes. A state keeps its first time.
     const isRepeated =
-      delivery.told?.state === reported.state && delivery.told.reason === reported.reason
+      delivery.told?.state === reported.state &&
+      delivery.told.reason === reported.reason &&
+      delivery.told.isConfirmed === reported.isConfirmed
     if (!isRepeated) delivery.told = reported
   }
 
   /** Records that a name is no longer in a conversation, and so need not receive the messages that were sent there. */
   leave(conversation: string, name: string): void {
     const origin = this.rights.firstGroupInSuccessorChain(conversation)
-    this.#departures.add(`${origin} ${name}`)
+    this.#departures.set(`${origin} ${name}`, this.written)
     for (const message of this.#unsettledAndLateMessages()) {
       if (this.rights.firstGroupInSuccessorChain(message.conversation) === origin)
         markDeliverySettled(message.fates.get(name))
@@ -348,6 +234,65 @@ export class DeliveryLedger {
     return this.#departures.has(`${this.rights.firstGroupInSuccessorChain(conversation)} ${name}`)
   }
 
+  hasLeftSince({ conversation, serial = 0 }: TrackedMessage, name: string): boolean {
+    const origin = this.rights.firstGroupInSuccessorChain(conversation)
+    return serial < (this.#departures.get(`${origin} ${name}`) ?? 0)
+  }
+
+  hasDeletedChat(name: string, other: string): boolean {
+    return this.#deletedChats.has(`${other} @${name}`)
+  }
+
+  wasShown(text: string, name: string): boolean {
+    return this.#everShown.has(`${name} ${text}`)
+  }
+
+  recordOwnDeletion(name: string, texts: readonly string[]): void {
+    for (const text of texts) this.#ownDeletions.add(`${name} ${text}`)
+  }
+
+  isDeletedBy({ text }: TrackedMessage, name: string): boolean {
+    return this.#ownDeletions.has(`${name} ${text}`)
+  }
+
+  /** Records that the simulation cannot tell whether an invitation or a removal has taken effect. */
+  doubtMembership(group: string, name: string): void {
+    this.#doubtfulMemberships.add(this.rights.membershipRightOf(group, name))
+  }
+
+  isMembershipInDoubt(group: string, name: string): boolean {
+    return this.#doubtfulMemberships.has(this.rights.membershipRightOf(group, name))
+  }
+
+  /** Returns why a name need not get a message, judging by what the users have done since it was written. */
+  waiverOf(message: TrackedMessage, name: string): Waiver | undefined {
+    const { text, from, conversation, serial = 0 } = message
+    const isChatDeleted = serial < (this.#deletedChats.get(`${from} ${conversation}`) ?? 0)
+    if (isChatDeleted || this.#deleted.has(text)) return 'deleted'
+    if (this.hasLeftSince(message, name)) return 'reader left'
+    return this.isMembershipInDoubt(conversation, name) ? 'declined' : undefined
+  }
+
+  /** Records that a device's folder was restored, so that it may show messages and delivery states a second time. */
+  recordRestore({ id, name }: { readonly id: string; readonly name: string }): void {
+    this.recordAllDevicesLost(name)
+    this.rights.forgetNotices(id)
+    for (const { group } of this.changes.pending) this.recordChangesGivenUp(id, group)
+    for (const { device, fates } of [...this.#unsettled.values(), ...this.#settled.values()]) {
+      fates.get(name)?.shown.delete(id)
+      if (device === id) for (const delivery of fates.values()) delivery.told = undefined
+    }
+  }
+
+  /** Records that a device will not make its pending changes of a group, and that its user knows. */
+  recordChangesGivenUp(device: string, group: string): void {
+    const origin = this.rights.firstGroupInSuccessorChain(group)
+    for (const change of this.changes.pending)
+      if (change.device === device && change.group === origin)
+        this.doubtMembership(origin, change.topic)
+    this.changes.recordChangeGivenUp(device, origin)
+  }
+
   /** Records that a text was not addressed to a name, because its writer knew of that name's removal. */
   skip(text: string, name: string): void {
     markDeliverySettled(this.find(text)?.fates.get(name))
@@ -355,6 +300,7 @@ export class DeliveryLedger {
 
   /** Records that the sender has deleted a message, so that no recipient needs to receive it. */
   delete(text: string): void {
+    this.#deleted.add(text)
     for (const delivery of this.find(text)?.fates.values() ?? []) markDeliverySettled(delivery)
   }
 
@@ -363,6 +309,7 @@ export class DeliveryLedger {
    * there need not arrive.
    */
   forget(from: string, name: string): void {
+    this.#deletedChats.set(`${from} @${name}`, this.written)
     for (const message of this.#unsettledAndLateMessages()) {
       if (message.from === from && message.conversation === `@${name}`)
         markDeliverySettled(message.fates.get(name))
@@ -399,7 +346,8 @@ export class DeliveryLedger {
         if (delivery.isSettled) continue
         const conditions = conditionsOf(message, name)
         delivery.cutOff = [...new Set([...(delivery.cutOff ?? []), ...(conditions.cutOff ?? [])])]
-        const fault = findDeliveryFault(delivery, conditions, message.atMs)
+        const isJudged = [message.from, name].some(this.#isHeldToRelease)
+        const fault = isJudged ? findDeliveryFault(delivery, conditions, message.atMs) : undefined
         if (fault !== undefined)
           this.#reportFault(fault.replace(/[:;].*| on .*/, ''), message, name, fault)
         const isOverdue = conditions.togetherMs > deliveryDeadlineMs
@@ -407,7 +355,7 @@ export class DeliveryLedger {
           isOverdue && delivery.shown.size > 0 && !isStoredButUnconfirmed(delivery.told)
         delivery.isSettled =
           fault !== undefined || isComplete || this.#isGivenUp(delivery, conditions)
-        if (fault !== undefined || !isComplete) continue
+        if (fault !== undefined || !isComplete || !isJudged) continue
         delivery.isAwaited = true
         this.#late.set(text, message)
       }
@@ -466,6 +414,11 @@ export class DeliveryLedger {
     const day = Math.floor(atMs / dayMs) + 1
     const where = conversation.startsWith('@') ? '' : ` in ${conversation.slice(0, 8)}`
     const sentence = `'${text}' of day ${day} for ${name}${where} ${what}`
-    this.#onFault({ kind, sentence, about: `${kind} ${from} ${name} ${where}` })
+    this.#onFault({
+      promise: promiseByKind[kind],
+      kind,
+      sentence,
+      about: `${kind} ${from} ${name} ${where}`,
+    })
   }
 }

@@ -2,17 +2,18 @@
  * Simulates message updates (reactions, edits and deletions), and checks that all devices show the same result in the
  * end.
  */
+
 import { ClientError } from '../../client/core/errors.js'
 import { messageFromRow } from '../../client/messaging/conversations/history.js'
 import type { Message } from '../../client/messaging/events.js'
 import type { ContactDecisions, SimulationContext } from './contact-decisions.js'
 import type { Device } from './device.js'
+import { describeDifferingDeviceViews, type TrackedMessage } from './ledger.js'
 import {
-  type DeliveryConditions,
   deliveryDeadlineMs,
-  describeDifferingDeviceViews,
-  type TrackedMessage,
-} from './ledger.js'
+  devicesDueToShow,
+  type ReleasedAllowances,
+} from './released-promises.js'
 import { trace } from './traces.js'
 
 const emojis = ['👍', '❤️', '😂', '🎉', ''] as const
@@ -24,7 +25,7 @@ const inFlightMs = 30 * 86_400_000
 /** The parts of the simulation that `MessageUpdates` needs. */
 interface MessageUpdatesContext extends SimulationContext {
   readonly decisions: ContactDecisions
-  deliveryConditionsOf(written: TrackedMessage, name: string, nowMs: number): DeliveryConditions
+  readonly allowances: ReleasedAllowances
 }
 
 /**
@@ -41,6 +42,8 @@ export class MessageUpdates {
   readonly #simulation: MessageUpdatesContext
   readonly #messages = new Map<string, UpdatedMessage>()
   readonly #excluded = new Set<string>()
+  /** The key of each message that its author has edited or deleted, by its first line. */
+  readonly #rewritten = new Map<string, string>()
   count = 0
   /** The number of updated messages that were compared across at least two devices at the end of the run. */
   compared = 0
@@ -85,6 +88,7 @@ export class MessageUpdates {
       return
     }
     if (isDeletion) this.#simulation.ledger.delete(head)
+    if (isEditOrDeletion) this.#rewritten.set(head, keyOf(message))
     const atMs = town.time.elapsedMs
     const facts = { text: head, from: person.name, device: device.id, conversation, atMs }
     const known = this.#messages.get(keyOf(message)) ?? { head, updates: [] }
@@ -98,6 +102,12 @@ export class MessageUpdates {
    */
   excludeFromFinalComparison(message: Message): void {
     this.#excluded.add(keyOf(message))
+  }
+
+  /** Returns whether a message was edited or deleted by its author, and by no forger. */
+  isComparable(head: string): boolean {
+    const key = this.#rewritten.get(head)
+    return key !== undefined && !this.#excluded.has(key)
   }
 
   #reportUnexpectedFailure(device: Device, error: unknown): void {
@@ -146,7 +156,12 @@ export class MessageUpdates {
       const difference = describeDifferingDeviceViews(views)
       if (difference === undefined) continue
       const sentence = `'${head}' is not the same everywhere: ${difference}`
-      this.#simulation.reportFault({ kind: 'differs', sentence, about: `differs ${head}` })
+      this.#simulation.reportFault({
+        promise: 3,
+        kind: 'differs',
+        sentence,
+        about: `differs ${head}`,
+      })
     }
   }
 
@@ -162,12 +177,12 @@ export class MessageUpdates {
       if (person === undefined || ledger.isGone(written.conversation, name)) return []
       return updates.reduce<readonly string[]>(
         (devices, update) => {
-          const conditions = this.#simulation.deliveryConditionsOf(update, name, nowMs)
+          const conditions = this.#simulation.allowances.deliveryConditionsOf(update, name, nowMs)
           const isWanted = update.from === name || conditions.wantedMs > deliveryDeadlineMs
           const hasHadTime = conditions.togetherMs > deliveryDeadlineMs && isWanted
           return hasHadTime ? devices.filter((device) => conditions.devices.includes(device)) : []
         },
-        person.deviceIdsDueToShowMessage(written.atMs, nowMs),
+        devicesDueToShow(person, written.atMs, nowMs),
       )
     })
   }

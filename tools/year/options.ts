@@ -1,4 +1,6 @@
 /** The command-line options of `npm run year`. */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import type { Argv } from 'yargs'
 import { allEvents } from './events.js'
 import { scenarioNames, scenarioOptions } from './scenario-options.js'
@@ -16,8 +18,8 @@ export function defineYearOptions<T>(y: Argv<T>) {
     .scriptName('npm run year --')
     .usage(
       '$0 [options]\n\nPeople write to each other for months of simulated time, on real nodes and clients in this process, while ' +
-        'ordinary things happen and hostile people attack. Exit code 0 when every message was shown once, or its writer was told ' +
-        'that it failed, and nobody has read or changed anything without the right.',
+        'ordinary things happen and hostile people attack. Exit code 0 when every device has kept the six promises of ' +
+        'docs/testing.md, and nobody has read or changed anything without the right.',
     )
     .option('days', { type: 'number', default: 365, requiresArg: true, describe: 'Number of days' })
     .option('seed', {
@@ -46,6 +48,24 @@ export function defineYearOptions<T>(y: Argv<T>) {
       default: 1,
       requiresArg: true,
       describe: 'Make events this many times as frequent, for short runs',
+    })
+    .option('delay', {
+      type: 'number',
+      default: 500,
+      requiresArg: true,
+      describe: 'Milliseconds between deliveries of the mixnet; 0 delivers at once and in order',
+    })
+    .option('promises', {
+      type: 'string',
+      choices: ['strict', '0.3.0'] as const,
+      default: 'strict' as const,
+      requiresArg: true,
+      describe: 'Hold devices to the six promises, or all of them to the weaker ones of 0.3.0',
+    })
+    .option('released', {
+      type: 'string',
+      requiresArg: true,
+      describe: 'Folder of a built clone of 0.3.0 (cc07c4f), whose client every third person runs',
     })
     .option('without', {
       type: 'string',
@@ -81,7 +101,7 @@ export function defineYearOptions<T>(y: Argv<T>) {
     })
     .options(scenarioOptions)
     .epilogue(`What happens, on average:\n${eventLines.join('\n')}`)
-    .check(({ days, people, texts, often, seed = 0 }) => {
+    .check(({ days, people, texts, often, delay, released, seed = 0 }) => {
       const expect = (name: string, value: number, min: number, max: number) => {
         if (Number.isInteger(value) && value >= min && value <= max) return
         throw new Error(`--${name} must be a whole number from ${min} to ${max}.`)
@@ -91,6 +111,14 @@ export function defineYearOptions<T>(y: Argv<T>) {
       expect('texts', texts, 0, 1_000)
       expect('often', often, 1, 100)
       expect('seed', seed, 0, 2 ** 32 - 1)
+      expect('delay', delay, 0, 5_000)
+      if (
+        released !== undefined &&
+        !existsSync(join(released, 'dist/client/library/homes/open-in-place.js'))
+      )
+        throw new Error(
+          `--released: ${released} has no build of 0.3.0. Check out cc07c4f there, and run 'npm run build'.`,
+        )
       return true
     })
     .strict()

@@ -2,9 +2,12 @@
  * The ledger's record of read and write permissions. It detects messages that are shown to non-members, and forged
  * content that takes effect. Every exception quotes the manual. This module does no I/O.
  */
+import type { PromiseNumber } from './promises/rules.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 
 export interface SimulationFault {
+  /** The promise that the fault breaks. Absent for the other checks, such as those of rights and files. */
+  readonly promise?: PromiseNumber | undefined
   readonly kind: string
   readonly sentence: string
   /**
@@ -151,6 +154,16 @@ export class RightsLedger {
       if (subject.startsWith(contactSubject(person, '')))
         this.#revocations.set(subject, { ...revocation, noticeMs: Number.POSITIVE_INFINITY })
     }
+  }
+
+  isMember(group: string, name: string): boolean {
+    const subject = this.membershipRightOf(group, name)
+    return this.#everMembers.has(subject) && !this.isRevoked(subject)
+  }
+
+  /** Records that a device's folder was restored, so that it has to learn of the revocations again. */
+  forgetNotices(device: string): void {
+    for (const { arrivals } of this.#revocations.values()) arrivals.delete(device)
   }
 
   isRevoked(subject: RevocableRight): boolean {

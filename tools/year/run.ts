@@ -1,4 +1,5 @@
 /** Runs a simulated year or a single scenario, and prints the results. */
+
 import { join } from 'node:path'
 import process from 'node:process'
 import type { NodeOptions } from '../../node/start-node.js'
@@ -8,14 +9,15 @@ import { openRowChangeJournal } from './journal.js'
 import { cacheSignatureChecks } from './known-signatures.js'
 import { mailboxQuota } from './mailbox-quota.js'
 import type { YearOptions } from './options.js'
+import { watchMailboxes } from './promises/mailbox-watch.js'
+import { loadReleasedClient } from './released-client.js'
+import { formatCoverage, formatExcuses, formatFindings } from './report.js'
 import type { ScenarioName } from './scenario-options.js'
 import { scenarios } from './scenarios.js'
 import type { SimulatedTime } from './simulated-time.js'
 import { Simulation } from './simulation.js'
 import { runScenarioAndListFaults } from './stage.js'
 import { startSimulatedFederation } from './town.js'
-
-const printedFaultsMax = 30
 
 const log = (line: string) => void process.stderr.write(`${line}\n`)
 
@@ -34,7 +36,9 @@ export async function runYear(
   const { days, people, texts: textsPerDay, seed, store, often, without, only } = options
   log(`${days} days of ${people} people, --seed ${seed} --store ${store}`)
   const startedMs = time.wallMs()
-  const town = await startSimulatedFederation(directory, 4, time, withMailboxQuota)
+  const { delay, promises, released } = options
+  const mailboxes = promises === 'strict' ? watchMailboxes() : undefined
+  const town = await startSimulatedFederation(directory, 4, time, withMailboxQuota, delay)
   const simulation = new Simulation(town, {
     days,
     people,
@@ -44,6 +48,8 @@ export async function runYear(
     often,
     follow: options.follow,
     journal: options.journal === undefined ? undefined : openRowChangeJournal(options.journal),
+    mailboxes,
+    released: released === undefined ? undefined : await loadReleasedClient(released),
     tell: log,
     events: allEvents.filter(
       ({ name }) => !without.includes(name) && (only?.includes(name) ?? true),
@@ -54,17 +60,27 @@ export async function runYear(
     simulation.reportFault({ kind: 'not caught', sentence, about: sentence })
   })
   await simulation.runAllDays()
+  printResults(simulation, options, (time.wallMs() - startedMs) / 1_000)
+  return simulation.faults.size === 0 ? 0 : 1
+}
+
+function printResults(simulation: Simulation, options: YearOptions, seconds: number): void {
+  const { days, people, texts, seed, store, often, without, only, delay, promises, released } =
+    options
+  const { judge } = simulation
   const faults = [...simulation.faults.values()]
-  for (const { day, sentence, times } of faults.slice(0, printedFaultsMax)) {
-    log(`day ${day}: ${sentence}${times > 1 ? ` (${times} times)` : ''}`)
-  }
-  const seconds = (time.wallMs() - startedMs) / 1_000
+  for (const line of [...formatFindings(faults), ...(judge ? formatExcuses(judge) : [])])
+    process.stdout.write(`${line}\n`)
   const rows: [string, string][] = [
     ['days', `${days}`],
     ['people', `${simulation.people.length}, ${people} of them from the start`],
     ['seed', `${seed}`],
     ['store', store],
-    ['took', `${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`],
+    ['promises', judge ? `strict; ${formatCoverage(judge)}` : promises],
+    [
+      'took',
+      `${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s, ${(seconds / days).toFixed(1)} s a day`,
+    ],
     ['texts', `${simulation.ledger.written} written, ${simulation.ledger.shown} shown`],
     ['amended', `${simulation.updates.count} times, ${simulation.updates.compared} texts compared`],
     ['gone', `${simulation.lifetimes.gone} texts in their time`],
@@ -74,13 +90,14 @@ export async function runYear(
     ['faults', `${faults.length}`],
   ]
   for (const [name, value] of rows) process.stdout.write(`${name.padEnd(10)} ${value}\n`)
-  if (faults.length === 0) return 0
+  if (faults.length === 0) return
   const more =
+    ` --delay ${delay} --promises ${promises}` +
+    (released === undefined ? '' : ` --released ${released}`) +
     (without.length > 0 ? ` --without ${without.join(' ')}` : '') +
     (only ? ` --only ${only.join(' ')}` : '')
-  const repeatArgs = `--days ${days} --seed ${seed} --store ${store} --people ${people} --texts ${textsPerDay} --often ${often}`
+  const repeatArgs = `--days ${days} --seed ${seed} --store ${store} --people ${people} --texts ${texts} --often ${often}`
   process.stdout.write(`Again: npm run year -- ${repeatArgs}${more}\n`)
-  return 1
 }
 
 function withMailboxQuota({ settings, ...others }: NodeOptions): NodeOptions {

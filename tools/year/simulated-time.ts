@@ -24,6 +24,8 @@ export interface SimulatedTime {
    * @throws Error if that takes longer than `withinMs` of simulated time, by default ten minutes.
    */
   outcome<Value>(promise: Promise<Value>, withinMs?: number): Promise<Value>
+  /** Sets the listener that is called before the clock moves. It gets the length of a leap, and otherwise 0. */
+  beforeAdvance(listener: (leapMs: number) => void): void
   /** Runs work that waits for another thread or a disk. The simulated clock stands still until it has finished. */
   awaiting<Value>(work: () => Promise<Value>): Promise<Value>
 }
@@ -41,6 +43,7 @@ export function installSimulatedTime(): SimulatedTime {
   let elapsedMs = 0
   let steps = 0
   let timersCreated = 0
+  let onAdvance: (leapMs: number) => void = () => {}
   /** The pending timers, sorted so that the next one to fire is last. */
   const queue: FakeTimer[] = []
 
@@ -130,6 +133,7 @@ export function installSimulatedTime(): SimulatedTime {
     const timer = queue.at(-1)
     if (timer === undefined || timer.atMs > endMs) return false
     queue.pop()
+    if (timer.atMs > elapsedMs) onAdvance(0)
     elapsedMs = Math.max(elapsedMs, timer.atMs)
     steps++
     timer.fire()
@@ -139,6 +143,7 @@ export function installSimulatedTime(): SimulatedTime {
   async function advanceTime(ms: number): Promise<void> {
     const endMs = elapsedMs + ms
     while (await fireNextDueTimer(endMs)) {}
+    onAdvance(0)
     elapsedMs = Math.max(elapsedMs, endMs)
     await settle()
   }
@@ -156,7 +161,11 @@ export function installSimulatedTime(): SimulatedTime {
     wallMs,
     pass: advanceTime,
     awaiting: during,
+    beforeAdvance(listener) {
+      onAdvance = listener
+    },
     async leap(ms) {
+      onAdvance(ms)
       elapsedMs += ms
       await advanceTime(0)
     },

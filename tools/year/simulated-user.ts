@@ -7,13 +7,7 @@ import type { RookeryEvent } from '../../client/library/rookery.js'
 import type { Conversation, Message } from '../../client/messaging/events.js'
 import type { MemberRight } from '../../client/messaging/mls/roles.js'
 import type { Device } from './device.js'
-import { dayMs, hourMs } from './simulated-time.js'
-
-/**
- * The longest absence after which a device must still receive every message. One that was offline for longer may have
- * missed messages that its mailboxes no longer keep.
- */
-const shortAbsenceMs = 10 * dayMs
+import { shortAbsenceMs } from './released-promises.js'
 
 export interface OwnedDevice {
   readonly device: Device
@@ -85,27 +79,6 @@ export class SimulatedUser {
         if (nowMs - one.closedAtMs > shortAbsenceMs) one.returnedAtMs = nowMs
       }
     }
-  }
-
-  /** Returns the ids of the devices that should by now show a message that was sent at `sentAtMs`. */
-  deviceIdsDueToShowMessage(sentAtMs: number, nowMs: number): string[] {
-    return this.#devicesExpectingMessage(sentAtMs)
-      .filter(({ openedAtMs = nowMs }) => nowMs - openedAtMs > 36 * hourMs)
-      .map(({ id }) => id)
-  }
-
-  /**
-   * Returns the ids of the devices that are expected to show a message that was sent at `sentAtMs`. This includes
-   * offline devices, which must show it once they are back, unless they stay offline for too long.
-   */
-  deviceIdsExpectingMessage(sentAtMs: number): string[] {
-    return this.#devicesExpectingMessage(sentAtMs).map(({ id }) => id)
-  }
-
-  #devicesExpectingMessage(sentAtMs: number): Device[] {
-    return this.owned
-      .filter((one) => one.joinedAtMs < sentAtMs && one.returnedAtMs < sentAtMs)
-      .map(({ device }) => device)
   }
 }
 

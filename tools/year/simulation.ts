@@ -4,10 +4,9 @@
  */
 
 import type { ClientError } from '../../client/core/errors.js'
-import type { Roles } from '../../client/messaging/mls/roles.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { ContactDecisions } from './contact-decisions.js'
-import { type Device, type StoreKind, storeKinds } from './device.js'
+import { type ClientBuild, type Device, type StoreKind, storeKinds } from './device.js'
 import { LifetimeChecker } from './disappearing-messages.js'
 import { logEventsOfFollowedMessages } from './follow-messages.js'
 import type { ChangeProgress, RequestedChange } from './group-changes.js'
@@ -21,26 +20,18 @@ import {
   maxRowCounts,
 } from './growth.js'
 import type { Journal } from './journal.js'
-import {
-  DeliveryLedger,
-  deliveryDeadlineMs,
-  giveUpMsMin,
-  type LateDevices,
-  type SimulationFault,
-  type TrackedMessage,
-} from './ledger.js'
+import { DeliveryLedger, type SimulationFault } from './ledger.js'
 import { MessageUpdates } from './message-updates.js'
+import { Judge } from './promises/judge.js'
+import type { MailboxWatch } from './promises/mailbox-watch.js'
+import { isConfirmed } from './promises/receipt-checks.js'
+import { showMs } from './promises/rules.js'
+import { deliveryDeadlineMs, ReleasedAllowances } from './released-promises.js'
 import { type DeviceMoment, deviceSubject } from './rights.js'
 import { createSeededRandom, type SeededRandom } from './seeded-random.js'
 import { SentFiles, sendToNameOrGroup } from './sent-files.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
-import {
-  hasRight,
-  listenToDevice,
-  listOpenGroups,
-  type OwnedDevice,
-  SimulatedUser,
-} from './simulated-user.js'
+import { hasRight, listenToDevice, listOpenGroups, SimulatedUser } from './simulated-user.js'
 import type { SimulatedFederation } from './town.js'
 import { checkRowChangesAgainstRights, firstLineOf, forgedPrefix } from './traces.js'
 
@@ -71,6 +62,10 @@ export interface SimulationOptions {
   /** The first lines of the messages whose every event is logged. */
   readonly follow?: readonly string[]
   readonly journal?: Journal | undefined
+  /** The watch of the nodes' mailboxes, which the six promises need. Without it, all devices are held to those of 0.3.0. */
+  readonly mailboxes?: MailboxWatch | undefined
+  /** The client of 0.3.0, which every third user then runs. */
+  readonly released?: ClientBuild | undefined
   readonly tell: (line: string) => void
 }
 
@@ -80,13 +75,10 @@ export interface CountedFault extends SimulationFault {
   times: number
 }
 
-const firstNames = 'alice bob carol dave erin frank grace heidi ivan judy mallory niaj olivia'
+const firstNames =
+  'alice bob carol dave erin frank grace heidi ivan judy mallory niaj olivia peggy rupert sybil'
 const peopleMax = 12
-/**
- * The time that all members may need to follow a group again, after its creator has moved away from a node that is gone
- * for good.
- */
-const groupRecoveryMs = 3 * dayMs
+const strangersMax = 6
 
 export class Simulation {
   readonly town: SimulatedFederation
@@ -96,7 +88,13 @@ export class Simulation {
   readonly faults = new Map<string, CountedFault>()
   readonly happened = new Map<string, number>()
   readonly warnings = new Map<string, number>()
-  readonly ledger = new DeliveryLedger((fault) => this.reportFault(fault))
+  readonly ledger = new DeliveryLedger(
+    (fault) => this.reportFault(fault),
+    (name) => this.#isHeldToRelease(name),
+  )
+  readonly allowances: ReleasedAllowances = new ReleasedAllowances(this)
+  /** Undefined if all devices are held to the promises of 0.3.0. */
+  readonly judge: Judge | undefined
   readonly decisions = new ContactDecisions(this)
   readonly updates = new MessageUpdates(this)
   readonly lifetimes = new LifetimeChecker(this)
@@ -110,12 +108,6 @@ export class Simulation {
   nodeLostAtMs = 0
   readonly #startMs: number
   readonly #scheduled: { readonly day: number; readonly work: () => Promise<unknown> }[] = []
-  /** The name of each group's creator, by group key. */
-  readonly #creators = new Map<string, string>()
-  /** The roles of each group with admins, from the latest epoch that a device has saved. */
-  readonly #roles = new Map<string, Roles & { readonly epoch: number }>()
-  /** Each entry is a device and the key of a group that it has ever joined. */
-  readonly #joined = new Set<string>()
   #markers = 0
   #unusedNames = firstNames.split(' ')
 
@@ -124,6 +116,15 @@ export class Simulation {
     this.options = options
     this.chance = createSeededRandom(options.seed)
     this.#startMs = town.time.elapsedMs
+    this.judge = options.mailboxes && new Judge(this, options.mailboxes)
+  }
+
+  #releasedBuildOf(name: string): ClientBuild | undefined {
+    return firstNames.split(' ').indexOf(name) % 3 === 1 ? this.options.released : undefined
+  }
+
+  #isHeldToRelease(name: string): boolean {
+    return this.judge === undefined || this.#releasedBuildOf(name) !== undefined
   }
 
   get here(): readonly SimulatedUser[] {
@@ -152,9 +153,13 @@ export class Simulation {
 
   /**
    * Adds a user with one device, registered and online. Returns undefined if the maximum number of users is reached.
+   * @param stranger The name of a stranger. Other users get a first name.
    */
-  async addRegisteredUser(name = this.#unusedNames.shift()): Promise<SimulatedUser | undefined> {
-    if (name === undefined || this.people.length >= peopleMax) return undefined
+  async addRegisteredUser(stranger?: string): Promise<SimulatedUser | undefined> {
+    const alike = this.people.filter(({ isStranger }) => isStranger === (stranger !== undefined))
+    if (alike.length >= (stranger === undefined ? peopleMax : strangersMax)) return undefined
+    const name = stranger ?? this.#unusedNames.shift()
+    if (name === undefined) return undefined
     const person = new SimulatedUser(name)
     const device = this.newDevice(name)
     await device.open()
@@ -167,6 +172,7 @@ export class Simulation {
   newDevice(name: string): Device {
     const { store } = this.options
     const device = this.town.device(name, store === 'mixed' ? this.#nextStoreKind() : store)
+    device.build = this.#releasedBuildOf(name) ?? device.build
     const { id } = device
     listenToDevice(device, {
       removed: (event) => this.lifetimes.checkRemovalIsNotEarly(device, event),
@@ -192,16 +198,13 @@ export class Simulation {
           this.ledger.tell(firstLineOf(text), to, id, {
             state,
             reason,
+            isConfirmed: this.#isHeldToRelease(name) ? undefined : isConfirmed(deliveries[to]),
             atMs: this.town.time.elapsedMs,
           })
         }
       },
       warned: (code, sentence, group = '') => {
-        if (code === 'not-changed')
-          this.ledger.changes.recordChangeGivenUp(
-            id,
-            this.ledger.rights.firstGroupInSuccessorChain(group),
-          )
+        if (code === 'not-changed') this.ledger.recordChangesGivenUp(id, group)
         this.#handleWarning(id, code, sentence)
       },
     })
@@ -210,13 +213,8 @@ export class Simulation {
     if (followed.length > 0) logEventsOfFollowedMessages(device, followed, { elapsedMs, tell })
     device.onSaved = (changes) => {
       journal?.(elapsedMs(), id, changes)
-      for (const change of changes) {
-        if (change.table !== 'groups' || !('put' in change)) continue
-        const { key, roles, epoch } = change.put
-        this.#joined.add(`${id} ${key}`)
-        if (roles !== undefined && epoch >= (this.#roles.get(key)?.epoch ?? 0))
-          this.#roles.set(key, { ...roles, epoch })
-      }
+      this.allowances.recordSaved(id, changes)
+      this.judge?.facts.recordSaved(device, changes)
       checkRowChangesAgainstRights(
         this.ledger.rights,
         changes,
@@ -275,8 +273,18 @@ export class Simulation {
     file?: Uint8Array,
   ): Promise<string | undefined> {
     const device = this.chance.pick(from.open)
-    if (this.retired.has(to)) return undefined
-    if (device === undefined || this.decisions.isBlocked(from.name, to)) return undefined
+    return device && this.sendFromDevice(from, device, to, length, file)
+  }
+
+  /** Like `sendAndTrackMessage`, from a given device. */
+  async sendFromDevice(
+    from: SimulatedUser,
+    device: Device,
+    to: string,
+    length = 0,
+    file?: Uint8Array,
+  ): Promise<string | undefined> {
+    if (this.retired.has(to) || this.decisions.isBlocked(from.name, to)) return undefined
     if (this.decisions.mayStillBlock(device, to)) return undefined
     this.texts += 1
     const head = `${from.name} ${this.texts}`
@@ -284,7 +292,7 @@ export class Simulation {
     const isGroup = /^[0-9a-f]{32,}$/.test(to)
     const group = isGroup ? (await listOpenGroups(device)).find(({ key }) => key === to) : undefined
     if (isGroup && group === undefined) return undefined
-    if (group !== undefined) this.#creators.set(to, group.creator)
+    if (group !== undefined) this.allowances.recordCreator(to, group.creator)
     const atMs = this.town.time.elapsedMs
     const conversation = isGroup ? to : `@${to}`
     const facts = { text: head, from: from.name, device: device.id, conversation, atMs }
@@ -309,6 +317,8 @@ export class Simulation {
         this.lifetimes.recordSend(device, message, lifetimeMs)
       })
       if (!isGroup) this.decisions.recordSend(from, conversation, device)
+      const tracked = this.ledger.find(head)
+      if (tracked !== undefined) this.judge?.recordWritten(tracked, device, text.length)
       return head
     } catch (error) {
       this.ledger.withdraw(head)
@@ -442,6 +452,7 @@ export class Simulation {
         person.openAndCloseDevicesForDay(this.today, time.elapsedMs),
       )
     }
+    await this.judge?.awaitDeadlines(showMs)
     await this.decisions.checkSyncAndAcceptRequests()
     await this.lifetimes.readUnreadOnRandomDevices()
     await this.#sendRandomMessagesForDay()
@@ -468,115 +479,17 @@ export class Simulation {
       await time.pass(this.chance.below(minuteMs))
       if (i % 4 === 0) await time.leap(this.chance.below(4) * hourMs)
     }
+    if (this.judge !== undefined) return this.judge.awaitDeadlines()
     await time.leap(4 * hourMs)
     await time.pass(minuteMs)
   }
 
   #checkDeliveries(): void {
     const nowMs = this.town.time.elapsedMs
-    this.ledger.check((one, name) => this.deliveryConditionsOf(one, name, nowMs))
+    this.ledger.check((one, name) => this.allowances.deliveryConditionsOf(one, name, nowMs))
     this.ledger.checkDeliveryToLateDevices((one, name) =>
-      this.#devicesToRecheckForMessage(one, name, nowMs),
+      this.allowances.devicesToRecheckForMessage(one, name, nowMs),
     )
-  }
-
-  #devicesToRecheckForMessage(tracked: TrackedMessage, name: string, nowMs: number): LateDevices {
-    const recipient = this.people.find((one) => one.name === name)
-    const { atMs } = tracked
-    const isKept = nowMs - atMs < giveUpMsMin && atMs > this.nodeLostAtMs
-    const hasRecipientLeft = this.ledger.isGone(tracked.conversation, name)
-    if (recipient === undefined || !isKept || hasRecipientLeft) return { expected: [], back: [] }
-    const stableMs = Math.min(
-      nowMs - this.stableSinceMs,
-      this.decisions.acceptedDurationMs(tracked, name),
-    )
-    const isStable =
-      stableMs > deliveryDeadlineMs && this.town.nodes.every((one) => one.isOn || one.isGone)
-    const back = isStable ? recipient.deviceIdsDueToShowMessage(atMs, nowMs) : []
-    return { expected: recipient.deviceIdsExpectingMessage(atMs), back }
-  }
-
-  deliveryConditionsOf(tracked: TrackedMessage, name: string, nowMs: number) {
-    const { from, device, atMs } = tracked
-    const sender = this.people.find((one) => one.name === from)
-    const sendingDevice = sender?.owned.find((one) => one.device.id === device)
-    const recipient = this.people.find((one) => one.name === name)
-    const hasRecipientLeft = this.ledger.isGone(tracked.conversation, name)
-    const hasSenderLeft = this.ledger.isGone(tracked.conversation, from)
-    const { rights } = this.ledger
-    const sinceMs = Math.max(
-      atMs,
-      this.stableSinceMs,
-      sendingDevice?.device.openedAtMs ?? Number.POSITIVE_INFINITY,
-      recipient?.onlineSinceMs ?? Number.POSITIVE_INFINITY,
-    )
-    return {
-      nowMs,
-      togetherMs: Math.max(0, nowMs - sinceMs),
-      wantedMs: this.decisions.acceptedDurationMs(tracked, name),
-      devices: hasRecipientLeft ? [] : (recipient?.deviceIdsDueToShowMessage(atMs, nowMs) ?? []),
-      writerBackAtMs: hasSenderLeft ? Number.POSITIVE_INFINITY : sendingDevice?.returnedAtMs,
-      isReaderOut:
-        hasRecipientLeft && rights.isRevoked(rights.membershipRightOf(tracked.conversation, name)),
-      cutOff: [
-        ...this.#cutOffDevices(tracked, sendingDevice, recipient, nowMs),
-        ...this.#devicesAwaitingAdminInvite(tracked, recipient),
-      ],
-    }
-  }
-
-  /**
-   * Returns the devices of a reader who has none in a group whose admins are all away. docs/messages.md, "Admins": "Only an
-   * admin's client repeats an invitation that has expired after 14 days", and "A member's new device is added by their other
-   * device, or by an admin." If no admin has a device there, the longest-standing member counts: "Until that member is online,
-   * the group has no admin."
-   */
-  #devicesAwaitingAdminInvite(
-    { conversation }: TrackedMessage,
-    recipient: SimulatedUser | undefined,
-  ): string[] {
-    const roles = this.#roles.get(conversation)
-    if (roles === undefined || recipient === undefined) return []
-    const hasJoined = ({ owned }: SimulatedUser) =>
-      owned.some(({ device }) => this.#joined.has(`${device.id} ${conversation}`))
-    const { rights } = this.ledger
-    const members = roles.seniority
-      .filter((name) => !rights.isRevoked(rights.membershipRightOf(conversation, name)))
-      .flatMap((name) => this.people.filter((one) => one.name === name && hasJoined(one)))
-    const admins = members.filter(({ name }) => roles.admins.includes(name))
-    const inCharge = admins.length > 0 ? admins : members.slice(0, 1)
-    if (hasJoined(recipient) || inCharge.some(({ isHere }) => isHere)) return []
-    return recipient.owned.map(({ device }) => device.id)
-  }
-
-  /**
-   * Returns the recipient's devices that a node outage may keep from receiving a message. A device that joins a group
-   * or comes back online while the group's sequencer is down may have to wait for that node.
-   */
-  #cutOffDevices(
-    { conversation, atMs }: TrackedMessage,
-    sendingDevice: OwnedDevice | undefined,
-    recipient: SimulatedUser | undefined,
-    nowMs: number,
-  ): string[] {
-    const stoppedNode = this.town.nodes.find(({ isOn }) => !isOn)
-    if (stoppedNode === undefined) return []
-    const cameDuringOutage = (one: OwnedDevice | undefined) =>
-      (one?.cameAtMs ?? 0) >= stoppedNode.stoppedAtMs
-    if (conversation.startsWith('@')) {
-      // docs/messages.md, "Home nodes": the message may be stored at the node that is down.
-      const mayWait = !stoppedNode.isGone && atMs < stoppedNode.stoppedAtMs
-      return (mayWait ? (recipient?.owned ?? []) : [])
-        .filter(cameDuringOutage)
-        .map(({ device }) => device.id)
-    }
-    const creator = this.people.find(({ name }) => name === this.#creators.get(conversation))
-    if (stoppedNode.isGone && nowMs - (creator?.movedAtMs ?? 0) > groupRecoveryMs) return []
-    // A user who has left the group remains a member until its sequencer is back.
-    const affectsAllDevices =
-      cameDuringOutage(sendingDevice) || this.ledger.isGone(conversation, recipient?.name ?? '')
-    const cut = recipient?.owned.filter((one) => affectsAllDevices || cameDuringOutage(one)) ?? []
-    return cut.map(({ device }) => device.id)
   }
 
   #handleWarning(device: string, code: string, sentence: string): void {
@@ -619,11 +532,13 @@ export class Simulation {
     for (let i = 0; i < 8; i++) {
       for (const device of this.here.flatMap(({ open }) => open))
         await device.acceptChangedContactKeys()
+      await this.judge?.awaitDeadlines()
       await time.leap(12 * hourMs)
       // Hundreds of messages may still have to be sent, and none are sent during a leap, which is like a sleeping
-      // machine.
-      await time.pass(15 * minuteMs)
+      // machine. The judge waits for them only as long as necessary.
+      await time.pass((this.judge === undefined ? 15 : 1) * minuteMs)
     }
+    await this.judge?.awaitDeadlines()
     this.#checkDeliveries()
     await this.lifetimes.reportOverdueMessages()
     await this.ledger.changes.reportOverdueChanges((change) => this.#groupChangeProgressOf(change))

@@ -2,9 +2,10 @@
  * A federation inside this process, called the town: real nodes with data on disk, an in-memory overlay and mixnet, and
  * the users' devices.
  */
+
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { createMemoryNetwork, type MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
+import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { IdentityStore } from '../../client/mixnet/transport.js'
 import { createLoggers } from '../../node/loggers.js'
 import { foundFederationIfMissing } from '../../node/membership/found-locally.js'
@@ -15,6 +16,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import { formatInvite } from '../../proto/invites/invite.js'
 import { Device, type StoreKind } from './device.js'
 import { createMemoryOverlay } from './memory-overlay.js'
+import { createMixnet } from './mixnet.js'
 import type { SimulatedTime } from './simulated-time.js'
 
 export interface SimulatedFederation {
@@ -22,6 +24,8 @@ export interface SimulatedFederation {
   readonly network: MemoryNetwork
   readonly nodes: readonly SimulatedNode[]
   readonly invite: string
+  /** Whether the mixnet works. `network.interrupt` and `network.restore` change that. */
+  readonly isReachable: boolean
   /** Creates a device for a name, without opening it. */
   device(name: string, store: StoreKind): Device
 }
@@ -70,12 +74,14 @@ const settings: NodeSettings = {
  * Founds a federation of `members` nodes and starts them.
  * @param directory An empty directory for the data of nodes and devices. The caller removes it.
  * @param adjustOptions Modifies the options with which a node is started, given the node's number.
+ * @param delayMs The time that the mixnet takes for one round of deliveries. With 0, packets arrive at once and in order.
  */
 export async function startSimulatedFederation(
   directory: string,
   members: number,
-  time: SimulatedTime,
+  clock: SimulatedTime,
   adjustOptions: (options: NodeOptions, number: number) => NodeOptions = (options) => options,
+  delayMs = 0,
 ): Promise<SimulatedFederation> {
   const directories = Array.from({ length: members }, (_, i) => join(directory, `node-${i + 1}`))
   const founded = foundFederationIfMissing({
@@ -83,7 +89,7 @@ export async function startSimulatedFederation(
     addresses: directories.map((_, i) => [`/ip4/127.0.0.1/tcp/${7_001 + i}`]),
     policy: buildInitialPolicy({ admissionBits: 0, quarantineMs: 0 }),
   })
-  const network = createMemoryNetwork()
+  const { network, time } = createMixnet(clock, delayMs)
   const wire = createMemoryOverlay()
   const nodes = directories.map((path, i) =>
     createSimulatedNode(path, i + 1, { time, network, wire, watch: adjustOptions }),
@@ -101,6 +107,9 @@ export async function startSimulatedFederation(
     network,
     nodes,
     invite,
+    get isReachable() {
+      return network.reachable
+    },
     device(name, store) {
       const id = `${name}-${++devices}`
       return new Device(

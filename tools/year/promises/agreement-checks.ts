@@ -1,0 +1,198 @@
+/** Checks that devices agree on the state of their chats, and a user's devices on that user's choices (promise 3). */
+import type { Conversation } from '../../../client/messaging/events.js'
+import type { Device } from '../device.js'
+import type { WrittenMessage } from './delivery-checks.js'
+import { type Facts, isDirect } from './facts.js'
+import { running } from './online-times.js'
+import { type Postponement, turnMs } from './rules.js'
+import { describeMessage, type Expectation, type Verdicts } from './verdicts.js'
+
+/** One property that several devices must show alike. */
+interface Comparison {
+  readonly property: string
+  readonly subject: string
+  /** Differences of one property with the same scope are printed as one finding. The default is the subject. */
+  readonly scope?: string
+  readonly devices: readonly Device[]
+  /** Returns undefined if the device does not have the chat or the message. Other checks report that. */
+  readonly valueOn: (device: Device) => string | number | boolean | undefined
+  /** The names that can vouch for the value, of which one must be online. By default any device can. */
+  readonly sources?: readonly string[] | undefined
+}
+
+export class AgreementChecks {
+  /** The differences between two devices in this round of checks, and in the one before. */
+  #differences = new Map<string, Expectation>()
+  #earlier = new Map<string, Expectation>()
+
+  constructor(
+    private readonly facts: Facts,
+    private readonly verdicts: Verdicts,
+  ) {}
+
+  check(messages: readonly WrittenMessage[]): void {
+    const { facts } = this
+    this.#earlier = this.#differences
+    this.#differences = new Map()
+    const devices = facts.devices.filter(({ isReleased }) => !isReleased)
+    this.#compareChats(devices)
+    for (const message of messages) this.#compareText(message, devices)
+    for (const { name } of facts.simulation.people) {
+      const own = devices.filter((device) => device.name === name)
+      if (own.length > 1) this.#compareOwnDevices(name, own, messages)
+    }
+  }
+
+  #compareChats(all: readonly Device[]): void {
+    const { facts } = this
+    const chats = new Map<string, Map<Device, Conversation>>()
+    for (const device of all) {
+      for (const chat of facts.chatsOn(device)) {
+        const key = isDirect(chat.key)
+          ? [device.name, chat.key.slice(1)].sort().join(' and ')
+          : facts.originOf(chat.key).slice(0, 8)
+        if (this.#takesPart(device, chat))
+          chats.set(key, (chats.get(key) ?? new Map()).set(device, chat))
+      }
+    }
+    for (const [subject, views] of chats) {
+      const devices = [...views.keys()]
+      const admins = [...views.values()].flatMap(({ roles }) => roles?.admins ?? [])
+      const sources = admins.length > 0 ? admins : undefined
+      const compare = (
+        property: string,
+        of: (chat: Conversation, name: string) => string | number,
+        from?: readonly string[],
+      ): void => {
+        const valueOn = (device: Device) => of(views.get(device) as Conversation, device.name)
+        this.#compare({ property, subject, devices, valueOn, sources: from })
+      }
+      compare('timer', ({ lifetimeMs }) => lifetimeMs, sources)
+      if ([...views.values()].some(({ kind }) => kind === 'pair')) continue
+      compare('title', ({ title }) => title, sources)
+      compare('members', ({ members }, name) => [name, ...members].sort().join())
+      compare('admins', ({ roles }) => [...(roles?.admins ?? [])].sort().join())
+    }
+  }
+
+  #takesPart({ name }: Device, { key, standing }: Conversation): boolean {
+    const { decisions, ledger } = this.facts.simulation
+    if (!isDirect(key)) return ledger.rights.isMember(key, name)
+    return standing === 'open' && !decisions.isBlocked(name, key.slice(1))
+  }
+
+  #compareText(message: WrittenMessage, devices: readonly Device[]): void {
+    const { facts } = this
+    const { ledger, decisions, updates } = facts.simulation
+    const { text, from, conversation } = message
+    if (!updates.isComparable(text)) return
+    const hasWriterLeft = ledger.hasLeftSince(message, from)
+    this.#compare({
+      property: 'edits and deletions',
+      subject: describeMessage(message),
+      scope: conversation,
+      devices: devices.filter(({ name }) =>
+        isDirect(conversation)
+          ? !decisions.isBlocked(name, from)
+          : !ledger.hasLeftSince(message, name),
+      ),
+      sources: hasWriterLeft ? [] : [from],
+      valueOn: (device) => {
+        const copy = facts.viewOf(device).copies.get(text)
+        if (copy === undefined || copy.isRemoved) return undefined
+        return copy.message.note ?? copy.message.text.slice(0, 60).replace('\n', ' ')
+      },
+    })
+  }
+
+  #compareOwnDevices(
+    name: string,
+    devices: readonly Device[],
+    messages: readonly WrittenMessage[],
+  ): void {
+    const { facts } = this
+    const compare = (property: string, subject: string, valueOn: Comparison['valueOn']): void =>
+      this.#compare({ property, subject, scope: name, devices, valueOn })
+    compare('blocks', name, (device) => {
+      const blocked = facts.viewOf(device).contacts.filter(({ isBlocked }) => isBlocked)
+      return blocked
+        .map((contact) => contact.name)
+        .sort()
+        .join()
+    })
+    const chats = devices.flatMap((device) => facts.chatsOn(device))
+    const marks = [
+      ['mute', 'isMuted'],
+      ['pin', 'isPinned'],
+      ['archive', 'isArchived'],
+    ] as const
+    for (const key of new Set(chats.map((chat) => facts.originOf(chat.key)))) {
+      for (const [property, field] of marks) {
+        compare(property, key.slice(0, 12), (device) => {
+          const chat = facts.chatOn(device, key)
+          return chat && chat[field] === true
+        })
+      }
+    }
+    for (const message of messages) {
+      if (!message.names.includes(name)) continue
+      const subject = describeMessage(message)
+      compare('read state', subject, (device) => {
+        const view = facts.viewOf(device)
+        const shown = view.shown(message.text)
+        return shown && (view.unread.has(shown.key) ? 'unread' : 'read')
+      })
+      if (!facts.simulation.ledger.isDeletedBy(message, name)) continue
+      compare('own deletions', subject, (device) =>
+        facts.viewOf(device).shown(message.text) ? 'shown' : 'gone',
+      )
+    }
+  }
+
+  #compare(comparison: Comparison): void {
+    const values = comparison.devices
+      .map((device) => ({ device, value: comparison.valueOn(device) }))
+      .filter(({ value }) => value !== undefined)
+    if (values.every(({ value }) => value === values[0]?.value)) return
+    const { property, subject, scope = subject } = comparison
+    for (const [index, a] of values.entries()) {
+      for (const b of values.slice(index + 1)) {
+        if (a.value === b.value) continue
+        const details = `${subject} is '${a.value}' on ${a.device.id} and '${b.value}' on ${b.device.id}`
+        const key = `${property} ${details}`
+        const difference = this.#earlier.get(key) ?? { sinceMs: this.facts.nowMs }
+        this.#differences.set(key, difference)
+        if (this.#isOverdue(comparison, [a.device, b.device], difference))
+          this.verdicts.report(3, `different ${property}`, scope, details)
+      }
+    }
+  }
+
+  /** Two devices must agree once they have been online for four turns, together with a source of the value. */
+  #isOverdue(
+    { property, subject, sources }: Comparison,
+    pair: readonly Device[],
+    difference: Expectation,
+  ): boolean {
+    const { facts, verdicts } = this
+    const key = `${property} ${subject}`
+    if (pair.some(({ isOpen }) => !isOpen)) return false
+    const all = sources?.flatMap((name) => facts.devicesOf(name)) ?? pair
+    const current = all.filter(({ isReleased }) => !isReleased)
+    if (current.length === 0) verdicts.excuse(all.length > 0 ? '0.3.0' : 'writer left', key)
+    if (verdicts.postpone(difference, this.#postponementOf(pair, current), key)) return false
+    const parties = [running, ...pair.map(({ id }) => id)]
+    const deadlines = current.map(({ id }) =>
+      facts.online.afterTogether([id, ...parties], difference.sinceMs, 4 * turnMs),
+    )
+    return verdicts.isOverdue(Math.min(...deadlines))
+  }
+
+  #postponementOf(pair: readonly Device[], sources: readonly Device[]): Postponement | undefined {
+    const { facts } = this
+    const devices = [...pair, ...sources]
+    const names = devices.map(({ name }) => name)
+    if (devices.some((device) => facts.awaitsKeyDecision(device, names))) return 'key changed'
+    return facts.isNodeOffSince(0) ? 'node off' : undefined
+  }
+}

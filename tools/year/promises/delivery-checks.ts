@@ -1,0 +1,197 @@
+/** Checks that each message is shown on each device in time (promises 1 and 2). */
+import type { Device } from '../device.js'
+import type { TrackedMessage } from '../ledger.js'
+import { dayMs, hourMs } from '../simulated-time.js'
+import { type Facts, isDirect } from './facts.js'
+import { awake, running } from './online-times.js'
+import { joinMs, type Postponement, requestLimits, showMs, turnMs, type Waiver } from './rules.js'
+import { describeMessage, type Expectation, type Verdicts } from './verdicts.js'
+
+export interface WrittenMessage extends TrackedMessage {
+  readonly writer: Device
+  /** The names that must get the message, including its author. */
+  readonly names: readonly string[]
+  /** The devices that those names had when the message was written. */
+  readonly readers: readonly Device[]
+  /** The names that may get the message, which includes those whose invitation or removal was under way. */
+  readonly permitted: readonly string[]
+  readonly characters: number
+}
+
+interface ExpectedMessage extends Expectation {
+  readonly message: WrittenMessage
+  readonly reader: Device
+  /** Envelopes that the reader fetched before this time do not count: it held them back, or lost them with its folder. */
+  fetchedSinceMs: number
+}
+
+export class DeliveryChecks {
+  readonly #expected = new Map<string, ExpectedMessage>()
+  /** The messages that each name has sent to each chat, and their characters. */
+  readonly #volumes = new Map<string, { readonly messages: number; readonly characters: number }>()
+
+  constructor(
+    private readonly facts: Facts,
+    private readonly verdicts: Verdicts,
+  ) {}
+
+  get openCount(): number {
+    return this.#expected.size
+  }
+
+  recordWritten(message: WrittenMessage): void {
+    const key = `${message.from} ${message.conversation}`
+    const { messages = 0, characters = 0 } = this.#volumes.get(key) ?? {}
+    this.#volumes.set(key, { messages: messages + 1, characters: characters + message.characters })
+    for (const reader of message.readers)
+      if (reader !== message.writer) this.expect(message, reader, message.atMs)
+  }
+
+  expect(message: WrittenMessage, reader: Device, sinceMs: number): void {
+    const subject = `${message.text} ${reader.id}`
+    if (reader.isReleased) this.verdicts.excuse('0.3.0', subject)
+    else this.#expected.set(subject, { message, reader, sinceMs, fetchedSinceMs: sinceMs })
+  }
+
+  check(): void {
+    for (const [subject, expected] of this.#expected)
+      if (this.#isDecided(expected, subject)) this.#expected.delete(subject)
+  }
+
+  /** Returns whether a device may hold a message back, because its user does not want to hear from the writer. */
+  isHeld(message: WrittenMessage, reader: Device): boolean {
+    const { facts } = this
+    const { decisions, ledger } = facts.simulation
+    const { from, conversation } = message
+    if (from === reader.name) return false
+    if (
+      isDirect(conversation) &&
+      decisions.wasBlockedSince(reader.name, from, facts.nowMs - hourMs)
+    )
+      return true
+    if (facts.chatOn(reader, facts.chatKeyFor(reader, message))?.standing === 'open') return false
+    if (isDirect(conversation) && ledger.hasDeletedChat(reader.name, from)) return true
+    const { messages = 0, characters = 0 } = this.#volumes.get(`${from} ${conversation}`) ?? {}
+    return messages > requestLimits.messages || characters > requestLimits.characters
+  }
+
+  #isDecided(expected: ExpectedMessage, subject: string): boolean {
+    const { facts, verdicts } = this
+    const { message, reader } = expected
+    const shownAtMs = facts.viewOf(reader).copies.get(message.text)?.shownAtMs
+    const isHeld = this.isHeld(message, reader)
+    if (isHeld || expected.postponedBy === 'held') expected.fetchedSinceMs = facts.nowMs
+    const fetchDueAtMs = isHeld ? Infinity : this.#fetchDueAtMs(expected)
+    if (shownAtMs !== undefined && shownAtMs <= fetchDueAtMs) return true
+    const waiver = this.#waiverOf(expected) ?? this.#repairWaiverOf(expected, fetchDueAtMs)
+    if (waiver !== undefined) {
+      verdicts.excuse(waiver, subject)
+      return true
+    }
+    const details = `${describeMessage(message)} on ${reader.id}`
+    const scope = `${reader.id} ${facts.chatKeyFor(reader, message)}`
+    const excuse = isHeld ? 'held' : this.#postponementOf(expected)
+    const isPostponed = verdicts.postpone(expected, excuse, subject)
+    // A device that has not joined cannot decrypt its envelopes, and gets the deadline of a missed message.
+    if (excuse === 'joining') expected.fetchedSinceMs = facts.nowMs
+    else if (verdicts.isOverdue(fetchDueAtMs)) {
+      verdicts.report(1, 'not shown after five minutes', scope, details)
+      expected.fetchedSinceMs = Infinity
+    }
+    if (shownAtMs !== undefined) return true
+    if (isPostponed) return false
+    if (this.#isSendingOverdue(expected)) verdicts.report(2, 'not sent', scope, details)
+    if (!verdicts.isOverdue(this.#repairDueAtMs(expected))) return false
+    verdicts.report(2, 'still missing', scope, details)
+    return true
+  }
+
+  /** Returns when the reader has been online for five minutes with a node that had the message for it. */
+  #fetchDueAtMs({ message, reader, fetchedSinceMs }: ExpectedMessage): number {
+    const { facts } = this
+    const deadlines = facts.arrivalsOf(message.text, reader).map((arrival) => {
+      if (arrival.atMs < fetchedSinceMs && !arrival.isWaiting) return Infinity
+      const sinceMs = Math.max(arrival.atMs, fetchedSinceMs)
+      const dueAtMs = facts.online.afterTogether([reader.id, arrival.node, awake], sinceMs, showMs)
+      return dueAtMs < arrival.droppedAtMs ? dueAtMs : Infinity
+    })
+    return Math.min(...deadlines)
+  }
+
+  /** Returns whether the writer has been online for a turn, and the message has reached no mailbox at all. */
+  #isSendingOverdue({ message, reader, sinceMs }: ExpectedMessage): boolean {
+    const { facts } = this
+    const { text, writer, readers, from } = message
+    if (writer.isReleased || reader.name === from || !facts.viewOf(writer).shown(text)) return false
+    if (readers.some((one) => facts.arrivalsOf(text, one).length > 0)) return false
+    const dueAtMs = facts.online.afterTogether([writer.id, reader.id, running], sinceMs, turnMs)
+    return this.verdicts.isOverdue(dueAtMs)
+  }
+
+  /** A repair has four turns: a supplier reveals the gap, the reader asks, the supplier answers, and the reader fetches. */
+  #repairDueAtMs(expected: ExpectedMessage): number {
+    const { facts } = this
+    const { message, reader, sinceMs } = expected
+    const deadlines = this.#suppliersOf(expected).map((supplier) => {
+      const { shownAtMs = 0 } = facts.viewOf(supplier).copies.get(message.text) ?? {}
+      const turns = [supplier.id, reader.id, supplier.id, reader.id]
+      return facts.online.afterTurns(turns, Math.max(sinceMs, shownAtMs), turnMs)
+    })
+    return Math.min(...deadlines)
+  }
+
+  /** Returns the devices of the author and of the reader's own name that have the message. */
+  #suppliersOf({ message, reader }: ExpectedMessage): Device[] {
+    const { facts } = this
+    if (message.writer.isReleased) return []
+    const names = this.#hasWriterLeft(message) ? [reader.name] : [reader.name, message.from]
+    return names
+      .flatMap((name) => facts.devicesOf(name))
+      .filter((device) => facts.viewOf(device).shown(message.text))
+  }
+
+  #hasWriterLeft(message: WrittenMessage): boolean {
+    return this.facts.simulation.ledger.hasLeftSince(message, message.from)
+  }
+
+  #waiverOf({ message, reader }: ExpectedMessage): Waiver | undefined {
+    if (!this.facts.isOwned(reader)) return 'device gone'
+    return this.facts.simulation.ledger.waiverOf(message, reader.name)
+  }
+
+  /** Returns why nobody has to supply a message that is in none of the reader's mailboxes. */
+  #repairWaiverOf(expected: ExpectedMessage, fetchDueAtMs: number): Waiver | undefined {
+    const { facts } = this
+    const { message, reader } = expected
+    const isWaiting = facts.arrivalsOf(message.text, reader).some((one) => one.isWaiting)
+    const mayBeOnItsWay = facts.nowMs - message.atMs < dayMs
+    if (isWaiting || mayBeOnItsWay || fetchDueAtMs < Infinity) return undefined
+    if (this.#suppliersOf(expected).length > 0) return undefined
+    if (message.writer.isReleased) return '0.3.0'
+    return this.#hasWriterLeft(message) ? 'writer left' : 'no copy'
+  }
+
+  #postponementOf({ message, reader }: ExpectedMessage): Postponement | undefined {
+    const { facts } = this
+    const { text, writer, conversation, from, atMs } = message
+    const hasJoined = isDirect(conversation) || facts.chatOn(reader, facts.originOf(conversation))
+    const isOnline = facts.online.isOnline(reader.id)
+    if (
+      !hasJoined &&
+      isOnline &&
+      facts.online.afterTogether([reader.id], atMs, joinMs) > facts.nowMs
+    )
+      return 'joining'
+    if (
+      facts.awaitsKeyDecision(writer, message.permitted) ||
+      facts.awaitsKeyDecision(reader, [from])
+    )
+      return 'key changed'
+    const waiting = facts.arrivalsOf(text, reader).filter(({ isWaiting }) => isWaiting)
+    const nodesOff = facts.simulation.town.nodes.filter(({ isOn, isGone }) => !isOn && !isGone)
+    if (nodesOff.some(({ directory }) => waiting.some(({ node }) => node === directory)))
+      return 'node off'
+    const isFull = facts.nowMs - (facts.fullAtMs.get(reader.name) ?? -Infinity) < hourMs
+    return isFull && waiting.length === 0 ? 'mailbox full' : undefined
+  }
+}

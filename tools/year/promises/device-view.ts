@@ -1,0 +1,94 @@
+/** Mirrors what one device shows to its user, from the rows that it saves. This module does no I/O. */
+import { messageFromRow } from '../../../client/messaging/conversations/history.js'
+import type { Contact, Conversation, Message } from '../../../client/messaging/events.js'
+import type { RowChange } from '../../../client/messaging/store/message-store.js'
+import type { GroupRow } from '../../../client/messaging/store/rows/group-rows.js'
+import type { HistoryRow } from '../../../client/messaging/store/rows/history-rows.js'
+import { firstLineOf } from '../traces.js'
+
+/** One message on one device. */
+export interface Copy {
+  readonly message: Message
+  readonly shownAtMs: number
+  /** True if the message has disappeared, or was deleted with its chat. */
+  readonly isRemoved: boolean
+}
+
+export class DeviceView {
+  /** The lists that the library returned when the device was last open. */
+  chats: readonly Conversation[] = []
+  contacts: readonly Contact[] = []
+  /** Every message that the device has shown, by the first line of its original text. */
+  readonly copies = new Map<string, Copy>()
+  /** The conversation of each note about a gap, by the note's key. */
+  readonly gapNotes = new Map<string, string>()
+  /** The keys of the unread messages. */
+  readonly unread = new Set<string>()
+  readonly groups = new Map<string, GroupRow>()
+  /** The first lines of messages that were stored twice, and of those that came back after their deletion. */
+  readonly doubled = new Set<string>()
+  readonly revived = new Set<string>()
+  /** The first line of each message, by its key. */
+  readonly heads = new Map<string, string>()
+  readonly #requests = new Set<string>()
+  readonly #dismissed = new Set<string>()
+
+  /** @param sinceMs The time at which the device was created, or its folder was restored. */
+  constructor(readonly sinceMs: number) {}
+
+  /** Returns the message if the device still shows its text. */
+  shown(head: string): Message | undefined {
+    const copy = this.copies.get(head)
+    return copy?.isRemoved === false && copy.message.kind === 'text' ? copy.message : undefined
+  }
+
+  /** Applies one transaction. Removals come last, so that a row that moves to another key is not taken as deleted. */
+  apply(changes: readonly RowChange[], nowMs: number): void {
+    for (const change of changes) {
+      if (change.table === 'news' && 'remove' in change) this.unread.delete(change.remove)
+      if (!('put' in change)) continue
+      if (change.table === 'history') this.#put(change.put, nowMs)
+      if (change.table === 'news') this.unread.add(change.put.key)
+      if (change.table === 'groups') this.groups.set(change.put.key, change.put)
+      if (change.table !== 'conversations') continue
+      if (change.put.standing === 'request') this.#requests.add(change.put.key)
+      if (change.put.standing === 'open') this.#requests.delete(change.put.key)
+    }
+    for (const change of changes) {
+      if (change.table !== 'history') continue
+      if ('remove' in change) this.#remove(change.remove)
+      if ('removeBelow' in change) this.#removeBelow(change.shelf, change.removeBelow)
+    }
+  }
+
+  #put(row: HistoryRow, nowMs: number): void {
+    if (row.note === 'messages-lost') this.gapNotes.set(row.key, row.conversation)
+    if (row.kind !== 'text' || row.amends !== undefined) return
+    const head = this.heads.get(row.key) ?? firstLineOf(row.text)
+    if (head === '') return
+    const before = this.copies.get(head)
+    const shown = this.shown(head)
+    // A user who dismisses a request and accepts its sender later gets the messages again.
+    const isDismissed = this.#dismissed.delete(head)
+    if (before && !shown && !row.isDeleted && !isDismissed) this.revived.add(head)
+    if (shown?.conversation === row.conversation && shown.key !== row.key) this.doubled.add(head)
+    this.heads.set(row.key, head)
+    const shownAtMs = before?.shownAtMs ?? nowMs
+    this.copies.set(head, { message: messageFromRow(row), shownAtMs, isRemoved: false })
+  }
+
+  #remove(key: string): void {
+    this.gapNotes.delete(key)
+    const head = this.heads.get(key) ?? ''
+    const copy = this.copies.get(head)
+    if (copy?.message.key !== key) return
+    this.copies.set(head, { ...copy, isRemoved: true })
+    if (this.#requests.has(copy.message.conversation)) this.#dismissed.add(head)
+  }
+
+  #removeBelow(conversation: string, place: number): void {
+    for (const [key, chat] of this.gapNotes) if (chat === conversation) this.gapNotes.delete(key)
+    for (const { message } of this.copies.values())
+      if (message.conversation === conversation && message.place < place) this.#remove(message.key)
+  }
+}

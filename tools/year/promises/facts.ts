@@ -1,0 +1,197 @@
+/** Collects what really happened: who was online, what reached which mailbox, and what each device shows. */
+
+import type { Conversation } from '../../../client/messaging/events.js'
+import type { RowChange } from '../../../client/messaging/store/message-store.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import type { ContactDecisions, SimulationContext } from '../contact-decisions.js'
+import type { Device } from '../device.js'
+import type { TrackedMessage } from '../ledger.js'
+import type { MessageUpdates } from '../message-updates.js'
+import { minuteMs } from '../simulated-time.js'
+import { DeviceView } from './device-view.js'
+import type { MailboxWatch, QueueChange } from './mailbox-watch.js'
+import { OnlineTimes } from './online-times.js'
+
+export interface JudgedSimulation extends SimulationContext {
+  readonly decisions: ContactDecisions
+  readonly updates: MessageUpdates
+}
+
+/** The stay of one message in one device's mailbox. */
+export interface Arrival {
+  /** The data directory of the node, which also names it in `OnlineTimes`. */
+  readonly node: string
+  readonly atMs: number
+  /** The time at which the node dropped the envelope, although the device had not fetched it. */
+  droppedAtMs: number
+  isWaiting: boolean
+}
+
+export const isDirect = (conversation: string): boolean => conversation.startsWith('@')
+const keyOf = ({ signer }: Device): string => bytesToHex(signer?.publicKey ?? new Uint8Array())
+
+export class Facts {
+  readonly online = new OnlineTimes()
+  /** The time at which a node last refused an envelope for a name whose mailbox was full. */
+  readonly fullAtMs = new Map<string, number>()
+  /** The names in the group when each message was first encrypted, by the message's first line. */
+  readonly firstAudiences = new Map<string, readonly string[]>()
+  /** The time at which any device last changed its history. */
+  changedAtMs = 0
+  /** The number of times that a message has entered the mailbox of a device. */
+  arrivalCount = 0
+  readonly #views = new Map<Device, DeviceView>()
+  /** The message in each envelope, and the keys of the devices for which it was encrypted. */
+  readonly #envelopes = new Map<string, { readonly head: string; readonly keys: string[] }>()
+  readonly #arrivals = new Map<string, Arrival[]>()
+
+  constructor(
+    readonly simulation: JudgedSimulation,
+    mailboxes: MailboxWatch,
+  ) {
+    mailboxes.onQueueChange = (change) => this.#recordQueueChange(change)
+    mailboxes.onFull = (name) => this.fullAtMs.set(name, this.nowMs)
+    simulation.town.time.beforeAdvance((leapMs) => {
+      this.#recordWhoIsOnline()
+      if (leapMs > 0) this.online.recordLeap(this.nowMs, leapMs)
+    })
+  }
+
+  get nowMs(): number {
+    return this.simulation.town.time.elapsedMs
+  }
+
+  /** The devices that users own now. */
+  get devices(): Device[] {
+    return this.simulation.people.flatMap(({ owned }) => owned.map(({ device }) => device))
+  }
+
+  /** Returns whether a node was stopped after `sinceMs`, and has yet to come back with the envelopes that it holds. */
+  isNodeOffSince(sinceMs: number): boolean {
+    const { nodes } = this.simulation.town
+    return nodes.some(({ isOn, isGone, stoppedAtMs }) => !isOn && !isGone && stoppedAtMs >= sinceMs)
+  }
+
+  devicesOf(name: string): Device[] {
+    const person = this.simulation.people.find((one) => one.name === name)
+    return person?.owned.map(({ device }) => device) ?? []
+  }
+
+  isOwned(device: Device): boolean {
+    return this.devicesOf(device.name).includes(device)
+  }
+
+  viewOf(device: Device): DeviceView {
+    const view = this.#views.get(device) ?? new DeviceView(this.nowMs)
+    this.#views.set(device, view)
+    return view
+  }
+
+  /** Returns the key of a chat that stays the same when a group gets an automatic successor. */
+  originOf(conversation: string): string {
+    return this.simulation.ledger.rights.firstGroupInSuccessorChain(conversation)
+  }
+
+  /** Returns the key under which a reader has the chat of a message. */
+  chatKeyFor({ name }: Device, { conversation, from }: TrackedMessage): string {
+    return isDirect(conversation) && name !== from ? `@${from}` : this.originOf(conversation)
+  }
+
+  /** Returns the chats in which a device takes part. */
+  chatsOn(device: Device): Conversation[] {
+    return this.viewOf(device).chats.filter(
+      ({ standing, successor }) => !successor && (standing === 'open' || standing === 'request'),
+    )
+  }
+
+  chatOn(device: Device, origin: string): Conversation | undefined {
+    return this.chatsOn(device).find(({ key }) => this.originOf(key) === origin)
+  }
+
+  /** Returns the names that were invited to a group, and have neither left nor been removed. */
+  membersOf(group: string): string[] {
+    const { people, ledger } = this.simulation
+    return people.map(({ name }) => name).filter((name) => ledger.rights.isMember(group, name))
+  }
+
+  /** Returns whether a device asks its user to accept the changed key of one of these names. */
+  awaitsKeyDecision(device: Device, names: readonly string[]): boolean {
+    const { contacts } = this.viewOf(device)
+    return contacts.some(({ name, state }) => state === 'changed' && names.includes(name))
+  }
+
+  arrivalsOf(head: string, device: Device): readonly Arrival[] {
+    return this.#arrivals.get(`${head} ${keyOf(device)}`) ?? []
+  }
+
+  recordSaved(device: Device, changes: readonly RowChange[]): void {
+    const view = this.viewOf(device)
+    view.apply(changes, this.nowMs)
+    for (const change of changes) {
+      if (change.table === 'history') this.changedAtMs = this.nowMs
+      if (change.table !== 'outbox' || !('put' in change)) continue
+      const { text = '', messageId, group } = change.put
+      const head = view.heads.get(text)
+      const envelope = bytesToHex(messageId)
+      if (head === undefined || this.#envelopes.has(envelope)) continue
+      const leaves = view.groups.get(group)?.members ?? []
+      this.#envelopes.set(envelope, { head, keys: leaves.map((one) => bytesToHex(one.deviceKey)) })
+      if (!this.firstAudiences.has(head))
+        this.firstAudiences.set(
+          head,
+          leaves.map(({ name }) => name),
+        )
+    }
+  }
+
+  /** Replaces the view of a device with the rows of its restored folder. */
+  recordRestore(device: Device, rows: readonly RowChange[]): void {
+    this.#views.delete(device)
+    this.viewOf(device).apply(rows, this.nowMs)
+  }
+
+  /** Reads the lists of chats and contacts from every open device. */
+  async refresh(): Promise<void> {
+    this.#recordWhoIsOnline()
+    for (const device of this.devices) {
+      if (!device.isOpen || device.disk !== 'works') continue
+      const view = this.viewOf(device)
+      await device.runInSimulatedTime(async (rookery) => {
+        view.chats = await rookery.conversations()
+        view.contacts = await rookery.contacts.list()
+      })
+    }
+  }
+
+  /** A machine with a failing disk or a wrong clock counts as offline. */
+  #recordWhoIsOnline(): void {
+    const { nodes, isReachable } = this.simulation.town
+    const { nowMs } = this
+    for (const { id, isOpen, disk, aheadMs } of this.#views.keys()) {
+      const isOnline = isReachable && isOpen && disk === 'works' && aheadMs === 0
+      this.online.record(id, nowMs, { isOnline })
+    }
+    for (const { directory, isOn, aheadMs } of nodes)
+      this.online.record(directory, nowMs, { isOnline: isOn && aheadMs === 0 })
+  }
+
+  #recordQueueChange({ node, envelope, deviceKey, change, expiresAtMs }: QueueChange): void {
+    const content = this.#envelopes.get(envelope)
+    if (!content?.keys.includes(deviceKey)) return
+    const key = `${content.head} ${deviceKey}`
+    const arrivals = this.#arrivals.get(key) ?? []
+    this.#arrivals.set(key, arrivals)
+    if (change === 'added') {
+      arrivals.push({ node, atMs: this.nowMs, droppedAtMs: Infinity, isWaiting: true })
+      this.arrivalCount += 1
+      return
+    }
+    const arrival = arrivals.find((one) => one.node === node && one.isWaiting)
+    if (arrival === undefined) return
+    arrival.isWaiting = false
+    // A device sends its last acknowledgements while it closes.
+    const id = this.devices.find((device) => keyOf(device) === deviceKey)?.id ?? ''
+    const wasOnline = this.online.afterTogether([id], this.nowMs - minuteMs, 1) <= this.nowMs
+    if (!wasOnline || expiresAtMs <= Date.now()) arrival.droppedAtMs = this.nowMs
+  }
+}

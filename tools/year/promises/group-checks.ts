@@ -1,0 +1,134 @@
+/** Checks that every device of every member is in the group, and that the group stays one chat (promise 5). */
+import type { Conversation } from '../../../client/messaging/events.js'
+import type { Device } from '../device.js'
+import { type Facts, isDirect } from './facts.js'
+import { running } from './online-times.js'
+import { joinMs, turnMs } from './rules.js'
+import type { Expectation, Verdicts } from './verdicts.js'
+
+const settings = ['title', 'lifetimeMs', 'entry', 'isMuted', 'isPinned'] as const
+const pageLength = 200
+
+export class GroupChecks {
+  /** The unmet expectations in this round of checks, and in the one before. */
+  #unmet = new Map<string, Expectation>()
+  #earlier = new Map<string, Expectation>()
+  /** Each group as each device last showed it. */
+  readonly #lastSeen = new Map<string, Conversation>()
+
+  constructor(
+    private readonly facts: Facts,
+    private readonly verdicts: Verdicts,
+  ) {}
+
+  async check(): Promise<void> {
+    const { facts } = this
+    this.#earlier = this.#unmet
+    this.#unmet = new Map()
+    const keys = facts.devices.flatMap((device) => facts.chatsOn(device)).map(({ key }) => key)
+    for (const group of new Set(
+      keys.filter((key) => !isDirect(key)).map((key) => facts.originOf(key)),
+    )) {
+      const members = facts.membersOf(group).flatMap((name) => facts.devicesOf(name))
+      for (const device of facts.devices.filter(({ isReleased }) => !isReleased)) {
+        this.#checkMembership(device, group, members)
+        if (device.isOpen) await this.#checkIsOneChat(device, group)
+      }
+    }
+    this.#checkRequestedChanges()
+  }
+
+  #expectationOf(subject: string): Expectation {
+    const expectation = this.#earlier.get(subject) ?? { sinceMs: this.facts.nowMs }
+    this.#unmet.set(subject, expectation)
+    return expectation
+  }
+
+  /** A device must know whether it is a member once it has been online for a day with any member that is in the group. */
+  #checkMembership(device: Device, group: string, members: readonly Device[]): void {
+    const { facts, verdicts } = this
+    const { ledger, decisions } = facts.simulation
+    const { id, name } = device
+    const isMember = members.includes(device)
+    if (isMember === (facts.chatOn(device, group) !== undefined)) return
+    // A user has recreated the group by hand, which starts a new chat on purpose.
+    const isReplaced = ({ key, successor }: Conversation): boolean =>
+      successor !== undefined &&
+      facts.originOf(key) === group &&
+      facts.originOf(successor) !== group
+    if (members.some((one) => facts.viewOf(one).chats.some(isReplaced))) return
+    const subject = `${id} in ${group.slice(0, 8)}`
+    const hasJoined = facts.devicesOf(name).some((one) => this.#lastSeen.has(`${one.id} ${group}`))
+    if (!hasJoined && members.some((one) => decisions.isBlocked(name, one.name)))
+      ledger.doubtMembership(group, name)
+    const isInDoubt = ledger.isMembershipInDoubt(group, name)
+    if (isInDoubt || members.some(({ isReleased }) => isReleased)) {
+      verdicts.excuse(isInDoubt ? 'declined' : '0.3.0', subject)
+      return
+    }
+    const expectation = this.#expectationOf(`${subject} ${isMember}`)
+    const inside = members.filter((one) => one !== device && facts.chatOn(one, group))
+    const awaitsKey = inside.some((one) => facts.awaitsKeyDecision(one, [name]))
+    if (verdicts.postpone(expectation, awaitsKey ? 'key changed' : undefined, subject)) return
+    const deadlines = inside.map((one) =>
+      facts.online.afterTogether([id, one.id], expectation.sinceMs, joinMs),
+    )
+    if (!verdicts.isOverdue(Math.min(...deadlines))) return
+    if (isMember) verdicts.report(5, 'member kept outside', subject, subject)
+    else verdicts.report(3, 'former member still inside', subject, subject)
+  }
+
+  async #checkIsOneChat(device: Device, group: string): Promise<void> {
+    const { facts, verdicts } = this
+    const subject = `${group.slice(0, 8)} on ${device.id}`
+    const [chat, other] = facts.chatsOn(device).filter(({ key }) => facts.originOf(key) === group)
+    if (chat === undefined) return
+    const before = this.#lastSeen.get(`${device.id} ${group}`) ?? chat
+    const faults = other === undefined ? [] : ['is listed twice']
+    if (before.key !== chat.key) {
+      for (const key of settings) if (before[key] && !chat[key]) faults.push(`has lost ${key}`)
+      if (!(await this.#hasHistory(device, chat, group))) faults.push('has lost its history')
+    }
+    if (faults.length > 0) {
+      const { sinceMs } = this.#expectationOf(subject)
+      if (!verdicts.isOverdue(facts.online.afterTurns([device.id], sinceMs, turnMs))) return
+      verdicts.report(5, 'group split', group, `${subject} ${faults.join(', ')}`)
+    }
+    this.#lastSeen.set(`${device.id} ${group}`, chat)
+  }
+
+  /** Returns whether the history of a chat has every message that the device stores for the group and its successors. */
+  async #hasHistory(device: Device, { key }: Conversation, group: string): Promise<boolean> {
+    const { facts } = this
+    const ids = new Set<string>()
+    for (let before: number | undefined = Number.MAX_SAFE_INTEGER; before !== undefined; ) {
+      const options: { limit: number; before: number } = { limit: pageLength, before }
+      const page = await device.runInSimulatedTime((rookery) => rookery.history(key, options))
+      for (const { id } of page) ids.add(id)
+      before = page[0]?.place
+    }
+    return [...facts.viewOf(device).copies.values()].every(
+      ({ message, isRemoved }) =>
+        isRemoved || facts.originOf(message.conversation) !== group || ids.has(message.id),
+    )
+  }
+
+  /** A change takes one turn while all nodes are on. `GroupChanges` has the deadline that also holds in an outage. */
+  #checkRequestedChanges(): void {
+    const { facts, verdicts } = this
+    const { ledger, town } = facts.simulation
+    for (const { description, device: id, group, isMade } of ledger.changes.pending) {
+      const device = facts.devices.find((one) => one.id === id && !one.isReleased)
+      const chat = device && facts.chatOn(device, group)
+      if (device === undefined || chat === undefined || isMade(chat)) continue
+      const expectation = this.#expectationOf(description)
+      const awaitsKey = facts.awaitsKeyDecision(device, facts.membersOf(group))
+      const excuse = town.nodes.some(({ isOn }) => !isOn) ? 'node off' : undefined
+      if (verdicts.postpone(expectation, awaitsKey ? 'key changed' : excuse, description)) continue
+      if (
+        verdicts.isOverdue(facts.online.afterTogether([id, running], expectation.sinceMs, turnMs))
+      )
+        verdicts.report(5, 'change not made', group, `'${description}' on ${id}`)
+    }
+  }
+}

@@ -1,0 +1,141 @@
+/** Checks a device's history: the order of its messages, those that must not be there, and the notes about gaps. */
+import type { Message } from '../../../client/messaging/events.js'
+import type { Device } from '../device.js'
+import type { WrittenMessage } from './delivery-checks.js'
+import type { DeviceView } from './device-view.js'
+import type { Facts } from './facts.js'
+import { running } from './online-times.js'
+import { turnMs } from './rules.js'
+import { describeMessage, type Verdicts } from './verdicts.js'
+
+/** The messages that one device has written to one chat, oldest first. */
+type Stream = readonly WrittenMessage[]
+
+interface Gaps {
+  /** The number of runs of messages that the device lacks, whatever the reason. */
+  count: number
+  /** A missing message that the device can know of, because it shows a later one from the same writer. */
+  noticeable?: WrittenMessage | undefined
+}
+
+export class HistoryChecks {
+  readonly #streams = new Map<string, WrittenMessage[]>()
+  /** The time since which each chat of a device has had too few or too many notes. */
+  #wrongSinceMs = new Map<string, number>()
+
+  constructor(
+    private readonly facts: Facts,
+    private readonly verdicts: Verdicts,
+    private readonly isHeld: (message: WrittenMessage, reader: Device) => boolean,
+  ) {}
+
+  get messages(): WrittenMessage[] {
+    return [...this.#streams.values()].flat()
+  }
+
+  recordWritten(message: WrittenMessage): void {
+    const key = `${message.writer.id} ${this.facts.originOf(message.conversation)}`
+    const stream = this.#streams.get(key) ?? []
+    this.#streams.set(key, stream)
+    stream.push(message)
+  }
+
+  check(): void {
+    const { facts } = this
+    const before = this.#wrongSinceMs
+    this.#wrongSinceMs = new Map()
+    for (const device of facts.devices.filter(({ isReleased, isOpen }) => isOpen && !isReleased)) {
+      const gaps = new Map<string, Gaps>()
+      for (const stream of this.#streams.values()) {
+        this.#checkShown(stream, device, facts.viewOf(device))
+        this.#addGaps(stream, device, gaps)
+      }
+      for (const { key } of facts.chatsOn(device)) {
+        const chat = facts.originOf(key)
+        this.#checkNotes(device, chat, gaps.get(chat) ?? { count: 0 }, before)
+      }
+    }
+  }
+
+  #checkShown(stream: Stream, { id, name }: Device, view: DeviceView): void {
+    let previous: Message | undefined
+    for (const message of stream) {
+      const { text, permitted } = message
+      const shown = view.shown(text)
+      if (shown === undefined) continue
+      const report = (promise: 1 | 2, kind: string): void =>
+        this.verdicts.report(promise, kind, id, `${describeMessage(message)} on ${id}`)
+      if (view.doubled.has(text)) report(1, 'stored twice')
+      if (previous?.conversation === shown.conversation && previous.place >= shown.place)
+        report(1, 'out of order')
+      if (view.revived.has(text)) report(2, 'back after its deletion')
+      if (!permitted.includes(name) && !this.facts.firstAudiences.get(text)?.includes(name))
+        report(2, 'from a time without membership')
+      previous = shown
+    }
+  }
+
+  #addGaps(stream: Stream, device: Device, all: Map<string, Gaps>): void {
+    const { facts } = this
+    const { copies } = facts.viewOf(device)
+    const own = stream.filter(({ permitted }) => permitted.includes(device.name))
+    if (own[0] === undefined) return
+    const chat = facts.chatKeyFor(device, own[0])
+    const gaps = all.get(chat) ?? { count: 0 }
+    all.set(chat, gaps)
+    let isInGap = false
+    let missing: WrittenMessage | undefined
+    for (const message of own) {
+      const isMissing = !copies.has(message.text)
+      if (isMissing && !isInGap) gaps.count += 1
+      isInGap = isMissing
+      if (!isMissing) gaps.noticeable ??= missing
+      else if (missing === undefined && this.#needsNote(message, device)) missing = message
+    }
+  }
+
+  #needsNote(message: WrittenMessage, device: Device): boolean {
+    const { writer, readers } = message
+    if (writer.isReleased || writer === device || !readers.includes(device)) return false
+    const waiver = this.facts.simulation.ledger.waiverOf(message, device.name)
+    return waiver === undefined && !this.isHeld(message, device)
+  }
+
+  #checkNotes(
+    device: Device,
+    chat: string,
+    { count, noticeable }: Gaps,
+    before: ReadonlyMap<string, number>,
+  ): void {
+    const { facts, verdicts } = this
+    const scope = `${device.id} ${chat}`
+    const isOverdue = (kind: string, parties: readonly Device[], ms: number): boolean => {
+      const sinceMs = before.get(`${kind} ${scope}`) ?? facts.nowMs
+      this.#wrongSinceMs.set(`${kind} ${scope}`, sinceMs)
+      const ids = [running, ...parties.map(({ id }) => id)]
+      return verdicts.isOverdue(facts.online.afterTogether(ids, sinceMs, ms))
+    }
+    const noted = [...facts.viewOf(device).gapNotes.values()]
+    const notes = noted.filter((key) => facts.originOf(key) === chat).length
+    if (notes === 0 && noticeable !== undefined && isOverdue('few', [device], turnMs))
+      verdicts.report(
+        2,
+        'gap without a note',
+        scope,
+        `${describeMessage(noticeable)} on ${device.id}`,
+      )
+    if (notes <= count) return
+    // A note may stand for a missed edit or reaction, so every device of the chat gets the time to supply that.
+    const names = [device.name, ...(facts.chatOn(device, chat)?.members ?? [])]
+    if (
+      !isOverdue(
+        'many',
+        names.flatMap((name) => facts.devicesOf(name)),
+        4 * turnMs,
+      )
+    )
+      return
+    const details = `${device.id} has ${notes} for ${count} gaps in ${chat.slice(0, 8)}`
+    verdicts.report(2, 'too many notes', scope, details)
+  }
+}

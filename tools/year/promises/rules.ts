@@ -1,0 +1,51 @@
+/**
+ * The six promises, their deadlines, and the only excuses for not keeping them. No value is imported from the client,
+ * so that a change there cannot move a deadline.
+ */
+import { dayMs, minuteMs } from '../simulated-time.js'
+
+export const promiseTitles = {
+  1: 'A message in a mailbox is shown within five minutes, once and in order',
+  2: 'A missed message comes later, and a note marks the gap until then',
+  3: 'All devices agree',
+  4: 'The sender sees the true state',
+  5: 'A group stays one chat, and no member waits for an admin',
+  6: 'An own message appears on the other device within seconds',
+} as const
+export type PromiseNumber = keyof typeof promiseTitles
+
+/** The time online with a node within which a device shows a message that waits there. */
+export const showMs = 5 * minuteMs
+/** The time online that a device gets for one step of an exchange. Receipts are delayed by up to 40 minutes. */
+export const turnMs = 45 * minuteMs
+/** The time within which a message appears on its author's other device, if both are in use. */
+export const ownCopyMs = 30_000
+/** The time for which a member's device may wait to be added to a group. */
+export const joinMs = dayMs
+/** A client may hold back the messages of an unaccepted sender beyond these amounts. */
+export const requestLimits = { messages: 500, characters: 200_000 } as const
+
+/** These excuses postpone a deadline for as long as they apply. */
+const postponements = {
+  'node off': 'a node that may hold the content is off',
+  'mailbox full': "the reader's mailbox is full",
+  'key changed': 'a user has yet to accept a changed key',
+  held: 'the reader has blocked the writer, or has not accepted the chat',
+  joining: 'the device has waited less than a day to be added to the group',
+} as const
+
+/** These excuses end an expectation. */
+const waivers = {
+  deleted: 'the message or its chat was deleted, or has disappeared',
+  'reader left': 'the reader has left the group, or was removed',
+  'writer left': 'the writer has left the group, or was removed',
+  'device gone': 'the device was lost or removed',
+  'no copy': 'every device that could supply the message has lost it',
+  declined: "a block or a refused change has made the reader's membership uncertain",
+  '0.3.0': 'a client of 0.3.0 takes part, and is held to its own promises',
+} as const
+
+export const excuses = { ...postponements, ...waivers }
+export type Postponement = keyof typeof postponements
+export type Waiver = keyof typeof waivers
+export type Excuse = Postponement | Waiver

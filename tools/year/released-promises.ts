@@ -1,0 +1,328 @@
+/**
+ * The weaker delivery promises of 0.3.0 (`cc07c4f`), with the allowances that its manual made. They apply to messages
+ * from and to its clients, and with `--promises 0.3.0` to all messages. Add no allowance here.
+ */
+import type { Roles } from '../../client/messaging/mls/roles.js'
+import type { RowChange } from '../../client/messaging/store/message-store.js'
+import type { Device } from './device.js'
+import type { DeliveryRecord, ReportedState, TrackedMessage } from './ledger.js'
+import { dayMs } from './simulated-time.js'
+import type { OwnedDevice, SimulatedUser } from './simulated-user.js'
+import type { Simulation } from './simulation.js'
+
+/**
+ * Describes whether the clients of a sender and a recipient have had the chance to deliver a message. All times are in
+ * milliseconds; Infinity means that the time does not matter.
+ */
+export interface DeliveryConditions {
+  readonly nowMs: number
+  /** The time for which the sender and the recipient have both been online, with a working network between them. */
+  readonly togetherMs: number
+  /**
+   * The time for which the recipient has had the conversation accepted. It is 0 if the recipient has not accepted it,
+   * or has blocked the sender.
+   */
+  readonly wantedMs: number
+  /** The recipient's devices that should show the message by now. */
+  readonly devices: readonly string[]
+  /**
+   * The time at which the sender last returned from an absence of weeks, during which receipts expired. Infinity if the
+   * sender has left the group.
+   */
+  readonly writerBackAtMs?: number | undefined
+  /** Its reader has left the group or was removed, and has not been invited again. */
+  readonly isReaderOut?: boolean
+  /** The devices that may be unable to follow the message's group until a node is back. */
+  readonly cutOff?: readonly string[]
+}
+
+/**
+ * The devices of a recipient that should show a message, although they were offline when the recipient's other devices
+ * showed it.
+ */
+export interface LateDevices {
+  /** All devices that may still receive the message. */
+  readonly expected: readonly string[]
+  /** The expected devices that have been back online for long enough to show the message. */
+  readonly back: readonly string[]
+}
+
+/**
+ * The delivery deadline. Once the sender and the recipient have both been online for this long, every message must have
+ * arrived, and its sender must know that.
+ */
+export const deliveryDeadlineMs = 1.5 * dayMs
+/**
+ * The time for which a sender may see `delivered` on the word of the recipient's home node alone. A message that was
+ * fetched but not confirmed is resent after a day and a half, and its recipient is invited again if they never joined
+ * the group.
+ */
+const deliveredByNodeMs = 3.5 * dayMs
+/**
+ * The longest wait for the receipt of a message that was fetched. For this long, the sender may see the message as
+ * unconfirmed.
+ */
+const unconfirmedMs = 7.5 * dayMs
+/** The minimum time before a client or node may give up on a message. */
+const giveUpMsMin = 13 * dayMs
+/** The age after which a message is no longer resent to recipients that come online later (`resend.ts`). */
+const resendAgeMsMax = 28 * dayMs
+
+/**
+ * The longest absence after which a device must still receive every message. One that was offline for longer may have
+ * missed messages that its mailboxes no longer keep.
+ */
+export const shortAbsenceMs = 10 * dayMs
+
+/**
+ * The time within which a device must come online to learn of a decision. A device that was offline for longer may have
+ * missed it for good.
+ */
+export const syncWindowMs = 10 * dayMs
+/**
+ * The time that all members may need to follow a group again, after its creator has moved away from a node that is gone
+ * for good.
+ */
+const groupRecoveryMs = 3 * dayMs
+
+/** A `delivered` with a reason rests only on the word of the recipient's home node, so it may be taken back. */
+export const restsOnNodeReport = ({ reason }: ReportedState): boolean => reason !== undefined
+
+/**
+ * Checks the delivery of one message to one recipient.
+ * @returns A description of the fault, or undefined as long as nothing is wrong.
+ */
+export function findDeliveryFault(
+  { shown, told: reported, cutOff = [] }: Pick<DeliveryRecord, 'shown' | 'told' | 'cutOff'>,
+  conditions: DeliveryConditions,
+  sentAtMs: number,
+): string | undefined {
+  const {
+    nowMs,
+    togetherMs,
+    wantedMs,
+    devices,
+    writerBackAtMs = 0,
+    cutOff: cutOffNow = [],
+  } = conditions
+  // The message waits until the sender decides whether to trust the recipient's new key, and the sender has been told
+  // so.
+  if (/^The key of .* has changed/.test(reported?.reason ?? '')) return undefined
+  const isOverdue = togetherMs > deliveryDeadlineMs
+  const state = reported?.state ?? 'waiting'
+  const reportedForMs = Math.min(togetherMs, nowMs - (reported?.atMs ?? 0))
+  // docs/messages.md, "24 words": "Each of your groups invites you again when a member accepts the new key."
+  const isUnreadable =
+    isStoredButUnconfirmed(reported) || (shown.size === 0 && awaitsNewDevice(reported))
+  if (isUnreadable && reportedForMs < unconfirmedMs) return undefined
+  if (shown.size === 0) {
+    if (
+      state === 'delivered' &&
+      (reported?.reason === undefined || reportedForMs > deliveredByNodeMs)
+    ) {
+      return 'was never shown, and is called delivered'
+    }
+    if (state === 'expired' && cutOff.length > 0) return undefined
+    if (state === 'expired' || state === 'failed') {
+      const reportedAtMs = reported?.atMs ?? 0
+      const lostAtMs = Math.min(reportedAtMs, sentAtMs + resendAgeMsMax)
+      const hadTimeToArrive = togetherMs - (nowMs - lostAtMs) > deliveryDeadlineMs
+      const isToldOut = / is no longer in the group\.$/.test(reported?.reason ?? '')
+      // docs/messages.md, "Admins": "A member who leaves stays in the list until an admin is online, but reads no more messages."
+      if (isToldOut && conditions.isReaderOut) return undefined
+      if (reportedAtMs - sentAtMs > giveUpMsMin) {
+        return hadTimeToArrive
+          ? `was given up: ${state}, although both were there before`
+          : undefined
+      }
+      // A recipient that never joined the group, or has left it, will not read the messages that wait there.
+      if (isToldOut) return undefined
+      return `was given up early: ${state}, ${reported?.reason ?? 'without a reason'}`
+    }
+    if (isUnconfirmableAfterLeaving(reported) || state === 'delivered' || cutOffNow.length > 0)
+      return undefined
+    if (state !== 'held') return isOverdue ? `never came; its writer is told '${state}'` : undefined
+    const isAccepted = isOverdue && wantedMs > deliveryDeadlineMs
+    return isAccepted ? 'is held, although its writer was accepted long ago' : undefined
+  }
+  if (!isOverdue || isUnconfirmableAfterLeaving(reported)) return undefined
+  // The receipt expired while the sender was offline, so the sender rightly sees the message as not confirmed.
+  if (state === 'expired' && sentAtMs < writerBackAtMs) return undefined
+  if (state !== 'delivered') return `was shown, and is called ${state}`
+  // A device that was offline may show the message before it learns that the sender is blocked, while the other devices
+  // hide it.
+  if (wantedMs <= deliveryDeadlineMs) return undefined
+  const missing = devices.filter((device) => !shown.has(device) && !cutOff.includes(device))
+  return missing.length > 0 ? `is missing on ${missing.join(' and ')}` : undefined
+}
+
+export function isStoredButUnconfirmed(reported: ReportedState | undefined): boolean {
+  return (
+    reported?.state === 'stored' &&
+    /has not confirmed that it can read it/.test(reported.reason ?? '')
+  )
+}
+
+function awaitsNewDevice(reported: ReportedState | undefined): boolean {
+  const hasReason = /has a new device that has not been added/.test(reported?.reason ?? '')
+  return hasReason && (reported?.state === 'waiting' || reported?.state === 'stored')
+}
+
+/**
+ * Returns whether the sender has left the group, and has been told that delivery can therefore no longer be confirmed.
+ */
+function isUnconfirmableAfterLeaving(reported: ReportedState | undefined): boolean {
+  const hasLeftReason = /cannot confirm it: you are no longer in the group\.$/.test(
+    reported?.reason ?? '',
+  )
+  return reported?.state === 'stored' && hasLeftReason
+}
+
+/** Returns the ids of a user's devices that should by now show a message that was sent at `sentAtMs`. */
+export function devicesDueToShow(
+  user: SimulatedUser | undefined,
+  sentAtMs: number,
+  nowMs: number,
+): string[] {
+  return devicesExpecting(user, sentAtMs)
+    .filter(({ openedAtMs = nowMs }) => nowMs - openedAtMs > deliveryDeadlineMs)
+    .map(({ id }) => id)
+}
+
+/** Offline devices must show a message once they are back, unless they stay offline for too long. */
+function devicesExpecting(user: SimulatedUser | undefined, sentAtMs: number): Device[] {
+  return (user?.owned ?? [])
+    .filter((one) => one.joinedAtMs < sentAtMs && one.returnedAtMs < sentAtMs)
+    .map(({ device }) => device)
+}
+
+/** Works out which allowances apply to a message. */
+export class ReleasedAllowances {
+  /** The name of each group's creator, by group key. */
+  readonly #creators = new Map<string, string>()
+  /** The roles of each group with admins, from the latest epoch that a device has saved. */
+  readonly #roles = new Map<string, Roles & { readonly epoch: number }>()
+  /** Each entry is a device and the key of a group that it has ever joined. */
+  readonly #joined = new Set<string>()
+
+  constructor(private readonly simulation: Simulation) {}
+
+  recordCreator(group: string, name: string): void {
+    this.#creators.set(group, name)
+  }
+
+  recordSaved(id: string, changes: readonly RowChange[]): void {
+    for (const change of changes) {
+      if (change.table !== 'groups' || !('put' in change)) continue
+      const { key, roles, epoch } = change.put
+      this.#joined.add(`${id} ${key}`)
+      if (roles !== undefined && epoch >= (this.#roles.get(key)?.epoch ?? 0))
+        this.#roles.set(key, { ...roles, epoch })
+    }
+  }
+
+  devicesToRecheckForMessage(tracked: TrackedMessage, name: string, nowMs: number): LateDevices {
+    const recipient = this.simulation.people.find((one) => one.name === name)
+    const { atMs } = tracked
+    const isKept = nowMs - atMs < giveUpMsMin && atMs > this.simulation.nodeLostAtMs
+    const hasRecipientLeft = this.simulation.ledger.isGone(tracked.conversation, name)
+    if (recipient === undefined || !isKept || hasRecipientLeft) return { expected: [], back: [] }
+    const stableMs = Math.min(
+      nowMs - this.simulation.stableSinceMs,
+      this.simulation.decisions.acceptedDurationMs(tracked, name),
+    )
+    const isStable =
+      stableMs > deliveryDeadlineMs &&
+      this.simulation.town.nodes.every((one) => one.isOn || one.isGone)
+    const back = isStable ? devicesDueToShow(recipient, atMs, nowMs) : []
+    return { expected: devicesExpecting(recipient, atMs).map(({ id }) => id), back }
+  }
+
+  deliveryConditionsOf(tracked: TrackedMessage, name: string, nowMs: number): DeliveryConditions {
+    const { from, device, atMs } = tracked
+    const sender = this.simulation.people.find((one) => one.name === from)
+    const sendingDevice = sender?.owned.find((one) => one.device.id === device)
+    const recipient = this.simulation.people.find((one) => one.name === name)
+    const hasRecipientLeft = this.simulation.ledger.isGone(tracked.conversation, name)
+    const hasSenderLeft = this.simulation.ledger.isGone(tracked.conversation, from)
+    const { rights } = this.simulation.ledger
+    const sinceMs = Math.max(
+      atMs,
+      this.simulation.stableSinceMs,
+      sendingDevice?.device.openedAtMs ?? Number.POSITIVE_INFINITY,
+      recipient?.onlineSinceMs ?? Number.POSITIVE_INFINITY,
+    )
+    return {
+      nowMs,
+      togetherMs: Math.max(0, nowMs - sinceMs),
+      wantedMs: this.simulation.decisions.acceptedDurationMs(tracked, name),
+      devices: hasRecipientLeft ? [] : devicesDueToShow(recipient, atMs, nowMs),
+      writerBackAtMs: hasSenderLeft ? Number.POSITIVE_INFINITY : sendingDevice?.returnedAtMs,
+      isReaderOut:
+        hasRecipientLeft && rights.isRevoked(rights.membershipRightOf(tracked.conversation, name)),
+      cutOff: [
+        ...this.#cutOffDevices(tracked, sendingDevice, recipient, nowMs),
+        ...this.#devicesAwaitingAdminInvite(tracked, recipient),
+      ],
+    }
+  }
+
+  /**
+   * Returns the devices of a reader who has none in a group whose admins are all away. docs/messages.md, "Admins": "Only an
+   * admin's client repeats an invitation that has expired after 14 days", and "A member's new device is added by their other
+   * device, or by an admin." If no admin has a device there, the longest-standing member counts: "Until that member is online,
+   * the group has no admin."
+   */
+  #devicesAwaitingAdminInvite(
+    { conversation }: TrackedMessage,
+    recipient: SimulatedUser | undefined,
+  ): string[] {
+    const roles = this.#roles.get(conversation)
+    if (roles === undefined || recipient === undefined) return []
+    const hasJoined = ({ owned }: SimulatedUser) =>
+      owned.some(({ device }) => this.#joined.has(`${device.id} ${conversation}`))
+    const { rights } = this.simulation.ledger
+    const members = roles.seniority
+      .filter((name) => !rights.isRevoked(rights.membershipRightOf(conversation, name)))
+      .flatMap((name) =>
+        this.simulation.people.filter((one) => one.name === name && hasJoined(one)),
+      )
+    const admins = members.filter(({ name }) => roles.admins.includes(name))
+    const inCharge = admins.length > 0 ? admins : members.slice(0, 1)
+    if (hasJoined(recipient) || inCharge.some(({ isHere }) => isHere)) return []
+    return recipient.owned.map(({ device }) => device.id)
+  }
+
+  /**
+   * Returns the recipient's devices that a node outage may keep from receiving a message. A device that joins a group
+   * or comes back online while the group's sequencer is down may have to wait for that node.
+   */
+  #cutOffDevices(
+    { conversation, atMs }: TrackedMessage,
+    sendingDevice: OwnedDevice | undefined,
+    recipient: SimulatedUser | undefined,
+    nowMs: number,
+  ): string[] {
+    const stoppedNode = this.simulation.town.nodes.find(({ isOn }) => !isOn)
+    if (stoppedNode === undefined) return []
+    const cameDuringOutage = (one: OwnedDevice | undefined) =>
+      (one?.cameAtMs ?? 0) >= stoppedNode.stoppedAtMs
+    if (conversation.startsWith('@')) {
+      // docs/messages.md, "Home nodes": the message may be stored at the node that is down.
+      const mayWait = !stoppedNode.isGone && atMs < stoppedNode.stoppedAtMs
+      return (mayWait ? (recipient?.owned ?? []) : [])
+        .filter(cameDuringOutage)
+        .map(({ device }) => device.id)
+    }
+    const creator = this.simulation.people.find(
+      ({ name }) => name === this.#creators.get(conversation),
+    )
+    if (stoppedNode.isGone && nowMs - (creator?.movedAtMs ?? 0) > groupRecoveryMs) return []
+    // A user who has left the group remains a member until its sequencer is back.
+    const affectsAllDevices =
+      cameDuringOutage(sendingDevice) ||
+      this.simulation.ledger.isGone(conversation, recipient?.name ?? '')
+    const cut = recipient?.owned.filter((one) => affectsAllDevices || cameDuringOutage(one)) ?? []
+    return cut.map(({ device }) => device.id)
+  }
+}
