@@ -30,9 +30,12 @@ export function installDeterministicScheduler(): DeterministicScheduler {
   const queue: Task[] = []
   let isDraining = false
   let externalOperations = 0
+  /** The task that runs now, or that ran last. */
+  let current: ReturnType<Task>
 
   async function run(): Promise<void> {
-    await queue.shift()?.()
+    current = queue.shift()?.()
+    await current
     isDraining = queue.length > 0
     // Yield to the event loop, so that all continuations of this task run before the next task starts.
     if (isDraining) inNextTurn(run)
@@ -108,6 +111,8 @@ export function installDeterministicScheduler(): DeterministicScheduler {
   return {
     async settle() {
       for (let quiet = 0; quiet < quietTurns; ) {
+        // Sleep while a task waits for another thread. Polling would take the processor away from that thread.
+        if (isDraining) await current
         await new Promise<void>((resolve) => inNextTurn(resolve))
         quiet = isDraining || externalOperations > 0 ? 0 : quiet + 1
       }

@@ -102,7 +102,7 @@ async function closeLidDuringTalk(simulation: Simulation): Promise<string | unde
 }
 
 /** Lets a user look at two devices and write on one, in a chat that both have. */
-export async function writeWithTwoDevices(simulation: Simulation): Promise<string | undefined> {
+async function writeWithTwoDevices(simulation: Simulation): Promise<string | undefined> {
   const { chance, here, town } = simulation
   const person = chance.pick(here.filter(({ open }) => open.length > 1))
   const writer = chance.pick(person?.open ?? [])

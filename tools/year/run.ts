@@ -6,7 +6,6 @@ import type { NodeOptions } from '../../node/start-node.js'
 import { storeKinds } from './device.js'
 import { allEvents } from './events.js'
 import { openRowChangeJournal } from './journal.js'
-import { cacheSignatureChecks } from './known-signatures.js'
 import { mailboxQuota } from './mailbox-quota.js'
 import type { YearOptions } from './options.js'
 import { watchMailboxes } from './promises/mailbox-watch.js'
@@ -16,6 +15,7 @@ import type { ScenarioName } from './scenario-options.js'
 import { scenarios } from './scenarios.js'
 import type { SimulatedTime } from './simulated-time.js'
 import { Simulation } from './simulation.js'
+import { installSpeedUps } from './speed-ups.js'
 import { runScenarioAndListFaults } from './stage.js'
 import { startSimulatedFederation } from './town.js'
 
@@ -30,7 +30,7 @@ export async function runYear(
   directory: string,
   time: SimulatedTime,
 ): Promise<number> {
-  cacheSignatureChecks()
+  installSpeedUps()
   const { scenario } = options
   if (scenario !== undefined) return runScenarioOnEachStore(scenario, options, directory, time)
   const { days, people, texts: textsPerDay, seed, store, often, without, only } = options

@@ -1,0 +1,112 @@
+/** Tests the deadlines, the excuses and the device views with which the year simulation judges the six promises. */
+import t from 'tap'
+import type { RowChange } from '../../client/messaging/store/message-store.js'
+import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
+import { DeliveryLedger, isValidTransition, type TrackedMessage } from '../../tools/year/ledger.js'
+import { DeviceView } from '../../tools/year/promises/device-view.js'
+import { awake, OnlineTimes, running } from '../../tools/year/promises/online-times.js'
+import { Verdicts } from '../../tools/year/promises/verdicts.js'
+import { formatFindings } from '../../tools/year/report.js'
+import { dayMs, minuteMs } from '../../tools/year/simulated-time.js'
+
+/** Each party comes online and goes offline in turn, at the given times. */
+function onlineAt(parties: Record<string, readonly number[]>): OnlineTimes {
+  const online = new OnlineTimes()
+  for (const [party, times] of Object.entries(parties))
+    for (const [i, atMs] of times.entries()) online.record(party, atMs, { isOnline: i % 2 === 0 })
+  return online
+}
+
+t.test('short visits add up, but only while the node is on', async (t) => {
+  const online = onlineAt({ phone: [0, 2, 10, 12, 20, 22, 30, 32], node: [0, 5, 21] })
+  t.equal(online.afterTogether(['phone'], 0, 5), 21)
+  t.equal(online.afterTogether(['phone', 'node'], 0, 5), 32)
+  t.equal(online.afterTogether(['phone', 'node'], 1, 5), Infinity)
+  t.equal(online.afterTogether(['node'], 0, 100), 116)
+  t.equal(online.afterTogether(['unknown'], 0, 1), Infinity)
+})
+
+t.test('devices that are never online together still take turns', async (t) => {
+  const online = onlineAt({ a: [0, 10, 40, 50], b: [20, 30, 60] })
+  t.equal(online.afterTurns(['a', 'b', 'a', 'b'], 0, 5), 65)
+  t.equal(online.afterTurns(['b', 'a', 'b', 'a'], 0, 5), Infinity)
+})
+
+t.test('a leap is no time for work, and counts as 15 minutes of waiting', async (t) => {
+  const online = new OnlineTimes()
+  online.recordLeap(0, dayMs)
+  t.equal(online.afterTogether([awake], 0, 20 * minuteMs), dayMs + 20 * minuteMs)
+  t.equal(online.afterTogether([running], 0, 20 * minuteMs), dayMs + 5 * minuteMs)
+})
+
+t.test('an excuse is counted once, and does not outlast its cause', async (t) => {
+  const time = { elapsedMs: 0 }
+  const verdicts = new Verdicts(time, () => {})
+  const expectation = { sinceMs: 0 }
+  const starts = (['node off', 'node off', undefined, undefined] as const).map((excuse) => {
+    time.elapsedMs += 1
+    verdicts.postpone(expectation, excuse, 'one message')
+    return expectation.sinceMs
+  })
+  t.strictSame(starts, [1, 2, 3, 3])
+  t.equal(verdicts.countOf('node off'), 1)
+})
+
+t.test('leaving waives only the messages that were written before', async (t) => {
+  const ledger = new DeliveryLedger(() => {})
+  const write = (text: string): TrackedMessage => {
+    ledger.write({ text, from: 'alice', device: 'alice-1', conversation: 'ab', atMs: 0 }, ['bob'])
+    return ledger.find(text) as TrackedMessage
+  }
+  const before = write('before')
+  ledger.remove('ab', 'bob', 0)
+  ledger.rights.recordMembersAdded('ab', ['bob'])
+  t.equal(ledger.waiverOf(write('after'), 'bob'), undefined)
+  t.equal(ledger.waiverOf(before, 'bob'), 'reader left')
+  t.equal(ledger.waiverOf(before, 'carol'), undefined)
+})
+
+t.test('a confirmation is final, whatever the reason says', async (t) => {
+  const confirmed = { state: 'delivered', isConfirmed: true, reason: 'any', atMs: 0 } as const
+  t.ok(isValidTransition({ ...confirmed, isConfirmed: false }, confirmed))
+  t.notOk(isValidTransition(confirmed, { ...confirmed, isConfirmed: false }))
+  t.notOk(isValidTransition(confirmed, { ...confirmed, state: 'expired' }))
+})
+
+t.test('a message that comes back after its deletion is noticed', async (t) => {
+  const row: HistoryRow = {
+    key: '@bob/bob/1',
+    conversation: '@bob',
+    place: 5,
+    kind: 'text',
+    direction: 'in',
+    sender: 'bob',
+    id: new Uint8Array(16),
+    text: 'bob 1',
+    sentAtMs: 0,
+    arrivedAtMs: 0,
+  }
+  const table = 'history'
+  const isRevivedAfter = (change: RowChange): boolean => {
+    const view = new DeviceView(0)
+    for (const one of [{ table, put: row } as const, change, { table, put: row } as const])
+      view.apply([one], 0)
+    return view.revived.has('bob 1')
+  }
+  t.ok(isRevivedAfter({ table, put: { ...row, text: '', isDeleted: true } }))
+  t.ok(isRevivedAfter({ table, remove: row.key }))
+  t.ok(isRevivedAfter({ table, shelf: '@bob', removeBelow: 6 }))
+  t.notOk(isRevivedAfter({ table, shelf: '@bob', removeBelow: 5 }))
+})
+
+t.test('findings are grouped by promise', async (t) => {
+  const fault = { kind: 'a', about: 'a', day: 2, times: 1 }
+  const lines = formatFindings([
+    { ...fault, sentence: 'forged' },
+    { ...fault, sentence: 'differs', promise: 3, times: 4 },
+  ])
+  t.equal(
+    lines.join('\n'),
+    'Promise 3: All devices agree\n  day 2: differs (4 times)\n\nOther checks\n  day 2: forged\n',
+  )
+})
