@@ -3,7 +3,6 @@
  * reports what no version may do, and applies `released-promises.ts` to the clients of 0.3.0. This module does no I/O.
  */
 
-import type { DeliveryState } from '../../client/messaging/store/rows/history-rows.js'
 import { GroupChanges } from './group-changes.js'
 import type { PromiseNumber, Waiver } from './promises/rules.js'
 import {
@@ -16,44 +15,9 @@ import {
 } from './released-promises.js'
 import { type RevocableRight, RightsLedger, type SimulationFault } from './rights.js'
 import { dayMs } from './simulated-time.js'
+import type { DeliveryRecord, ReportedState, TrackedMessage } from './tracked-message.js'
 
-export type { SimulationFault }
-
-export interface ReportedState {
-  readonly state: DeliveryState | 'held'
-  readonly reason?: string | undefined
-  /** Whether a receipt has arrived. Absent if the sender is held to the promises of 0.3.0. */
-  readonly isConfirmed?: boolean | undefined
-  readonly atMs: number
-}
-
-export interface DeliveryRecord {
-  /** The number of times that each device has shown the message, by device id. */
-  readonly shown: Map<string, number>
-  told: ReportedState | undefined
-  isSettled: boolean
-  /** Whether a device of the recipient may have been offline, and may still have to show the message. */
-  isAwaited: boolean
-  /**
-   * All devices that were ever cut off from the message by a node outage. They need not show it, provided that the
-   * sender sees a truthful delivery state.
-   */
-  cutOff?: readonly string[]
-}
-
-export interface TrackedMessage {
-  /** The number of messages that were written before this one. */
-  readonly serial?: number
-  readonly text: string
-  readonly from: string
-  /** The id of the sending device. */
-  readonly device: string
-  readonly conversation: string
-  readonly atMs: number
-  /** The removals and lost devices that the sending device knew of. Absent if there were none. */
-  readonly revoked?: ReadonlySet<RevocableRight>
-  readonly fates: ReadonlyMap<string, DeliveryRecord>
-}
+export type { ReportedState, SimulationFault, TrackedMessage }
 
 const promiseByKind: Readonly<Record<string, PromiseNumber>> = {
   'shown twice': 1,

@@ -5,10 +5,11 @@
 import type { Roles } from '../../client/messaging/mls/roles.js'
 import type { RowChange } from '../../client/messaging/store/message-store.js'
 import type { Device } from './device.js'
-import type { DeliveryRecord, ReportedState, TrackedMessage } from './ledger.js'
+import type { RightsLedger } from './rights.js'
 import { dayMs } from './simulated-time.js'
 import type { OwnedDevice, SimulatedUser } from './simulated-user.js'
-import type { Simulation } from './simulation.js'
+import type { SimulatedFederation } from './town.js'
+import type { DeliveryRecord, ReportedState, TrackedMessage } from './tracked-message.js'
 
 /**
  * Describes whether the clients of a sender and a recipient have had the chance to deliver a message. All times are in
@@ -196,6 +197,19 @@ function devicesExpecting(user: SimulatedUser | undefined, sentAtMs: number): De
     .map(({ device }) => device)
 }
 
+/** The parts of the simulation that `ReleasedAllowances` needs. */
+interface AllowanceContext {
+  readonly town: SimulatedFederation
+  readonly people: readonly SimulatedUser[]
+  readonly stableSinceMs: number
+  readonly nodeLostAtMs: number
+  readonly ledger: {
+    readonly rights: RightsLedger
+    isGone(conversation: string, name: string): boolean
+  }
+  readonly decisions: { acceptedDurationMs(message: TrackedMessage, name: string): number }
+}
+
 /** Works out which allowances apply to a message. */
 export class ReleasedAllowances {
   /** The name of each group's creator, by group key. */
@@ -205,7 +219,7 @@ export class ReleasedAllowances {
   /** Each entry is a device and the key of a group that it has ever joined. */
   readonly #joined = new Set<string>()
 
-  constructor(private readonly simulation: Simulation) {}
+  constructor(private readonly simulation: AllowanceContext) {}
 
   recordCreator(group: string, name: string): void {
     this.#creators.set(group, name)

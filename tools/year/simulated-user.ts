@@ -7,7 +7,6 @@ import type { RookeryEvent } from '../../client/library/rookery.js'
 import type { Conversation, Message } from '../../client/messaging/events.js'
 import type { MemberRight } from '../../client/messaging/mls/roles.js'
 import type { Device } from './device.js'
-import { shortAbsenceMs } from './released-promises.js'
 
 export interface OwnedDevice {
   readonly device: Device
@@ -18,7 +17,7 @@ export interface OwnedDevice {
   closedAtMs: number
   /** The time at which the device was added, or last came back online. */
   cameAtMs: number
-  /** The time at which the device last came back from an absence longer than `shortAbsenceMs`. */
+  /** The time at which the device last came back from an absence longer than `shortAbsenceMs`, or was restored. */
   returnedAtMs: number
 }
 
@@ -66,7 +65,11 @@ export class SimulatedUser {
   }
 
   /** Starts a day: closes the devices that are not used on it, and opens the others. */
-  async openAndCloseDevicesForDay(day: number, nowMs: number): Promise<void> {
+  async openAndCloseDevicesForDay(
+    day: number,
+    nowMs: number,
+    shortAbsenceMs: number,
+  ): Promise<void> {
     for (const one of this.owned) {
       const isUsed = this.awayUntilDay <= day && one.unusedUntilDay <= day
       if (one.device.isOpen && !isUsed) {

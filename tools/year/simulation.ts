@@ -26,7 +26,7 @@ import { Judge } from './promises/judge.js'
 import type { MailboxWatch } from './promises/mailbox-watch.js'
 import { isConfirmed } from './promises/receipt-checks.js'
 import { showMs } from './promises/rules.js'
-import { deliveryDeadlineMs, ReleasedAllowances } from './released-promises.js'
+import { deliveryDeadlineMs, ReleasedAllowances, shortAbsenceMs } from './released-promises.js'
 import { type DeviceMoment, deviceSubject } from './rights.js'
 import { createSeededRandom, type SeededRandom } from './seeded-random.js'
 import { SentFiles, sendToNameOrGroup } from './sent-files.js'
@@ -449,7 +449,7 @@ export class Simulation {
     for (const person of this.people) {
       const what = `${person.name} opens`
       await this.runAndReportErrorAsFault(what, () =>
-        person.openAndCloseDevicesForDay(this.today, time.elapsedMs),
+        person.openAndCloseDevicesForDay(this.today, time.elapsedMs, shortAbsenceMs),
       )
     }
     await this.judge?.awaitDeadlines(showMs)
@@ -526,7 +526,7 @@ export class Simulation {
       person.awayUntilDay = 0
       for (const one of person.owned) one.unusedUntilDay = 0
       await this.runAndReportErrorAsFault(`${person.name} opens`, () =>
-        person.openAndCloseDevicesForDay(this.today, time.elapsedMs),
+        person.openAndCloseDevicesForDay(this.today, time.elapsedMs, shortAbsenceMs),
       )
     }
     for (let i = 0; i < 8; i++) {
