@@ -154,7 +154,11 @@ export class DeliveryChecks {
     return this.facts.simulation.ledger.hasLeftSince(message, message.from)
   }
 
-  #waiverOf({ message, reader }: ExpectedMessage): Waiver | undefined {
+  #waiverOf(expected: ExpectedMessage): Waiver | undefined {
+    const { message, reader } = expected
+    // A reader cannot verify a device that its name no longer lists, so another device has to vouch for the message.
+    if (!this.facts.isOwned(message.writer) && this.#suppliersOf(expected).length === 0)
+      return 'device gone'
     if (!this.facts.isOwned(reader)) return 'device gone'
     return this.facts.simulation.ledger.waiverOf(message, reader.name)
   }

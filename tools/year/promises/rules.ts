@@ -39,7 +39,7 @@ const waivers = {
   deleted: 'the message or its chat was deleted, or has disappeared',
   'reader left': 'the reader has left the group, or was removed',
   'writer left': 'the writer has left the group, or was removed',
-  'device gone': 'the device was lost or removed',
+  'device gone': "the reader's device, or the writer's with the only copy, was lost or removed",
   'no copy': 'every device that could supply the message has lost it',
   declined: "a block or a refused change has made the reader's membership uncertain",
   '0.3.0': 'a client of 0.3.0 takes part, and is held to its own promises',
