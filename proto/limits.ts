@@ -299,6 +299,8 @@ export const groupMetadataBytesMax = 320
 export const textLengthMax = 16_000
 /** The maximum size of an encoded `Content`. It fits the longest text at three bytes of UTF-8 per UTF-16 unit. */
 export const contentBytesMax = 49_152
+/** The answer to a gap request has room for the largest content, and for the names of its recipients. */
+export const gapAnswerBytesMax = contentBytesMax + 12_288
 export const receiptIdsMax = 64
 /** The maximum length of a system message, which describes an event in a group on one line. */
 export const systemMessageLengthMax = 200

@@ -27,8 +27,8 @@ import {
   currentTimeForExpiry,
   hasExpired,
   startExpiryAfterUpload,
-  startExpiryOnRead,
 } from './conversations/message-expiry.js'
+import { recordRead } from './conversations/read-state.js'
 import { setLifetime, validateLifetimeToSeconds } from './conversations/set-lifetime.js'
 import type { ConversationMarks, Message } from './events.js'
 import * as grouping from './groups/change-group.js'
@@ -259,7 +259,7 @@ export function createContactMethods(deps: MessengerDeps) {
       deleteConversationOnOwnDevices(deps, conversation),
     setLifetime: async (conversation: string, lifetimeMs: number) =>
       setLifetime(deps, conversation, validateLifetimeToSeconds(lifetimeMs)),
-    noteShown: (keys: readonly string[]) => startExpiryOnRead(deps, keys),
+    noteShown: (keys: readonly string[]) => recordRead(deps, keys),
     block: async (name: string) => blockName(deps, normalizeTypedName(name)),
     unblock: async (name: string) => unblockName(deps, normalizeTypedName(name)),
     profiles: () => listVisibleProfiles(deps.transactions, deps.name),

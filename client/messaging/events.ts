@@ -348,6 +348,7 @@ export type MessengerEvent =
   | { readonly kind: 'contact-changed'; readonly contact: Contact }
   /** The profile of a contact has changed, or our own was changed on another of our devices. */
   | { readonly kind: 'profile-changed'; readonly name: string }
+  /** A conversation has changed, or the user has read some of its messages on another device. */
   | { readonly kind: 'group-changed'; readonly conversation: Conversation }
   | HistoryProgress
   /**

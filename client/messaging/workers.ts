@@ -31,6 +31,7 @@ import { type WorkQueue, WorkQueues } from './runtime/work-queues.js'
 import { addressAnnouncementDueTimes, runAddressAnnouncement } from './send/direct-mode.js'
 import { outboxDueTimes, processNextOutboxRow } from './send/outbox.js'
 import { isDiskFullError } from './store/transactions.js'
+import { runSync, syncDueTimes } from './sync/outgoing-sync.js'
 
 interface WorkKind {
   /** The maximum number of this kind's queues that run at once. It is higher for work that waits for the mixnet. */
@@ -47,6 +48,7 @@ const workKinds: readonly WorkKind[] = [
   { runningMax: 1, due: successorOfferDueTimes, run: acceptJoinedSuccessors },
   { runningMax: 1, due: leafUpdateDueTimes, run: runLeafUpdate },
   { runningMax: 1, due: resyncDueTimes, run: runResync },
+  { runningMax: 1, due: syncDueTimes, run: runSync },
   { runningMax: 1, due: receiptDueTimes, run: sendDueReceipt },
   { runningMax: 1, due: addressAnnouncementDueTimes, run: runAddressAnnouncement },
   { runningMax: 1, due: expiryDueTimes, run: runDueMessageExpiry },

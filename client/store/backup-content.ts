@@ -520,7 +520,17 @@ function parseDeliveries(deliveries: JsonReader): Record<string, Delivery> {
     const delivery = deliveries.nestedReader(name)
     const state = delivery.requireOneOf('state', deliveryStates)
     const reason = delivery.readIfPresent('reason', (one) => one.text('reason'))
-    return [name, { state, ...(reason !== undefined && { reason }) }]
+    const isConfirmed = delivery.readIfPresent('isConfirmed', (one) =>
+      one.requireBoolean('isConfirmed'),
+    )
+    return [
+      name,
+      {
+        state,
+        ...(reason !== undefined && { reason }),
+        ...(isConfirmed === false && { isConfirmed }),
+      },
+    ]
   })
   return Object.fromEntries(entries)
 }

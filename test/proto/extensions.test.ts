@@ -10,7 +10,7 @@ const read = (...types: number[]) =>
   )
 
 t.test('an unknown odd type is ignored, and an unknown even type is refused', async (t) => {
-  t.same([...read(1, 2, 3).keys()], [1, 2])
+  t.strictSame([...read(1, 2, 3).keys()], [1, 2])
   t.throws(() => read(1, 4), /extension 4 is required/)
 })
 
@@ -26,7 +26,7 @@ t.test('a list has one valid order, and a limited length', async (t) => {
       [1, value],
     ]),
   )
-  t.same(
+  t.strictSame(
     written.map(({ type }) => type),
     [1, 3],
   )

@@ -3,6 +3,8 @@ import t from 'tap'
 import type { Message } from '../../client/library/index.js'
 import {
   hasUploadFailed,
+  iconStateOf,
+  overallDeliveryText,
   shownTextDeliveryProgress,
 } from '../../client/web/page/views/message-state.js'
 import { groupReactionsByEmoji } from '../../client/web/page/views/reactions.js'
@@ -44,4 +46,17 @@ t.test('reactions keep their order when users add or withdraw theirs', async (t)
     groupReactionsByEmoji([bob, carol], 'dora').map(({ emoji }) => emoji),
     ['❤️', '👍'],
   )
+})
+
+t.test('a message is shown as delivered only for a receipt', async (t) => {
+  const confirmed = { state: 'delivered', isConfirmed: true } as const
+  const fetched = { state: 'delivered', isConfirmed: false } as const
+  const shown = (deliveries: NonNullable<Message['deliveries']>) =>
+    [iconStateOf, overallDeliveryText].map((show) => show({ state: 'delivered', deliveries }))
+  t.strictSame(shown({ bob: confirmed }), ['delivered', 'Delivered'])
+  t.strictSame(shown({ bob: fetched }), ['stored', 'Fetched, not confirmed yet'])
+  t.strictSame(shown({ bob: confirmed, carol: fetched }), [
+    'stored',
+    'Fetched, not confirmed yet. Delivered to 1 of 2',
+  ])
 })

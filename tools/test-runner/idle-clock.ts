@@ -10,7 +10,7 @@ import { syncBuiltinESMExports } from 'node:module'
 import { performance } from 'node:perf_hooks'
 import process from 'node:process'
 import timerPromises from 'node:timers/promises'
-import { countPendingCrypto } from './pending-crypto.js'
+import { countFinishedCrypto, countPendingCrypto } from './pending-crypto.js'
 
 /** The most time that passes between two checks for work. A stall of any length costs one step. */
 const stepMs = 10
@@ -94,13 +94,16 @@ function scheduleStep(): void {
   if (nextStep === undefined || untilMs < nextStep.untilMs) {
     clearRealTimeout(nextStep?.timer)
     const delayMs = Math.max(1, Math.round(untilMs - nowMs))
-    nextStep = { untilMs, timer: setRealTimeout(step, delayMs, untilMs, countTurns()) }
+    nextStep = {
+      untilMs,
+      timer: setRealTimeout(step, delayMs, untilMs, countTurns(), countFinishedCrypto()),
+    }
   }
   if (queue.some((timer) => timer.hasRef())) nextStep.timer.ref()
   else nextStep.timer.unref()
 }
 
-function step(untilMs: number, turnsBefore: number): void {
+function step(untilMs: number, turnsBefore: number, finishedBefore: number): void {
   nextStep = undefined
   const turns = countTurns() - turnsBefore
   const isBusy =
@@ -109,7 +112,10 @@ function step(untilMs: number, turnsBefore: number): void {
     process
       .getActiveResourcesInfo()
       .some((kind) => kind === 'Immediate' || kind.startsWith('FSReq'))
-  nowMs = isBusy ? Math.min(untilMs, nowMs + turns * turnMs) : untilMs
+  // While the process only waits for another thread, the turns are those of this clock, and grow with the machine's load.
+  const isWaiting =
+    turns <= idleTurnsMax && countPendingCrypto() > 0 && countFinishedCrypto() === finishedBefore
+  if (!isWaiting) nowMs = isBusy ? Math.min(untilMs, nowMs + turns * turnMs) : untilMs
   fireDueTimers()
 }
 

@@ -6,10 +6,15 @@ import nodeCrypto from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
 
 let pending = 0
+let finished = 0
 const waiting: (() => void)[] = []
 
 export function countPendingCrypto(): number {
   return pending
+}
+
+export function countFinishedCrypto(): number {
+  return finished
 }
 
 /** Resolves when no call is pending. Polling instead would take the processor from the threads. */
@@ -19,6 +24,7 @@ export async function untilCryptoIsDone(): Promise<void> {
 
 function onFinished(): void {
   pending--
+  finished++
   if (pending === 0) for (const resolve of waiting.splice(0)) resolve()
 }
 

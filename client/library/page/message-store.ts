@@ -226,6 +226,8 @@ export const tables = Object.keys({
   homes: true,
   doubts: true,
   returns: true,
+  streams: true,
+  journal: true,
   history: true,
   seen: true,
   news: true,

@@ -10,8 +10,10 @@ import {
   expectPrintableLine,
   expectTimestampMs,
 } from '../../../proto/codec.js'
+import { RefusedError } from '../../../proto/errors.js'
 import {
   contentBytesMax,
+  gapAnswerBytesMax,
   groupIdBytes,
   messageIdBytes,
   mixnetAddressLengthMax,
@@ -20,6 +22,8 @@ import {
 } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import * as wire from '../../../proto/wire.js'
+import type { ContentExtensions } from './content-extensions.js'
+import { contentExtensionsFromWire, contentExtensionsToWire } from './content-extensions.js'
 import {
   type GroupLinkContent,
   type JoinRequestContent,
@@ -49,10 +53,13 @@ import {
   localDeletionFromWire,
   marksFromWire,
   type OwnDeviceContent,
+  readMessageList,
 } from './own-device-content.js'
 import { type ProfileContent, profileFromWire, profileToWire } from './profile.js'
 import { expectMessageId, malformedError } from './read-fields.js'
 import { expectShowableText } from './showable.js'
+import type { SyncContent } from './sync-content.js'
+import { gapAnswerFromWire, gapAnswerToWire, isGapAnswer } from './sync-content.js'
 import { type TextContent, textContentFromWire, textContentToWire } from './text-content.js'
 
 export type {
@@ -156,7 +163,10 @@ export interface DecisionContent {
   readonly atMs: number
 }
 
-export type Content =
+export type Content = ContentBody & ContentExtensions
+
+type ContentBody =
+  | SyncContent
   | TextContent
   | ReceiptContent
   | DirectAddressContent
@@ -188,7 +198,10 @@ const groupDecisions: readonly (string | undefined)[] = ['accepted', 'undecided'
  * @throws RefusedError if `decodeContent` would refuse the content
  */
 export function encodeContent(content: Content): Uint8Array {
-  const bytes = encode(wire.Content, toWire(content))
+  const bytes = encode(wire.Content, {
+    ...toWire(content),
+    extensions: contentExtensionsToWire(content),
+  })
   decodeContent(bytes)
   return bytes
 }
@@ -243,6 +256,12 @@ function toWire(content: Content): wire.Content.$Properties {
       return { knock: writeJoinRequestContent(content) }
     case 'local-deletion':
       return { localDeletion: { ...content, messages: [...content.messages] } }
+    case 'gap-request':
+      return { gapRequest: content }
+    case 'gap-answer':
+      return { gapAnswer: gapAnswerToWire(content) }
+    case 'unread-list':
+      return { unreadList: { messages: [...content.messages] } }
     case 'marks':
       return { marks: content }
     case 'contact-profile':
@@ -255,7 +274,30 @@ function toWire(content: Content): wire.Content.$Properties {
  * @throws RefusedError `malformed` or `oversized`
  */
 export function decodeContent(bytes: Uint8Array): Content {
-  const message = decodeCanonical(wire.Content, bytes, contentBytesMax, 'Content')
+  const bytesMax = isGapAnswer(bytes) ? gapAnswerBytesMax : contentBytesMax
+  const message = decodeCanonical(wire.Content, bytes, bytesMax, 'Content')
+  return { ...bodyFromWire(message), ...contentExtensionsFromWire(message.extensions) }
+}
+
+/** Returns the decoded content, or the reason why it is refused. */
+export function tryDecodeContent(bytes: Uint8Array): Content | string {
+  try {
+    return decodeContent(bytes)
+  } catch (error) {
+    if (error instanceof RefusedError) return error.message
+    throw error
+  }
+}
+
+function bodyFromWire(message: wire.Content.$Properties): ContentBody {
+  if (message.gapRequest)
+    return { kind: 'gap-request', isKeyReused: !!message.gapRequest.isKeyReused }
+  if (message.gapAnswer) return gapAnswerFromWire(message.gapAnswer)
+  if (message.unreadList)
+    return {
+      kind: 'unread-list',
+      messages: readMessageList(message.unreadList.messages, 'Unread list'),
+    }
   if (message.text) return textContentFromWire(message.text)
   if (message.receipt) return receiptFromWire(message.receipt)
   if (message.directAddress) return readDirectAddress(message.directAddress)

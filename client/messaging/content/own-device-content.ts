@@ -56,15 +56,23 @@ export type OwnDeviceContent = LocalDeletionContent | MarksContent | ContactProf
 export function localDeletionFromWire(
   content: wire.LocalDeletionContent.$Properties,
 ): LocalDeletionContent {
-  const messages = (content.messages ?? []).map(({ writer, id, noteAtMs }) => ({
+  const messages = readMessageList(content.messages, 'Local deletion')
+  return { kind: 'local-deletion', conversation: expectConversation(content), messages }
+}
+
+export function readMessageList(
+  list: readonly wire.DeletedMessage.$Properties[] | null | undefined,
+  what: string,
+): DeletedMessage[] {
+  const messages = (list ?? []).map(({ writer, id, noteAtMs }) => ({
     writer: expectNormalName(writer ?? ''),
-    id: expectMessageId(id, 'Local deletion'),
+    id: expectMessageId(id, what),
     noteAtMs: expectTimestampMs(noteAtMs, 'System message at'),
   }))
   if (messages.length === 0 || messages.length > locallyDeletedMax) {
-    throw malformedError(`Local deletion: must list 1 to ${locallyDeletedMax} messages.`)
+    throw malformedError(`${what}: must list 1 to ${locallyDeletedMax} messages.`)
   }
-  return { kind: 'local-deletion', conversation: expectConversation(content), messages }
+  return messages
 }
 
 export function marksFromWire(content: wire.MarksContent.$Properties): MarksContent {

@@ -62,7 +62,8 @@ export async function handleConversationCleared(
   if (isRequest && name === '') return handleDeclinedElsewhere(transaction, key)
   markRequestAccepted(deps, transaction, key)
   const row = transaction.find('conversations', key)
-  if (row === undefined) return
+  // A snapshot repeats a deletion that this device may have applied already.
+  if (row === undefined || (row.kind === 'pair' && atMs <= (row.deletedUntilMs ?? -1))) return
   // The other device has already sent the leave note to the group.
   if (row.kind === 'group' && row.standing === 'open') {
     transaction.put('conversations', { ...row, standing: 'left' })

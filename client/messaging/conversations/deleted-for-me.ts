@@ -1,10 +1,13 @@
 /**
  * Remembers the messages that the user has deleted one by one, so that no resend, edit or history transfer brings them
- * back. The records are rows of the table `seen` without a position, which are never pruned.
+ * back. The records are rows of the table `seen` outside its main partition, which are never pruned.
  */
+
+import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { DeletedMessage } from '../content/own-device-content.js'
+import { deletedMessageIdsMax } from '../runtime/limits.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import type { MessageStore } from '../store/message-store.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
@@ -29,7 +32,33 @@ export function rememberDeletedForMe(
   conversation: string,
   message: DeletedMessage,
 ): void {
-  transaction.put('seen', { key: recordKeyOf(conversation, message), isDeleted: true })
+  const listed = message.noteAtMs === 0 && {
+    shelf: partitionOf(conversation),
+    place: transaction.nextNumber(),
+  }
+  transaction.put('seen', { key: recordKeyOf(conversation, message), isDeleted: true, ...listed })
+}
+
+const partitionOf = (conversation: string): string => `deleted ${conversation}`
+
+/** Returns the messages that the user has deleted last in a conversation, oldest first and without system messages. */
+export async function recentlyDeletedForMe(
+  transaction: Transaction,
+  conversation: string,
+): Promise<DeletedMessage[]> {
+  const rows = await transaction.readPage(
+    'seen',
+    partitionOf(conversation),
+    Number.MAX_SAFE_INTEGER,
+    deletedMessageIdsMax,
+  )
+  return rows.map(({ key }) => messageFromKey(key)).reverse()
+}
+
+/** Returns the author and the id with which the key of a message ends. */
+export function messageFromKey(key: string): DeletedMessage {
+  const [writer = '', id = ''] = key.split('/').slice(-2)
+  return { writer, id: hexToBytes(id), noteAtMs: 0 }
 }
 
 /** Whether a row that comes from another store is a message or system message that was deleted in this one. */

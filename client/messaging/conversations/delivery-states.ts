@@ -33,14 +33,42 @@ export function deliveryAfterReport(
   reported: Delivery,
   reporter: Reporter,
 ): Delivery | undefined {
-  const next = reporter === 'user' ? reported : mergeReport(before, reported, reporter)
-  const isSame = next.state === before.state && next.reason === before.reason
+  const merged = reporter === 'user' ? reported : mergeReport(before, reported, reporter)
+  // A later envelope that expires says nothing about an earlier one that was fetched.
+  const isUncertain = [before, reported].some((one) => confirmationOf(one) === false)
+  const isAnswered = ['delivered', 'held', 'failed'].includes(merged.state)
+  const { isConfirmed: _, ...plain } = merged
+  const next: Delivery = isUncertain && !isAnswered ? { ...plain, isConfirmed: false } : plain
+  const isSame =
+    next.state === before.state &&
+    next.reason === before.reason &&
+    next.isConfirmed === before.isConfirmed
   return isSame ? undefined : next
 }
 
+/** Whether the recipient's own client has confirmed the delivery. */
+export function hasReceipt({ state, reason }: Delivery): boolean {
+  return state === 'delivered' && reason === undefined
+}
+
+function confirmationOf(delivery: Delivery): boolean | undefined {
+  return delivery.state === 'delivered' ? hasReceipt(delivery) : delivery.isConfirmed
+}
+
+/** Returns the fields of a `Message` for stored deliveries, which have `isConfirmed` only where their state does not imply it. */
+export function deliveryFieldsOf(stored: Readonly<Record<string, Delivery>>): {
+  state: DeliveryState
+  deliveries: Record<string, Delivery>
+} {
+  const deliveries = Object.entries(stored).map(([name, delivery]): [string, Delivery] => {
+    const isConfirmed = confirmationOf(delivery)
+    return [name, isConfirmed === undefined ? delivery : { ...delivery, isConfirmed }]
+  })
+  return { state: overallDeliveryState(stored), deliveries: Object.fromEntries(deliveries) }
+}
+
 function mergeReport(before: Delivery, reported: Delivery, reporter: Reporter): Delivery {
-  const isProven = before.state === 'delivered' && before.reason === undefined
-  if (isProven) return before
+  if (hasReceipt(before)) return before
   if (reporter === 'recipient' || reported.state === 'delivered') return reported
   if (before.state === 'delivered') return before
   const [from, to] = [progressOrder.indexOf(before.state), progressOrder.indexOf(reported.state)]

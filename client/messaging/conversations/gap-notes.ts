@@ -1,39 +1,70 @@
 /** Writes the notes that mark missing messages in a conversation. One note stands for a whole gap. */
-import { concatBytes } from '../../../proto/basics/bytes.js'
+import { concatBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import { gapNoteDelayMs } from '../runtime/timings.js'
 import type { Transaction } from '../store/transactions.js'
+import { hasGap, probeAfterSignOfLoss } from '../sync/gaps.js'
+import { streamsRowOf, updateStreamsRow } from '../sync/streams.js'
 import { addSystemMessage, positionFromTimestamps } from './history.js'
-
-export interface Gap {
-  readonly conversation: string
-  /** The author of the missing messages, or our own name if the author is unknown. */
-  readonly sender: string
-  /** Distinguishes the gap from others of the same conversation and sender. */
-  readonly label: string
-}
+import { removeMessages } from './message-removal.js'
 
 const dayMs = 86_400_000
 
-/**
- * Adds the note for a gap at the time `atMs`, unless the gap has one.
- * @returns The history key of the new note, with which the caller can remove it once the gap is filled.
- */
-export async function addGapNote(
+/** The number of notes for unreadable messages that are removed once their gaps are filled. Earlier ones stay. */
+const removableNotesMax = 16
+
+/** Schedules the note for a new gap in the streams, and removes the notes whose gaps are filled. */
+export async function reviewGaps(
   deps: MessengerDeps,
   transaction: Transaction,
-  { conversation, sender, label }: Gap,
-  atMs: number,
-): Promise<string | undefined> {
-  // The id includes the device, because each device has its own gaps.
-  const hash = sha256(concatBytes(deps.engine.deviceKey, new TextEncoder().encode(label)))
-  const id = hash.slice(0, messageIdBytes)
-  const key = messageKeyOf(conversation, sender, id)
-  if (transaction.find('conversations', conversation) === undefined) return undefined
-  if ((await transaction.get('history', key)) !== undefined) return undefined
-  addSystemMessage(deps, transaction, { conversation, note: 'messages-lost', sender, id, atMs })
-  return key
+  key: string,
+): Promise<void> {
+  const { streams, note, noteDueAtMs, unreadable } = streamsRowOf(transaction, key)
+  const isNoted = note !== undefined || noteDueAtMs !== undefined
+  if (streams.some((one) => one.expectedFrom !== undefined && hasGap(one, one.expectedFrom))) {
+    if (!isNoted)
+      updateStreamsRow(transaction, key, { noteDueAtMs: deps.clock.nowMs() + gapNoteDelayMs })
+    return
+  }
+  const isAnswered = unreadable?.devices.length === 0
+  if (!isNoted && !isAnswered) return
+  const obsolete = new Set(isAnswered ? unreadable.notes : [])
+  if (note !== undefined && !unreadable?.notes.includes(note)) obsolete.add(note)
+  updateStreamsRow(transaction, key, {
+    note: undefined,
+    noteDueAtMs: undefined,
+    ...(isAnswered && { unreadable: undefined }),
+  })
+  const rows = await Promise.all([...obsolete].map((one) => transaction.get('history', one)))
+  await removeMessages(
+    deps,
+    transaction,
+    rows.filter((row) => row !== undefined),
+  )
+}
+
+/** Shows the one note that stands for all gaps in the streams of a conversation. */
+export async function showGapNote(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  conversation: string,
+): Promise<void> {
+  const { key: note } = await findOrAddNote(deps, transaction, conversation, deps.timeMs())
+  updateStreamsRow(transaction, conversation, { note, noteDueAtMs: undefined })
+}
+
+/** Records that a device has supplied everything that it wrote, including any message that we could not decrypt. */
+export function recordCompleteAnswer(
+  transaction: Transaction,
+  key: string,
+  device: Uint8Array,
+): void {
+  const { unreadable } = streamsRowOf(transaction, key)
+  if (unreadable === undefined) return
+  const devices = unreadable.devices.filter((one) => !equalBytes(one, device))
+  updateStreamsRow(transaction, key, { unreadable: { ...unreadable, devices } })
 }
 
 /**
@@ -47,10 +78,37 @@ export async function noteUnreadableMessage(
   conversation: string,
   arrivedAtMs: number,
 ): Promise<boolean> {
-  const before = positionFromTimestamps(arrivedAtMs + 1, arrivedAtMs + 1, 0)
-  const [previous] = await transaction.readHistoryPage(conversation, before, 1)
-  if (previous?.note === 'messages-lost' && previous.sender === deps.name) return false
-  const label = `unreadable ${Math.floor(deps.timeMs() / dayMs)}`
-  const gap = { conversation, sender: deps.name, label }
-  return (await addGapNote(deps, transaction, gap, arrivedAtMs)) !== undefined
+  if (transaction.find('conversations', conversation) === undefined) return false
+  const { key, isNew } = await findOrAddNote(deps, transaction, conversation, arrivedAtMs)
+  const { readers, unreadable } = streamsRowOf(transaction, conversation)
+  const notes = [...new Set([...(unreadable?.notes ?? []), key])].slice(-removableNotesMax)
+  updateStreamsRow(transaction, conversation, {
+    unreadable: { notes, devices: readers.map(({ device }) => device) },
+  })
+  probeAfterSignOfLoss(deps, transaction, conversation)
+  return isNew
+}
+
+async function findOrAddNote(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  conversation: string,
+  atMs: number,
+): Promise<{ key: string; isNew: boolean }> {
+  const { name: sender, engine, timeMs } = deps
+  const [previous] = await transaction.readHistoryPage(
+    conversation,
+    positionFromTimestamps(atMs + 1, atMs + 1, 0),
+    1,
+  )
+  if (previous?.note === 'messages-lost' && previous.sender === sender)
+    return { key: previous.key, isNew: false }
+  // The id includes the device, because each device has its own gaps.
+  const day = new TextEncoder().encode(`${Math.floor(timeMs() / dayMs)}`)
+  const id = sha256(concatBytes(engine.deviceKey, day)).slice(0, messageIdBytes)
+  const key = messageKeyOf(conversation, sender, id)
+  const isNew = (await transaction.get('history', key)) === undefined
+  if (isNew)
+    addSystemMessage(deps, transaction, { conversation, note: 'messages-lost', sender, id, atMs })
+  return { key, isNew }
 }

@@ -18,10 +18,10 @@ import type {
   Upload,
 } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { deliveryAfterReport, overallDeliveryState, type Reporter } from './delivery-states.js'
+import { deliveryAfterReport, deliveryFieldsOf, type Reporter } from './delivery-states.js'
 import { consumeEarlyUpdates } from './early-message-updates.js'
 import { isDeletedGroup, unhideConversation } from './hidden-conversations.js'
-import { applyEarlyRead, copyExpiryMs, putWithExpiry, unreadExpiryMs } from './message-expiry.js'
+import { copyExpiryMs, putWithExpiry, unreadExpiryMs } from './message-expiry.js'
 import { lastEdit } from './message-versions.js'
 import { nonEmptyReactionsSorted } from './reactions.js'
 import { unreadRowOf } from './unread-messages.js'
@@ -117,6 +117,31 @@ async function positionAfterSeenMessages(
   return place
 }
 
+/**
+ * Returns a position before the messages that the same author has written later. If the author's clock is ahead, those are
+ * sorted by their arrival, which can precede the date of a message that they have overtaken.
+ */
+async function positionBeforeLaterMessages(
+  transaction: Transaction,
+  { conversation, sender, sentAtMs }: NewMessage,
+  byTimes: number,
+): Promise<number> {
+  let place = byTimes
+  for (let before = byTimes + 1, count = 0; count < neighboursMax; count++) {
+    const [row] = await transaction.readHistoryPage(conversation, before, 1)
+    if (
+      row === undefined ||
+      row.sentAtMs <= sentAtMs ||
+      row.sentAtMs > row.arrivedAtMs + clockAheadMsMax
+    )
+      break
+    before = row.place ?? 0
+    // The distance leaves room for further messages in between.
+    if (row.sender === sender) place = Math.max(0, before - neighboursMax)
+  }
+  return place
+}
+
 export interface NewMessage extends Presentation {
   readonly conversation: string
   readonly sender: string
@@ -130,6 +155,7 @@ export interface NewMessage extends Presentation {
   readonly deliveries?: Readonly<Record<string, Delivery>>
   readonly isDoubtful?: boolean
   readonly isAfterRemoval?: boolean
+  readonly isBrought?: boolean
   readonly arrivals?: Readonly<Record<string, number>>
   /** Set if the message first arrives in an edit. */
   readonly versions?: readonly MessageVersion[]
@@ -167,12 +193,15 @@ export async function addMessageToHistory(
     row.note === 'unknown-members' ||
     row.sentAtMs < sentAtMs ||
     (row.place ?? 0) >= (nowMs + 1) * 1_000
+  const wanted = isWrittenHere
+    ? byTimes
+    : await positionBeforeLaterMessages(transaction, input, byTimes)
   const key = messageKeyOf(conversation, sender, id)
   const { reactions } = isWrittenHere ? {} : await consumeEarlyUpdates(transaction, key)
   const row: HistoryRow = {
     key,
     shelf: conversation,
-    place: await positionAfterSeenMessages(transaction, conversation, byTimes, wasSeenByAuthor),
+    place: await positionAfterSeenMessages(transaction, conversation, wanted, wasSeenByAuthor),
     kind: 'text',
     direction: sender === deps.name ? 'out' : 'in',
     conversation,
@@ -193,10 +222,7 @@ export async function addMessageToHistory(
   const endsAtMs = isUnsent
     ? undefined
     : (row.direction === 'in' ? unreadExpiryMs : copyExpiryMs)(deps, row)
-  if (endsAtMs !== undefined) {
-    putWithExpiry(transaction, row, endsAtMs)
-    if (row.direction === 'in') await applyEarlyRead(transaction, { ...row, endsAtMs })
-  }
+  if (endsAtMs !== undefined) putWithExpiry(transaction, row, endsAtMs)
   unhideConversation(transaction, conversation, deps.name, isWrittenHere ? undefined : row)
   return row
 }
@@ -380,7 +406,7 @@ export function messageFromRow(row: HistoryRow): Message {
     ...(isBrought && { isBrought }),
     ...(edited && { edited }),
     ...(reactions.length > 0 && { reactions }),
-    ...(deliveries && { state: overallDeliveryState(deliveries), deliveries }),
+    ...(deliveries && deliveryFieldsOf(deliveries)),
   }
 }
 
@@ -391,6 +417,6 @@ function editHistoryOf(row: HistoryRow): EditedText | undefined {
   return {
     atMs: last.atMs,
     earlier: versions.slice(0, -1).map(({ text, atMs }) => ({ text, atMs })),
-    ...(deliveries && { state: overallDeliveryState(deliveries), deliveries }),
+    ...(deliveries && deliveryFieldsOf(deliveries)),
   }
 }

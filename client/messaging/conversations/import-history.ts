@@ -163,7 +163,7 @@ function importFormerMembers(
 async function scheduleExpiryCheck(transaction: Transaction, key: string): Promise<void> {
   const known = transaction.find('conversations', key)
   if (known === undefined || known.nextEndMs !== undefined) return
-  const endings = await transaction.readExpiryRows(key, Number.MAX_SAFE_INTEGER, 1)
+  const endings = await transaction.readPage('endings', key, Number.MAX_SAFE_INTEGER, 1)
   if (endings.length > 0) transaction.put('conversations', { ...known, nextEndMs: 0 })
 }
 

@@ -72,7 +72,7 @@ function changeMarks(
   })
 }
 
-async function marksContentOf(
+export async function marksContentOf(
   deps: MessengerDeps,
   transaction: Transaction,
   row: ConversationRow,

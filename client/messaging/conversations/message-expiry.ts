@@ -26,12 +26,7 @@ import {
   removeFilesAndOwnUpdates,
   removeRowsWithMessageKey,
 } from './message-removal.js'
-import {
-  earlyReadAtMs,
-  readReceiptIdOf,
-  scheduleReadReceipt,
-  storeEarlyRead,
-} from './read-receipts.js'
+import { readReceiptIdOf } from './read-receipts.js'
 
 /** The number of history rows that are read at once. */
 const pageRows = 50
@@ -178,32 +173,12 @@ export async function startExpiryAfterUpload(
 
 const sentStates: readonly DeliveryState[] = ['queued', 'stored', 'held', 'delivered']
 
-/**
- * Starts the timers of messages that the user has read on this device, and schedules read receipts for our other
- * devices.
- */
-export async function startExpiryOnRead(
-  deps: MessengerDeps,
-  keys: readonly string[],
-): Promise<void> {
-  const { transactions, timeMs } = deps
-  const isAffected = (key: string) => {
-    const conversation = key.slice(0, key.indexOf('/'))
-    return transactions.find('conversations', conversation)?.nextEndMs !== undefined
-  }
-  const some = keys.filter(isAffected)
-  if (some.length === 0) return
-  await transactions.step(async (transaction) => {
-    for (const key of some) {
-      const row = await transaction.get('history', key)
-      if (row === undefined || !startExpiryTimer(transaction, row, timeMs())) continue
-      if (row.direction === 'in') scheduleReadReceipt(deps, transaction, row)
-    }
-  })
-}
-
 /** Starts the timer of a message that was read. @returns false if it has no timer, or expires sooner anyway */
-function startExpiryTimer(transaction: Transaction, row: HistoryRow, readAtMs: number): boolean {
+export function startExpiryTimer(
+  transaction: Transaction,
+  row: HistoryRow,
+  readAtMs: number,
+): boolean {
   if (row.lifetime === undefined || row.endsAtMs === undefined) return false
   // The read time is at least the arrival time, even if the clocks disagree.
   const endsAtMs = Math.max(readAtMs, row.arrivedAtMs) + lifetimeMsOf(row.lifetime)
@@ -216,7 +191,7 @@ function startExpiryTimer(transaction: Transaction, row: HistoryRow, readAtMs: n
  * Starts the timers of the messages that a receipt from another device of ours lists as read.
  * @param readAtMs when the receipt reached our mailbox, since it carries no time of its own
  */
-export async function handleReadReceipt(
+export async function startExpiryFromReadReceipt(
   transaction: Transaction,
   { key: conversation, nextEndMs }: ConversationRow,
   ids: readonly Uint8Array[],
@@ -235,13 +210,6 @@ export async function handleReadReceipt(
     // Paging stops at messages so old that they already count as read.
     isMore = page.some(({ arrivedAtMs }) => arrivedAtMs > readAtMs - expiryUnreadMsMax)
   }
-  for (const id of missing) storeEarlyRead(transaction, id, readAtMs)
-}
-
-/** Starts the timer of a message that has just arrived, if another device of ours has read it already. */
-export async function applyEarlyRead(transaction: Transaction, row: HistoryRow): Promise<void> {
-  const readAtMs = await earlyReadAtMs(transaction, row.key)
-  if (readAtMs !== undefined) startExpiryTimer(transaction, row, readAtMs)
 }
 
 /**
@@ -306,12 +274,12 @@ export function makeAllExpiryChecksDue(transaction: Transaction): void {
 export async function runDueMessageExpiry(deps: MessengerDeps, key: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     const { nowMs, isSure } = currentTimeForExpiry(deps)
-    const rows = await transaction.readExpiryRows(key, Number.MAX_SAFE_INTEGER, historyPageMax)
+    const rows = await transaction.readPage('endings', key, Number.MAX_SAFE_INTEGER, historyPageMax)
     const over = rows.filter((row) => expiryOf(row) <= nowMs)
     const expired = await messagesOfExpiryRows(transaction, over)
     if (isSure) await removeExpired(deps, transaction, over, expired)
     for (const message of expired) emitRemoved(transaction, message)
-    const [next] = await transaction.readExpiryRows(key, positionMax - nowMs, 1)
+    const [next] = await transaction.readPage('endings', key, positionMax - nowMs, 1)
     const conversation = transaction.find('conversations', key)
     if (conversation === undefined) return
     const { nextEndMs: _, ...others } = conversation

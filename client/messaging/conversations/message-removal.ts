@@ -5,6 +5,7 @@ import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { updatedMessageKeyOf, updatesPartitionOf } from '../store/update-rows.js'
+import { clearJournal } from '../sync/streams.js'
 
 const allPositions = Number.MAX_SAFE_INTEGER
 const positionsPerMs = 1_000
@@ -101,6 +102,7 @@ export async function clearHistory(
   for (const { key } of gone) removeRowsWithMessageKey(transaction, key)
   transaction.removeBelowPosition('history', conversation, below)
   if (staying.length === 0) {
+    clearJournal(transaction, conversation)
     transaction.removeBelowPosition('history', updatesPartitionOf(conversation), allPositions)
   }
   for (const row of staying.length === 0 ? [] : await readUpdateRows(transaction, conversation)) {

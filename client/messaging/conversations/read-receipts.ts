@@ -1,14 +1,15 @@
 /**
- * Read receipts tell only the user's other devices that a disappearing message was read. They travel as ordinary
+ * Read receipts tell only the user's other devices that a message was read. They travel as ordinary
  * receipts to the user's own name. Older clients accept those, and find no message with their ids.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { randomDelayMs } from '../runtime/timings.js'
+import { messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import { seenPartition, type Transaction } from '../store/transactions.js'
+import { deletedMessageOf } from './deleted-for-me.js'
 
 /**
  * Returns the id by which a read receipt names a message. The hashed key includes the sender, so a member who reuses
@@ -18,17 +19,24 @@ export function readReceiptIdOf(messageKey: string): Uint8Array {
   return sha256(new TextEncoder().encode(`read ${messageKey}`)).slice(0, messageIdBytes)
 }
 
-/** Schedules a read receipt. It is delayed and batched like any receipt. */
+/** Returns the id for a message or a system message. The second is named by its event, which all devices know. */
+export function readIdOfRow(row: HistoryRow): Uint8Array {
+  return readReceiptIdOf(messageKeyOf(row.conversation, row.sender, deletedMessageOf(row).id))
+}
+
+/** Schedules a read receipt. If one is pending, the message joins it and keeps its time. */
 export function scheduleReadReceipt(
-  { name, clock, random, timings }: MessengerDeps,
+  { name }: MessengerDeps,
   transaction: Transaction,
-  { key: messageKey, conversation }: HistoryRow,
+  row: HistoryRow,
+  atMs: number,
 ): void {
+  const { conversation } = row
   if ((transaction.find('contacts', name)?.devices.length ?? 0) < 2) return
   const key = `${conversation}/${name}/read`
   const before = transaction.find('owed', key)
-  const dueAtMs = before?.dueAtMs ?? clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
-  const id = readReceiptIdOf(messageKey)
+  const dueAtMs = before?.dueAtMs ?? atMs
+  const id = readIdOfRow(row)
   // A receipt that lists an id twice is malformed.
   if (before?.ids.some((one) => equalBytes(one, id))) return
   const ids = [...(before?.ids ?? []), id]

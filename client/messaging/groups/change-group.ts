@@ -9,9 +9,13 @@ import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { sendLifetimeToNewDevices } from '../conversations/set-lifetime.js'
 import { flushReceipts } from '../receive/receipts.js'
-import { type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'
+import { isFromFuture, type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
-import { encryptAndQueueContent, requireWritableGroup } from '../send/outgoing-messages.js'
+import {
+  encryptAndQueueContent,
+  encryptAndQueueSetting,
+  requireWritableGroup,
+} from '../send/outgoing-messages.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -190,12 +194,18 @@ export async function setGroupTitle(
     const group = requireWritableGroup(transaction, before)
     assertPermission(group, deps.name, 'rename', 'rename it')
     assertNotSuspended(deps)
-    await encryptAndQueueContent(deps, transaction, group, {
+    const { titleSetAtMs: knownMs = 0 } = before
+    const setAtMs = Math.max(
+      Math.floor(deps.timeMs()),
+      isFromFuture(deps, knownMs) ? 0 : knownMs + 1,
+    )
+    await encryptAndQueueSetting(deps, transaction, group, {
       kind: 'group-note',
       note: 'renamed',
       text: title,
+      titleVersion: { setAtMs, isReported: false },
     })
-    const after = { ...before, title }
+    const after = { ...before, title, titleSetAtMs: setAtMs }
     transaction.put('conversations', after)
     addSystemMessage(deps, transaction, {
       conversation: key,

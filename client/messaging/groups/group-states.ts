@@ -16,6 +16,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { clearJournal } from '../sync/streams.js'
 
 /**
  * Caches the decoded group of the last message, with the bytes that were stored for it. Receipts for a message arrive
@@ -41,6 +42,18 @@ export async function loadMlsState(
   lastGroupCache.delete(deps.engine)
   if (known !== undefined && equalBytes(known.state, row.state)) return known.group
   return decodeGroup(deps.engine, row.state)
+}
+
+/** Loads the MLS state of a group only to read its tree and metadata, and leaves it cached for the next message. */
+export async function peekMlsState(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): Promise<MlsGroupHandle> {
+  const group = await loadMlsState(deps, transaction, key)
+  const row = await transaction.get('states', key)
+  if (row) lastGroupCache.set(deps.engine, { state: row.state, group })
+  return group
 }
 
 export type LocalGroupFields = Pick<
@@ -172,6 +185,13 @@ export function removeMlsGroupRows(transaction: Transaction, key: string): void 
   transaction.remove('doubts', key)
   for (const row of transaction.list('returns'))
     if (row.shelf === key) transaction.remove('returns', row.key)
+  if (
+    group &&
+    !transaction.list('groups').some((other) => other.conversation === group.conversation)
+  ) {
+    clearJournal(transaction, group.conversation)
+    transaction.remove('streams', group.conversation)
+  }
   const conversation = group && transaction.find('conversations', group.conversation)
   if (conversation === undefined) return
   const groups = conversation.groups.filter((one) => one !== key)

@@ -21,6 +21,8 @@ import { draftsOf, encryptOldestDrafts, isOutboxFull, runGroupDrafts } from '../
 import { nextUnreachableRetry, retryDueAtOf, shouldWaitForUser } from '../send/unreachable-names.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { probeAllMembers } from '../sync/gaps.js'
+import { refreshReaders } from '../sync/readers.js'
 import { activeGroupOf, mlsGroupRowKeysOf, removeMlsGroupRows } from './group-states.js'
 import { createMlsGroup, gatherKeyPackages } from './new-group.js'
 import { resendInNewDirectGroup } from './resend-to-new-devices.js'
@@ -81,6 +83,8 @@ export async function createDirectGroup(
   const kept = others.slice(-pairGroupsMax)
   transaction.put('conversations', { ...before, standing: 'open', groups: [...kept, row.key] })
   const former = transaction.find('groups', others.at(-1) ?? '')
+  await refreshReaders(deps, transaction, row)
+  if (former !== undefined) probeAllMembers(deps, transaction, row.conversation)
   if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, row)
   for (const one of others.slice(0, -pairGroupsMax)) removeMlsGroupRows(transaction, one)
 }

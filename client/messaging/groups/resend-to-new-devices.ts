@@ -1,5 +1,5 @@
 /**
- * Resends recent messages to a name that has a new device. Members learn of the device only after a while, and their
+ * Resends recent messages to a name with an older client that has a new device. Members learn of the device only after a while, and their
  * messages in between were not encrypted for it. The name's other devices recognize the repeats by their ids.
  *
  * Messages are also resent when one of several devices is re-added after missing commits, and when a direct
@@ -12,6 +12,7 @@ import { queueHistoryRow } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { updatesPartitionOf } from '../store/update-rows.js'
+import { streamsRowOf } from '../sync/streams.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from './group-states.js'
 
 /**
@@ -80,6 +81,8 @@ async function resendRecentMessagesToName(
   name: string,
   sinceMs: number,
 ): Promise<void> {
+  const { readers } = streamsRowOf(transaction, conversation)
+  if (readers.every((reader) => reader.name !== name || reader.isSupported)) return
   const last = await Promise.all(
     [updatesPartitionOf(conversation), conversation].map((shelf) =>
       transaction.readHistoryPage(shelf, Number.MAX_SAFE_INTEGER, resentMessagesMax),

@@ -22,6 +22,8 @@ import { retryDraftsNow } from '../send/retry-now.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { KeyPackageRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { probeAllMembers } from '../sync/gaps.js'
+import { refreshReaders } from '../sync/readers.js'
 import { retryWaitingMessages } from './commits/incoming-commits.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
 import { declineInvitation } from './decline-invitation.js'
@@ -209,6 +211,9 @@ async function acceptWelcome(
     const noted = { conversation: conversation.key, sender: deps.name, atMs: arrivedAtMs }
     addSystemMessage(deps, transaction, { ...noted, note: 'unknown-members' })
   }
+  await refreshReaders(deps, transaction, group)
+  // This device may have been unable to read the state that the Welcome replaces.
+  if (before?.groups.length) probeAllMembers(deps, transaction, conversation.key)
   if (known === undefined && conversation.kind === 'pair') {
     const former = transaction.find('groups', before?.groups.at(-1) ?? '')
     if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, group)

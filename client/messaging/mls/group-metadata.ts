@@ -6,6 +6,7 @@
 import type { GroupContext } from 'ts-mls'
 import { decodeCanonical, encode, expectLength } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
+import { readExtensions } from '../../../proto/extensions.js'
 import { groupMetadataBytesMax, groupTitleLengthMax, nodeKeyBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import * as wire from '../../../proto/wire.js'
@@ -49,6 +50,7 @@ export function encodeGroupMetadata(metadata: GroupMetadata): Uint8Array {
 export function decodeGroupMetadata(bytes: Uint8Array): GroupMetadata {
   const what = 'Group facts'
   const message = decodeCanonical(wire.GroupFacts, bytes, groupMetadataBytesMax, what)
+  readExtensions(message.extensions, [], what)
   const kind = kinds[message.kind ?? 0]
   if (kind === undefined) throw new RefusedError('malformed', `${what}: an unknown kind.`)
   const title = expectShowableText(message.title ?? '', groupTitleLengthMax, 'line', 'Group title')

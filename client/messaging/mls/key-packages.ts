@@ -74,6 +74,8 @@ export const signedRequestType = 0xf530
 export const removalType = 0xf532
 /** The capability of handling forwarded messages and albums, and the marks and deletions of the user's other devices. */
 export const albumsAndSyncType = 0xf533
+/** The capability of accepting extensions in contents and in a group's metadata, and of answering gap requests. */
+export const streamsType = 0xf534
 /** The capability of letting any member maintain the devices of others, and of moving a group to another sequencer. */
 export const upkeepType = 0xf535
 
@@ -88,6 +90,7 @@ export const capabilities: Capabilities = {
     rolesType,
     removalType,
     albumsAndSyncType,
+    streamsType,
     upkeepType,
   ],
   proposals: [],

@@ -12,6 +12,7 @@ import {
   removalType,
   secretOrderType,
   signedRequestType,
+  streamsType,
   textStateType,
 } from './key-packages.js'
 
@@ -58,6 +59,11 @@ export function supportsAnnouncedRemovals(group: MlsGroupHandle, leafIndex: numb
  */
 export function supportsAlbumsAndSync(group: MlsGroupHandle, leafIndex: number): boolean {
   return hasCapability(group, leafIndex, albumsAndSyncType)
+}
+
+/** Whether a member's leaf says that its client accepts numbered contents, and requests those that it has missed. */
+export function supportsStreams(group: MlsGroupHandle, leafIndex: number): boolean {
+  return hasCapability(group, leafIndex, streamsType)
 }
 
 function hasCapability(group: MlsGroupHandle, leafIndex: number, type: number): boolean {

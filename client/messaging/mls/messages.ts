@@ -80,9 +80,17 @@ export type ReceiveResult =
    * has won only if the sequencer returns exactly its bytes.
    */
   | { readonly kind: 'own' }
-  /** With `mayBeNew`, so many later messages came first that the key may have been deleted unused. */
-  | { readonly kind: 'replayed'; readonly reason: string; readonly mayBeNew: boolean }
+  | ReplayedMessage
   | { readonly kind: 'old-epoch' | 'undecryptable'; readonly reason: string }
+
+interface ReplayedMessage {
+  readonly kind: 'replayed'
+  readonly reason: string
+  /** The sender that the message claims. Any member can forge that. */
+  readonly sender: Member
+  /** Whether so many later messages came first that the key may have been deleted unused. */
+  readonly mayBeNew: boolean
+}
 
 export type ReceivedCommit = Extract<ReceiveResult, { kind: 'commit' }>
 
@@ -164,13 +172,7 @@ async function decodeAndDecryptMessage(
   try {
     const sender = await unverifiedSenderOf(engine, state, privateMessage)
     if (sender === 'own') return { kind: 'own' }
-    if (sender === 'replayed' || sender === 'overtaken') {
-      return {
-        kind: 'replayed',
-        reason: 'Its key was used already, or given up.',
-        mayBeNew: sender === 'overtaken',
-      }
-    }
+    if ('kind' in sender) return sender
     return isCommit
       ? await receiveCommit(engine, state, privateMessage, sender.leafIndex)
       : await decryptApplicationMessage(engine, state, privateMessage, sender)
@@ -196,7 +198,7 @@ async function unverifiedSenderOf(
   engine: DeviceMlsEngine,
   state: ClientState,
   message: PrivateMessage,
-): Promise<Member | 'own' | 'replayed' | 'overtaken'> {
+): Promise<Member | 'own' | ReplayedMessage> {
   const isCurrent = message.epoch === state.groupContext.epoch
   const past = state.historicalReceiverData.get(message.epoch)
   const secret = isCurrent ? state.keySchedule.senderDataSecret : past?.senderDataSecret
@@ -217,7 +219,8 @@ async function unverifiedSenderOf(
   if (!isGone) return sender
   const skipped = Object.keys(ratchet.unusedGenerations).map(Number)
   const isFull = skipped.length >= keyRetentionLimitsFor(countLeaves(tree)).retainKeysForGenerations
-  return isFull && data.generation < Math.min(...skipped) ? 'overtaken' : 'replayed'
+  const mayBeNew = isFull && data.generation < Math.min(...skipped)
+  return { kind: 'replayed', reason: 'Its key was used already, or given up.', sender, mayBeNew }
 }
 
 async function decryptApplicationMessage(

@@ -50,6 +50,10 @@ const rules: Readonly<Record<Content['kind'], ContentSenderRule>> = {
   'group-note': { from: 'member', in: 'group' },
   'group-link': { from: 'member', in: 'group' },
   knock: { from: 'member', in: 'group' },
+  'gap-request': { from: 'unblocked', in: 'any' },
+  // Each content inside an answer is checked by its own rule.
+  'gap-answer': { from: 'member', in: 'any' },
+  'unread-list': { from: 'own-device', in: 'any' },
   decision: { from: 'own-device', in: 'any' },
   history: { from: 'own-device', in: 'any' },
   'local-deletion': { from: 'own-device', in: 'any' },

@@ -52,6 +52,7 @@ import {
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { WaitingRow } from '../store/rows/queue-rows.js'
 import { seenPartition, type Transaction } from '../store/transactions.js'
+import { scheduleRequest } from '../sync/gaps.js'
 import { handleApplicationMessage } from './incoming-messages.js'
 import {
   deferMessage,
@@ -230,7 +231,11 @@ async function handlePrivateMessage(
       if (isCommit) recheckOwnCommit(transaction, row.key)
       return noteLoss()
     case 'replayed':
-      return received.mayBeNew ? noteLoss() : undefined
+      if (received.mayBeNew) return noteLoss()
+      return scheduleRequest(deps, transaction, row.conversation, received.sender.name, {
+        isProbe: true,
+        isKeyReused: true,
+      })
     case 'own':
       return
   }

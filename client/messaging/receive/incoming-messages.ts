@@ -4,21 +4,14 @@
  */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { RefusedError } from '../../../proto/errors.js'
 import { handleContactProfile } from '../contacts/contact-profile-copies.js'
 import { storeContactToken } from '../contacts/contact-tokens.js'
 import { handleProfile } from '../contacts/receive-profile.js'
-import {
-  recordProfileConfirmed,
-  resendProfileToOwnDevice,
-  resendRequestedProfile,
-} from '../contacts/send-profile.js'
 import { recordUpdateSupport } from '../contacts/update-support.js'
 import {
   type Content,
   type DecisionContent,
   type DeletionContent,
-  decodeContent,
   type EditContent,
   type GroupNoteContent,
   type HistoryContent,
@@ -28,22 +21,24 @@ import {
   type ReactionContent,
   readRefusedMessageId,
   type TextContent,
-  type TextStateContent,
+  tryDecodeContent,
 } from '../content/content.js'
 import type { OwnDeviceContent } from '../content/own-device-content.js'
+import type { SyncContent } from '../content/sync-content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { handleConversationCleared } from '../conversations/delete-conversation.js'
 import { handleLocalDeletion } from '../conversations/delete-for-me.js'
-import { storeEarlyReceipt } from '../conversations/early-receipts.js'
-import { addSystemMessage, recordDeliveryReport } from '../conversations/history.js'
+import { reviewGaps } from '../conversations/gap-notes.js'
+import { addSystemMessage } from '../conversations/history.js'
 import { handleTransferMessage } from '../conversations/history-transfers.js'
 import { mergeMarks } from '../conversations/marks.js'
-import { handleReadReceipt, startOwnExpiry } from '../conversations/message-expiry.js'
+import { handleUnreadList } from '../conversations/read-state.js'
 import { handleLifetime } from '../conversations/set-lifetime.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
 import { recordSuccessorOffer, sequencerGoneReason } from '../groups/commits/successors.js'
 import { memberDevicesOf, memberNamesOf, saveGroupAfterMessage } from '../groups/group-states.js'
+import { handleTitle } from '../groups/group-title.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
@@ -60,28 +55,28 @@ import {
   supportsMessageStates,
 } from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
-import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { stopTrackingDeviceWelcome } from '../send/invitations.js'
-import { outboxKeyOf } from '../send/outgoing-envelopes.js'
-import { makeOwnCopiesDueWithin } from '../send/own-copies.js'
 import { announceUpdateSupport } from '../send/own-devices.js'
 import { failMessagesToLeaver } from '../send/resend.js'
-import {
-  handleResendRequest,
-  handleWithheldOrRefused,
-  resendWithheldBefore,
-} from '../send/withheld-messages.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { recordArrival, recordHead } from '../sync/gaps.js'
+import { handleGapAnswer, handleGapRequest, wasShown } from '../sync/incoming-sync.js'
+import { updateReaders } from '../sync/readers.js'
+import { handleReport } from '../sync/reports.js'
+import type { Verdict } from './authority.js'
 import { checkSenderMaySendContent, checkSenderOfUnreadable } from './authority.js'
 import { handleDeletion, handleReaction } from './incoming-message-updates.js'
+import { handleReceipt, handleTextState } from './incoming-receipts.js'
 import { handleText } from './incoming-texts.js'
 import { type MessageContext, receiptTargetOf } from './message-context.js'
 import { scheduleRefusedReceipt, withholdMessage } from './receipts.js'
 import { applyOwnDeviceDecision } from './requests-and-blocking.js'
 import { dropIfSenderSuspended } from './suspended-senders.js'
 
+type MembershipNote = Exclude<GroupNoteContent, { note: 'renamed' }>
 type Application = Extract<ReceiveResult, { kind: 'application' }>
 
 /**
@@ -96,45 +91,117 @@ export async function handleApplicationMessage(
   arrivedAtMs: number,
 ): Promise<void> {
   const { sender } = received
+  const group = saveGroupAfterMessage(deps, transaction, received.group, row)
+  const key = group.conversation
+  updateReaders(deps, transaction, group, received.group)
+  const isByEarlierVersion = isEarlyClient(received.group, sender.leafIndex)
+  const audience = memberNamesOf({ members: received.audience })
+  const context = { group, sender, arrivedAtMs, isByEarlierVersion, audience }
   const content = tryDecodeContent(received.content)
+  const outcome = await checkAndApplyContent(deps, transaction, received, context, content)
+  if (outcome === 'ignored' || typeof content === 'string') return
+  const { position, report } = content
+  if (!(position || report || content.kind === 'gap-answer')) return
+  if (checkSenderOfUnreadable(deps, transaction, context) !== 'accepted') return
+  if (position) {
+    const { number, tag, previousTag } = position
+    const isShown = outcome === 'accepted' && wasShown(deps, transaction, key, sender, content)
+    const range = { first: number, last: number, tag }
+    recordHead(deps, transaction, key, sender, position, true)
+    recordArrival(deps, transaction, key, sender, {
+      range,
+      previousTag,
+      content: isShown ? content : undefined,
+      atMs: arrivedAtMs,
+    })
+  }
+  if (report && outcome === 'accepted') await handleReport(deps, transaction, key, sender, report)
+  await reviewGaps(deps, transaction, key)
+}
+
+/**
+ * Applies a content if its sender may send it.
+ * @param content A string is the reason why the content cannot be decoded.
+ * @returns `ignored` if the sender is suspended or its device is unknown, and otherwise the verdict on the content.
+ */
+async function checkAndApplyContent(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  received: Application,
+  context: Omit<MessageContext, 'conversation'>,
+  content: Content | string,
+): Promise<Verdict | 'ignored'> {
+  const { sender } = context
   const verdict =
     typeof content === 'string'
-      ? checkSenderOfUnreadable(deps, transaction, { group: row, sender, arrivedAtMs })
-      : checkSenderMaySendContent(deps, transaction, { group: row, sender, content, arrivedAtMs })
-  const isAccepted = verdict === 'accepted'
-  const isConfirmed = row.isConfirmed || (isAccepted && sender.name !== deps.name)
-  const group = saveGroupAfterMessage(deps, transaction, received.group, { ...row, isConfirmed })
-  if (isAccepted) stopTrackingDeviceWelcome(transaction, group.key, sender)
+      ? checkSenderOfUnreadable(deps, transaction, context)
+      : checkSenderMaySendContent(deps, transaction, { ...context, content })
+  const group =
+    verdict === 'accepted' ? recordMemberActive(deps, transaction, context) : context.group
   const from = { conversation: group.conversation, sender: sender.name }
-  if (dropIfSenderSuspended(deps, transaction, from, content)) return
+  if (dropIfSenderSuspended(deps, transaction, from, content)) return 'ignored'
   const warnUnreadable = (sentence: string) => {
     const { conversation } = group
     transaction.emitAfterCommit({ kind: 'warning', code: 'unreadable', sentence, conversation })
   }
   if (!isSenderVerified(deps, transaction, group, sender)) {
-    return warnUnreadable(
-      `A message from '${sender.name}' is hidden: it was sent from an unknown device.`,
-    )
+    warnUnreadable(`A message from '${sender.name}' is hidden: it was sent from an unknown device.`)
+    return 'ignored'
   }
-  if (verdict === 'refused') return
+  if (verdict === 'refused') return verdict
   if (typeof content === 'string') {
     refuseUnreadableMessage(deps, transaction, group, received)
-    return warnUnreadable(
+    warnUnreadable(
       `'${sender.name}' sent something that this version of Rookery cannot show: ${content}`,
     )
+    return 'refused'
   }
   const conversation = transaction.find('conversations', group.conversation)
-  const isByEarlierVersion = isEarlyClient(received.group, sender.leafIndex)
-  const audience = memberNamesOf({ members: received.audience })
-  const context = { group, sender, arrivedAtMs, isByEarlierVersion, audience }
-  if (!isAccepted) {
-    if (conversation === undefined || content.kind !== 'text') return
-    return handleText(
-      deps,
-      transaction,
-      { ...context, conversation, isAfterRemoval: true },
-      content,
-    )
+  if (verdict === 'accepted')
+    await applyContent(deps, transaction, received, { ...context, group }, content)
+  else if (conversation !== undefined && content.kind === 'text')
+    await handleText(deps, transaction, { ...context, conversation, isAfterRemoval: true }, content)
+  return verdict
+}
+
+/** Records that a device has joined the group and writes in it, and returns the group's row. */
+function recordMemberActive(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { group, sender }: Pick<MessageContext, 'group' | 'sender'>,
+): GroupRow {
+  stopTrackingDeviceWelcome(transaction, group.key, sender)
+  if (group.isConfirmed || sender.name === deps.name) return group
+  const { inviter: _, ...confirmed } = { ...group, isConfirmed: true }
+  transaction.put('groups', confirmed)
+  return confirmed
+}
+
+async function applyContent(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  received: Application,
+  context: Omit<MessageContext, 'conversation'>,
+  content: Content,
+): Promise<void> {
+  const { group, sender, arrivedAtMs } = context
+  const conversation = transaction.find('conversations', group.conversation)
+  if (content.kind === 'gap-request') return handleGapRequest(deps, transaction, context, content)
+  if (content.kind === 'unread-list')
+    return handleUnreadList(deps, transaction, group.conversation, content)
+  if (content.kind === 'gap-answer') {
+    return handleGapAnswer(deps, transaction, context, content, async (bytes, overrides) => {
+      const inner = {
+        ...context,
+        ...overrides,
+        group: transaction.find('groups', group.key) ?? group,
+      }
+      const message = { ...received, content: bytes }
+      return (
+        (await checkAndApplyContent(deps, transaction, message, inner, tryDecodeContent(bytes))) ===
+        'accepted'
+      )
+    })
   }
   detectUpdateSupport(transaction, received, content)
   const { contactWord } = content.kind === 'text' ? content : {}
@@ -260,20 +327,14 @@ async function handleInDeletedConversation(
   })
 }
 
-function tryDecodeContent(bytes: Uint8Array): Content | string {
-  try {
-    return decodeContent(bytes)
-  } catch (error) {
-    if (error instanceof RefusedError) return error.message
-    throw error
-  }
-}
-
 async function dispatchContent(
   deps: MessengerDeps,
   transaction: Transaction,
   context: MessageContext,
-  content: Exclude<Content, DecisionContent | HistoryContent | ProfileContent | OwnDeviceContent>,
+  content: Exclude<
+    Content,
+    DecisionContent | HistoryContent | ProfileContent | OwnDeviceContent | SyncContent
+  >,
 ): Promise<void> {
   switch (content.kind) {
     case 'text':
@@ -283,7 +344,9 @@ async function dispatchContent(
     case 'direct-address':
       return handleDirectAddress(deps, transaction, context, content)
     case 'group-note':
-      return handleGroupNote(deps, transaction, context, content)
+      return content.note === 'renamed'
+        ? handleTitle(deps, transaction, context, content.text, content.titleVersion)
+        : handleGroupNote(deps, transaction, context, content)
     case 'history-note':
       return putMemberNote(deps, transaction, context, content)
     case 'text-state':
@@ -302,81 +365,6 @@ async function dispatchContent(
       return content.admitted === undefined
         ? handleForwardedJoinRequest(deps, transaction, context, content)
         : addAdmissionRuleToNote(transaction, context, content.name, content.admitted)
-  }
-}
-
-/**
- * Marks our messages as delivered to the sender of a receipt. Only the recipient itself can confirm a delivery for
- * certain.
- */
-async function handleReceipt(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  { group, conversation, sender, arrivedAtMs }: MessageContext,
-  ids: readonly Uint8Array[],
-): Promise<void> {
-  const texts = recordProfileConfirmed(deps, transaction, sender, ids)
-  if (sender.name === deps.name)
-    await handleReadReceipt(transaction, conversation, texts, arrivedAtMs)
-  const keys = texts.map((id) => messageKeyOf(conversation.key, deps.name, id))
-  for (const key of keys) {
-    if (await mayArriveAsCopy(deps, transaction, group, key)) {
-      storeEarlyReceipt(transaction, key, sender.name, 'delivered')
-      continue
-    }
-    await recordDeliveryReport(transaction, key, sender.name, { state: 'delivered' }, 'recipient')
-    // The expiry timer starts here too, because the node's acknowledgement may arrive later or never.
-    await startOwnExpiry(deps, transaction, key)
-    const outboxKey = outboxKeyOf(key, sender.name)
-    if (transaction.find('outbox', outboxKey) !== undefined) transaction.remove('outbox', outboxKey)
-  }
-  await resendWithheldBefore(deps, transaction, conversation.key, sender.name, keys)
-}
-
-/** Whether a message of ours is not stored here, but may still arrive as a copy from another of our devices. */
-async function mayArriveAsCopy(
-  { name }: MessengerDeps,
-  transaction: Transaction,
-  group: GroupRow,
-  text: string,
-): Promise<boolean> {
-  if (memberDevicesOf(group, name).length < 2) return false
-  return (await transaction.get('history', text)) === undefined
-}
-
-/** Handles a report that our messages are withheld or refused, or a request to resend them. */
-async function handleTextState(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  { group, conversation, sender }: MessageContext,
-  content: TextStateContent,
-): Promise<void> {
-  const { name } = sender
-  const { state, ids } = content
-  if (name === deps.name) {
-    if (state !== 'wanted') return
-    // Another of our devices has become active, and asks for the copies that wait for it.
-    await resendProfileToOwnDevice(deps, transaction, group)
-    return makeOwnCopiesDueWithin(deps, transaction, 0)
-  }
-  if (state === 'wanted') {
-    await handleResendRequest(deps, transaction, conversation.key, name, ids)
-    return resendRequestedProfile(deps, transaction, group, sender, ids)
-  }
-  for (const id of ids) {
-    const key = messageKeyOf(conversation.key, deps.name, id)
-    if (await mayArriveAsCopy(deps, transaction, group, key)) {
-      storeEarlyReceipt(transaction, key, name, state)
-      continue
-    }
-    const wasApplied = await handleWithheldOrRefused(
-      transaction,
-      conversation.key,
-      key,
-      name,
-      state,
-    )
-    if (wasApplied) await startOwnExpiry(deps, transaction, key)
   }
 }
 
@@ -421,7 +409,7 @@ async function handleGroupNote(
   deps: MessengerDeps,
   transaction: Transaction,
   context: MessageContext,
-  content: GroupNoteContent,
+  content: MembershipNote,
 ): Promise<void> {
   const { group, conversation, sender } = context
   if (content.note !== 'left') putMemberNote(deps, transaction, context, content)
@@ -449,11 +437,9 @@ function conversationAfterGroupNote(
   deps: MessengerDeps,
   conversation: ConversationRow,
   sender: string,
-  content: GroupNoteContent,
+  content: MembershipNote,
 ): ConversationRow {
   switch (content.note) {
-    case 'renamed':
-      return { ...conversation, title: content.text }
     case 'recreated':
       return { ...conversation, successor: bytesToHex(content.groupId) }
     case 'removed':

@@ -20,9 +20,11 @@ import {
 } from '../conversations/message-expiry.js'
 import { withVersionIfNew } from '../conversations/message-versions.js'
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
+import { applyEarlyRead } from '../conversations/read-state.js'
 import { handleStatedLifetime } from '../conversations/set-lifetime.js'
 import { hasPermission } from '../groups/roles/permissions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import { releaseCopiesAfterReply } from '../send/own-copies.js'
 import { markWithheldBy } from '../send/withheld-messages.js'
 import type { Delivery, HistoryRow, MessageVersion } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -89,7 +91,8 @@ export async function handleText(
       const marked = content.isForwarded ? { ...edited, isForwarded: true as const } : edited
       return putNewVersion(deps, transaction, context, marked)
     }
-    const checked = isOwn || isEdit ? undefined : withAuthenticatedContent(before, content)
+    const checked =
+      isOwn || isEdit || context.isBrought ? undefined : withAuthenticatedContent(before, content)
     return checked && putNewVersion(deps, transaction, context, checked)
   }
   if (isDeleted) return
@@ -97,7 +100,8 @@ export async function handleText(
   if (isOwn && content.sentAtMs <= (conversation.deletedUntilMs ?? 0)) return
   const contact = transaction.find('contacts', sender.name)
   // The sender may be an impostor, who must not make messages of others disappear.
-  const isTrusted = !context.isAfterRemoval && !(contact && hasKeyChanged(contact))
+  const isTrusted =
+    !context.isAfterRemoval && !context.isBrought && !(contact && hasKeyChanged(contact))
   if (isTrusted && hasPermission(context.group, sender.name, 'timer')) {
     await handleStatedLifetime(deps, transaction, context, content.lifetime, 'reported')
   }
@@ -166,6 +170,7 @@ function putNewVersion(
   putChangedMessage(transaction, {
     ...row,
     ...(contact && hasKeyChanged(contact) && { isDoubtful: true }),
+    ...(context.isBrought && { isBrought: true }),
     ...authorshipFieldsOf(deps, transaction, context, row),
   })
   recordIfBackdated(transaction, row, context.arrivedAtMs)
@@ -178,7 +183,8 @@ async function putNewText(
   content: TextContent | EditContent,
   edit: MessageVersion | undefined,
 ): Promise<void> {
-  const { group, audience, conversation, sender, arrivedAtMs, isAfterRemoval } = context
+  const { group, audience, conversation, sender, isAfterRemoval, isBrought } = context
+  const arrivedAtMs = context.datedAtMs ?? context.arrivedAtMs
   const { text, sentAtMs, replyTo, file } = content
   // The conversation's lifetime is the fallback, because older clients and new members state none.
   const {
@@ -230,7 +236,12 @@ async function putNewText(
     ...(contact && hasKeyChanged(contact) && { isDoubtful: true }),
     ...authorshipFieldsOf(deps, transaction, context),
     ...(isAfterRemoval && { isAfterRemoval }),
+    ...(isBrought && { isBrought }),
   })
-  recordIfBackdated(transaction, row, arrivedAtMs)
+  recordIfBackdated(transaction, row, context.arrivedAtMs)
+  if (!isOwn) {
+    await applyEarlyRead(deps, transaction, key)
+    releaseCopiesAfterReply(deps, transaction, conversation.key)
+  }
   if (isOwn && !isAfterRemoval) await startExpiryOnReply(deps, transaction, row)
 }

@@ -10,7 +10,7 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { receiptIdsMax } from '../../../proto/limits.js'
 import { queueProfileIfNeeded } from '../contacts/send-profile.js'
 import type { Content } from '../content/content.js'
-import { groupForSendingReceipts, loadMlsState } from '../groups/group-states.js'
+import { groupForSendingReceipts, hasKey, loadMlsState } from '../groups/group-states.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { heldIdsMax, resendRequestsMax } from '../runtime/limits.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
@@ -21,6 +21,7 @@ import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { reportFor, streamsRowOf } from '../sync/streams.js'
 
 /** A received message that needs a receipt. */
 export interface ReceiptTarget {
@@ -56,6 +57,13 @@ export function scheduleReceipt(
     receiptRowWithAddedId(before, target, { key: `${conversation}/${sender}`, dueAtMs }),
   )
   stopRequestingResend(transaction, target)
+}
+
+export function isReceiptPending(
+  reading: RowReader,
+  { conversation, sender, id }: Omit<ReceiptTarget, 'isByEarlierVersion'>,
+): boolean {
+  return hasKey(reading.find('owed', `${conversation}/${sender}`)?.ids ?? [], id)
 }
 
 /**
@@ -262,7 +270,15 @@ async function sendReceipt(
   const rest = pending.ids.slice(receiptIdsMax)
   if (rest.length > 0) transaction.put('owed', { ...pending, ids: rest })
   const addressing = { names: [pending.name], isExpendable: true }
-  await encryptAndQueueContent(deps, transaction, group, receiptContentOf(pending), addressing)
+  const streams = streamsRowOf(transaction, pending.conversation)
+  const report = pending.about === undefined ? reportFor(deps, streams, pending.name) : undefined
+  await encryptAndQueueContent(
+    deps,
+    transaction,
+    group,
+    { ...receiptContentOf(pending), report },
+    addressing,
+  )
   const conversation = transaction.find('conversations', pending.conversation)
   const isAccepted = conversation?.standing === 'open' && !conversation.isAssumed
   if (isAccepted && pending.about === undefined) {

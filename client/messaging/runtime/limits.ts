@@ -175,3 +175,20 @@ export const takenOverMessagesMax = 200
 
 /** The maximum number of lookups for one transaction: about twice the members of a large group. */
 export const stepLookupsMax = 250
+
+// Gaps
+
+/** The number of contents per device and conversation that can be supplied again. */
+export const journalRowsMax = 10_000
+/** The maximum number of stored ranges of one stream. The contents of further ranges are requested again. */
+export const storedRangesMax = 256
+/** The size at which an answer to a gap request is full. A single content may be larger. */
+export const answerBytesMax = 28_000
+/** The bytes of answers that one device of another name gets per day and conversation. Unused ones are saved for a day. */
+export const answerBytesPerDayMax = 500_000
+/** The bytes that even an empty answer counts for. */
+export const answerCostMin = 10_000
+/** The number of blocks and unblocks that a snapshot for our own device lists. */
+export const snapshotBlocksMax = 200
+/** The number of unread messages per conversation, from the oldest, that our other devices can mark as read. */
+export const syncedUnreadMax = 10_000

@@ -372,3 +372,20 @@ export const resendAgeMsMax = 28 * 86_400_000
  * be resent.
  */
 export const resendExpiryMarginMs = 3_600_000
+
+// Gaps
+
+/** The time for which a missing content may only have been overtaken, and is not requested yet. */
+export const reorderingMs = 30_000
+
+/** The time after which a gap gets its note. Another of our devices can fill the gap before that. */
+export const gapNoteDelayMs = 2 * 60_000
+
+/** The longest delay before a gap request is first repeated. It grows up to `wantedMaxMs`. */
+export const gapRequestAgainMs = 4 * 3_600_000
+
+/** The minimum time between two rounds of requests that unreadable messages cause in one conversation. */
+export const probeIntervalMs = 6 * 3_600_000
+
+/** How long another of our devices counts as in use after it has said so. It gets copies without the usual delay. */
+export const attendedMs = 15 * 60_000

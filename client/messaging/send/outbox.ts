@@ -434,7 +434,10 @@ async function handleEnvelopeUnknownToNodes(
     // The relay that was to forward the envelope has lost it.
     return requeueSameEnvelope(deps, transaction, row)
   }
-  if (row.text !== undefined) return resendOrStop(deps)(transaction, row)
+  if (row.text !== undefined) {
+    await recordDelivery(transaction, row, { state: 'sent', isConfirmed: false })
+    return resendOrStop(deps)(transaction, row)
+  }
   // An unanswered Welcome to a direct conversation is repeated. A group member is re-invited only if we have never
   // heard from it.
   if (isInDirectConversation(transaction, row)) return giveUpEnvelope(deps, transaction, row)

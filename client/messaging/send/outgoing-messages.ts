@@ -3,12 +3,13 @@
  * state.
  */
 
+import { textLengthMax } from '../../../proto/limits.js'
 import { describeReason } from '../../../proto/reasons.js'
 import { ClientError } from '../../core/errors.js'
 import { namesSupportingUpdates, supportsMessageUpdates } from '../contacts/update-support.js'
 import { type Content, encodeContent, type TextContent } from '../content/content.js'
+import type { StreamPosition, StreamReport } from '../content/content-extensions.js'
 import { toFallbackText, withoutPresentation } from '../content/fallback-content.js'
-import { presentationOf } from '../content/message-presentation.js'
 import { adaptContentForOlderClients } from '../content/older-client-text.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { removeDeliveryStates } from '../conversations/message-updates.js'
@@ -20,22 +21,29 @@ import {
   memberDevicesOf,
   memberNamesOf,
   namesWithOlderClients,
+  peekMlsState,
   saveGroupAfterMessage,
 } from '../groups/group-states.js'
 import { hasUncommittedRemoval } from '../groups/membership.js'
 import { queueGroupChange } from '../groups/pending-changes.js'
-import { hasLeftWithoutCommit } from '../groups/removed-senders.js'
+import { hasLeftWithoutCommit, readerNamesOf } from '../groups/removed-senders.js'
 import { repeatOwnLeafUpdates } from '../groups/resync/missed-leaf-updates.js'
 import { recordSentSetting } from '../groups/sent-settings.js'
 import type { MlsGroupHandle } from '../mls/group.js'
-import { groupAcceptsFullText, supportsAlbumsAndSync } from '../mls/leaf-capabilities.js'
+import {
+  groupAcceptsFullText,
+  supportsAlbumsAndSync,
+  supportsStreams,
+} from '../mls/leaf-capabilities.js'
 import { encryptApplicationMessage } from '../mls/messages.js'
 import { messagesPerLeafKeyMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
-import type { GroupRow } from '../store/rows/group-rows.js'
+import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { appendToOwnStream, findOwnPosition, messageFieldsOf } from '../sync/journal.js'
+import { reportFor, streamsRowOf, supportingDevicesOf } from '../sync/streams.js'
 import { type OutgoingMessage, sealAndQueueEnvelopes } from './outgoing-envelopes.js'
 
 export interface ContentSendOptions {
@@ -51,15 +59,50 @@ export interface ContentSendOptions {
   readonly isExpendable?: boolean
   readonly timesAgain?: number | undefined
   readonly delayMs?: number
+  /** The position of the content in our stream, if it has one. */
+  readonly position?: StreamPosition | undefined
+  readonly report?: StreamReport | undefined
 }
 
-/** Encrypts a content for the group and queues an envelope for each recipient. */
+/** Encrypts a content for the group and queues an envelope for each recipient. Older clients get it without extensions. */
 export async function encryptAndQueueContent(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   content: Content,
   addressing: ContentSendOptions = {},
+): Promise<void> {
+  const { names = memberNamesOf(group), devices } = addressing
+  const {
+    position = addressing.position,
+    report = addressing.report,
+    titleVersion,
+    ...plain
+  } = content
+  if (devices === undefined) recordSentSetting(deps, transaction, group, content, names)
+  if (!(position || report || titleVersion))
+    return encryptAndQueue(deps, transaction, group, content, addressing)
+  const state = await peekMlsState(deps, transaction, group.key)
+  const isOlder = ({ leafIndex, deviceKey }: LeafRow): boolean =>
+    leafIndex !== group.ownLeaf &&
+    !supportsStreams(state, leafIndex) &&
+    (devices === undefined || hasKey(devices, deviceKey))
+  const older = memberNamesOf({ members: group.members.filter(isOlder) })
+  for (const isExtended of [true, false]) {
+    const some = names.filter((name) => older.includes(name) !== isExtended)
+    const current = transaction.find('groups', group.key) ?? group
+    const payload = isExtended ? { ...content, position, report } : plain
+    if (some.length > 0)
+      await encryptAndQueue(deps, transaction, current, payload, { ...addressing, names: some })
+  }
+}
+
+async function encryptAndQueue(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  content: Content,
+  addressing: ContentSendOptions,
 ): Promise<void> {
   const { devices, text, isExpendable, isCopy, isAside, timesAgain, delayMs } = addressing
   const names = await dropAndFailRemovedRecipients(transaction, group, addressing)
@@ -91,7 +134,6 @@ export async function encryptAndQueueContent(
     ...(delayMs && { delayMs }),
   }
   await sealAndQueueEnvelopes(deps, transaction, outgoing)
-  if (devices === undefined) recordSentSetting(deps, transaction, group, content, names)
   if (!isExpendable && names.some((name) => name !== deps.name))
     await repeatOwnLeafUpdates(deps, transaction, transaction.find('groups', group.key) ?? group)
 }
@@ -136,14 +178,8 @@ function withContactToken(
 
 /** Converts a history row to the content that is sent for it. */
 function contentFromHistoryRow(row: HistoryRow): Content {
-  const { id, text, sentAtMs, replyTo, file, amends, lifetime } = row
-  const payload = {
-    text,
-    ...(replyTo && { replyTo }),
-    ...(file && { file }),
-    ...(lifetime && { lifetime }),
-    ...presentationOf(row),
-  }
+  const { id, text, sentAtMs, amends } = row
+  const payload = messageFieldsOf(row)
   if (amends === undefined) {
     const edit = lastEdit(row)
     if (edit === undefined) return { kind: 'text', id, sentAtMs, ...payload }
@@ -178,11 +214,16 @@ export async function queueHistoryRow(
   transaction: Transaction,
   group: GroupRow,
   row: HistoryRow,
-  addressing: ContentSendOptions & Required<Pick<ContentSendOptions, 'names'>>,
+  options: ContentSendOptions & Required<Pick<ContentSendOptions, 'names'>>,
 ): Promise<void> {
   // A lost device of our name wrote this message. Resent from here, it would arrive without its after-removal mark.
   if (row.isAfterRemoval) return
   if (row.isDeleted) return
+  const addressing = {
+    ...options,
+    position: await findOwnPosition(deps, transaction, row),
+    report: reportInReplyOf(deps, transaction, row),
+  }
   const content = contentFromHistoryRow(row)
   const isText = content.kind === 'text' || content.kind === 'edit'
   if (!isText || !(content.isForwarded || content.album))
@@ -205,6 +246,18 @@ export async function queueHistoryRow(
     ...addressing,
     names: older,
   })
+}
+
+/** Returns the cumulative receipt that a direct message carries, so that a reply confirms the messages before it. */
+function reportInReplyOf(
+  deps: MessengerDeps,
+  reading: RowReader,
+  { conversation, text }: HistoryRow,
+): StreamReport | undefined {
+  // The longest texts leave no room for it.
+  if (!conversation.startsWith('@') || text.length > textLengthMax / 2) return undefined
+  const { streams } = reportFor(deps, streamsRowOf(reading, conversation), conversation.slice(1))
+  return streams.length > 0 ? { streams } : undefined
 }
 
 /** Queues a row's content for the names that support message updates, and a plain text for the others. */
@@ -251,7 +304,53 @@ export async function encryptAndQueueMessage(
   timesAgain = 0,
 ): Promise<void> {
   const all = timesAgain === 0 ? [...names, deps.name] : names
+  const isNew =
+    timesAgain === 0 &&
+    !row.isAfterRemoval &&
+    !row.isDeleted &&
+    !(await findOwnPosition(deps, transaction, row))
+  const position =
+    isNew && (await appendToOwnStream(deps, transaction, group, contentFromHistoryRow(row), row.id))
   await queueHistoryRow(deps, transaction, group, row, { names: all, text: row.key, timesAgain })
+  if (position)
+    await queueEmptyEntry(
+      deps,
+      transaction,
+      transaction.find('groups', group.key) ?? group,
+      position,
+      all,
+    )
+}
+
+/** Tells the members who do not get a content, such as the edit of a message from before they joined, that it is no gap. */
+async function queueEmptyEntry(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  { number, tag, previousTag }: StreamPosition,
+  recipients: readonly string[],
+): Promise<void> {
+  const names = readerNamesOf(transaction, group).filter((name) => !recipients.includes(name))
+  const devices = names.flatMap((name) =>
+    supportingDevicesOf(streamsRowOf(transaction, group.conversation), name),
+  )
+  if (devices.length === 0) return
+  const entries = [{ first: number, last: number, tag, previousTag }]
+  const parts = [{ name: deps.name, device: deps.engine.deviceKey, entries, isReset: false }]
+  const content = { kind: 'gap-answer', parts, snapshot: [], hasMore: false } as const
+  await encryptAndQueue(deps, transaction, group, content, { names, devices, isExpendable: true })
+}
+
+/** Sends a new title or join link. It gets a number, so that a member who misses it asks for a snapshot. */
+export async function encryptAndQueueSetting(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  content: Content,
+  addressing: ContentSendOptions = {},
+): Promise<void> {
+  const position = await appendToOwnStream(deps, transaction, group, content)
+  await encryptAndQueueContent(deps, transaction, group, { ...content, position }, addressing)
 }
 
 /**

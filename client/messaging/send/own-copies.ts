@@ -1,11 +1,11 @@
 /**
  * Delays the copies of our messages for our other devices. A copy sent together with the recipient's envelope would
  * show nodes who writes to whom. So copies are delayed like receipts, and all waiting copies are sent together. A
- * device that the user is looking at asks for them, and gets them at once.
+ * device that the user is looking at asks for them, and gets them within seconds for as long as it is in use.
  */
 import { flushReadReceipts } from '../conversations/read-receipts.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
-import { longestDelayMs, randomBelow, randomDelayMs } from '../runtime/timings.js'
+import { attendedMs, longestDelayMs, randomBelow, randomDelayMs } from '../runtime/timings.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
@@ -29,7 +29,39 @@ export function nextCopyDueAtMs(deps: MessengerDeps, reading: RowReader): number
   const { clock, timings, random } = deps
   const before = waitingCopies(reading).map((row) => copyDueAtOf(deps, row))
   if (before.length > 0) return Math.min(...before)
-  return clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
+  const { attendedAtMs = 0 } = reading.find('contacts', deps.name) ?? {}
+  const isAttended = Math.abs(deps.timeMs() - attendedAtMs) < attendedMs
+  const averageMs = isAttended
+    ? Math.min(timings.soonReceiptDelayMs, timings.receiptDelayMs)
+    : timings.receiptDelayMs
+  return clock.nowMs() + randomDelayMs(averageMs, random)
+}
+
+/** Records that another of our devices was in use at this time, and sends it the waiting copies. */
+export function handleOwnDeviceInUse(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  atMs: number,
+): Promise<void> {
+  const own = transaction.find('contacts', deps.name)
+  if (own) transaction.put('contacts', { ...own, attendedAtMs: atMs })
+  return makeOwnCopiesDueWithin(deps, transaction, 0)
+}
+
+/** Sends the waiting copies of a conversation now, because our other devices are about to show a reply to them. */
+export function releaseCopiesAfterReply(
+  { clock }: MessengerDeps,
+  transaction: Transaction,
+  conversation: string,
+): void {
+  const copies = waitingCopies(transaction).filter(
+    ({ lane }) => lane === ownCopyQueueNameOf(conversation),
+  )
+  if (!copies.some(({ text }) => text !== undefined)) return
+  for (const row of copies) {
+    if (row.attempts === 0 && row.dueAtMs > clock.nowMs())
+      transaction.put('outbox', { ...row, dueAtMs: clock.nowMs() })
+  }
 }
 
 /** Returns when a waiting copy is due, correcting for a clock that was changed meanwhile. */

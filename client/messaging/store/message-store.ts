@@ -35,6 +35,7 @@ import type {
   PendingReceiptRow,
   WaitingRow,
 } from './rows/queue-rows.js'
+import type { JournalRow, StreamsRow } from './rows/stream-rows.js'
 
 /** The row type of each table. The names of tables and of row properties are stored as they are, and must not change. */
 export interface Tables {
@@ -53,6 +54,8 @@ export interface Tables {
   readonly homes: HomeNodeRow
   readonly doubts: ResyncRow
   readonly returns: RejoinRow
+  readonly streams: StreamsRow
+  readonly journal: JournalRow
   readonly history: HistoryRow
   readonly seen: SeenRow
   readonly news: UnreadRow

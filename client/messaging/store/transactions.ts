@@ -13,13 +13,13 @@ import {
   type Table,
   type Tables,
 } from './message-store.js'
-import type { ExpiryRow, FileRow, HistoryRow } from './rows/history-rows.js'
+import type { FileRow, HistoryRow } from './rows/history-rows.js'
 import type { Row } from './rows/row.js'
 import { readTextPage } from './text-pages.js'
 
 /** The tables that are mirrored in memory. The others are large, and are read one row at a time. */
 const mirroredTables = [
-  ...(['conversations', 'groups', 'pendings', 'unproven', 'wishes'] as const),
+  ...(['conversations', 'groups', 'pendings', 'unproven', 'wishes', 'streams'] as const),
   ...(['drafts', 'outbox', 'waiting', 'owed', 'packages', 'contacts'] as const),
   ...(['homes', 'doubts', 'returns', 'profiles', 'transfers', 'joining', 'words'] as const),
 ]
@@ -40,8 +40,8 @@ export interface Transaction extends RowReader {
     before: number,
     limit: number,
   ): Promise<readonly HistoryRow[]>
-  /** Returns a conversation's expiry rows as they were before the step, the soonest first. */
-  readExpiryRows(conversation: string, before: number, limit: number): Promise<readonly ExpiryRow[]>
+  /** Returns a page of a partition as it was before the step, from the highest position. */
+  readPage: MessageStore['page']
   /** Returns the stored files as they were before the step. */
   readFileRows(): Promise<readonly FileRow[]>
   put<T extends Table>(table: T, row: Tables[T]): void
@@ -214,12 +214,13 @@ class RunningTransaction implements Transaction {
       .slice(0, limit)
   }
 
-  readExpiryRows(
-    conversation: string,
+  readPage<T extends Table>(
+    table: T,
+    shelf: string,
     before: number,
     limit: number,
-  ): Promise<readonly ExpiryRow[]> {
-    return this.memory.page('endings', conversation, before, limit)
+  ): Promise<readonly Tables[T][]> {
+    return this.memory.page(table, shelf, before, limit)
   }
 
   readFileRows(): Promise<readonly FileRow[]> {

@@ -87,9 +87,10 @@ export function formatSystemMessage({
   note,
   sender,
   direction,
-  names = [],
+  names: listed,
   text,
 }: SystemMessageFields): string {
+  const names = listed ?? []
   const affectedNames = names.join(', ')
   const because = text === '' ? '' : `: ${text}`
   const descriptions: Readonly<Record<NoteKind, string>> = {
@@ -109,7 +110,10 @@ export function formatSystemMessage({
       text === 'no-device'
         ? `${sender} no longer has a device in this group.`
         : `${affectedNames === '' ? sender : affectedNames} left.`,
-    renamed: `${sender} renamed the group to '${text}'.`,
+    renamed:
+      listed?.length === 0
+        ? `The group is called '${text}', according to ${sender}.`
+        : `${sender} renamed the group to '${text}'.`,
     recreated: `${sender} restarted this conversation${because}.`,
     lifetime: describeLifetimeChange(
       names[0],

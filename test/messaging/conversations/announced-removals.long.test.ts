@@ -36,7 +36,7 @@ t.test('no member sends anything to a removed name while the sequencer is down',
   t.equal(toCarol(), sent)
   t.strictSame(await alice.texts(key), ['Edited', 'From Alice', 'From Bob'])
   const last = (await bob.messenger.history(key)).findLast(({ kind }) => kind === 'text')
-  t.strictSame(last?.deliveries, { alice: { state: 'delivered' } })
+  t.strictSame(last?.deliveries, { alice: { state: 'delivered', isConfirmed: true } })
   t.strictSame(await removals(bob, key), ['alice removed carol'])
 
   office.silent.clear()

@@ -24,6 +24,7 @@ for (const isAnswered of [true, false]) {
       await told(place, alice, bob, 'I am off')
       await alice.messenger.close()
       await clock.pass(20 * 86_400_000)
+      await bob.messenger.close()
       register(place, 'bob', [bob], 2, place.random(33).fill(2, 0, 1))
       await alice.open()
       await clock.pass(3_600_000)
@@ -33,9 +34,10 @@ for (const isAnswered of [true, false]) {
       }
       const reason = "The key of 'bob' has changed. Compare the safety number, then accept it."
       matches(t, await delivery(), { state: /^(stored|delivered|waiting)$/, reason })
+      await bob.open()
       await alice.messenger.accept('bob')
       await clock.pass(2 * 3_600_000)
-      t.strictSame(await delivery(), { state: 'delivered' })
+      t.strictSame(await delivery(), { state: 'delivered', isConfirmed: true })
       t.equal((await bob.texts('@alice')).filter((text) => text === 'I am off').length, 1)
       await alice.messenger.close()
       await bob.messenger.close()

@@ -88,7 +88,7 @@ t.test(
     office.dropped.delete('bob')
     await laptop.messenger.edit(lost.key, 'five')
     await clock.pass(hourMs)
-    t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)', 'five'])
+    t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)', 'five (four)'])
     matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
 
     await bob.messenger.block('alice')
@@ -99,7 +99,7 @@ t.test(
     matches(t, await lastOf(laptop, '@bob'), { state: 'held', edited: { state: 'held' } })
     await bob.messenger.unblock('alice')
     await clock.pass(3 * hourMs)
-    t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)', 'five', 'seven'])
+    t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)', 'five (four)', 'seven'])
     matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
     for (const device of [bob, laptop, phone]) t.strictSame(await device.memory.all('owed'), [])
     await closeAll(bob, laptop, phone)

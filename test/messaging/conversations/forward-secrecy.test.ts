@@ -225,6 +225,9 @@ t.test(
     t.strictSame(await write('two', 2 * hourMs), [9], 'until the next message')
     for (const device of others) t.strictSame(await device.texts(key), ['one', 'two'])
     for (const device of others) await device.messenger.close()
-    t.strictSame(await write('three', 30 * dayMs), [9], 'nobody has answered')
+    // A receipt that followed the last update allows one more.
+    await place.clock.pass(30 * dayMs)
+    const epochs = await epochsOf(alice)
+    t.strictSame(await write('three', 30 * dayMs), epochs, 'nobody has answered')
   },
 )

@@ -183,7 +183,7 @@ t.test(
     const [hello] = (await alice.messenger.history(key)).filter(({ text }) => text === 'Hello')
     t.strictSame(
       hello?.deliveries?.carol,
-      { state: 'delivered' },
+      { state: 'delivered', isConfirmed: true },
       'carol says so when she has to go',
     )
     await t.rejects(carol.messenger.sendGroup(key, 'Hey'), { code: 'refused' })
@@ -200,7 +200,7 @@ t.test(
     const deliveries = history.find(({ text }) => text === 'Are you going?')?.deliveries
     t.strictSame(
       deliveries,
-      { bob: { state: 'delivered' } },
+      { bob: { state: 'delivered', isConfirmed: true } },
       'what he has read, he says before he goes',
     )
     await closeAll([alice, bob, carol])

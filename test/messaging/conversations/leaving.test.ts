@@ -57,7 +57,7 @@ t.test('a member who has left gets no messages while no admin is online', async 
   office.relayed.clear()
   office.relay()
   await clock.pass(hourMs)
-  t.strictSame(await stateAtCarol('Before'), { state: 'delivered' })
+  t.strictSame(await stateAtCarol('Before'), { state: 'delivered', isConfirmed: true })
   t.strictSame(await stateAtCarol('Crossing'), {
     state: 'failed',
     reason: "'carol' did not read it and is no longer in the group.",

@@ -1,7 +1,9 @@
 /** Checks that leaf updates lose no message, neither for members who were offline nor while the sequencer is down. */
+
 import t, { type Test } from 'tap'
 import { keptUpdatesMax, pastEpochsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
+import { countGapNotes } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
 import { createWorld, type Device, openDevices, openUser, type World } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './released-messenger.js'
@@ -52,6 +54,13 @@ for (const isReleased of [false, true]) {
       await clock.pass(minuteMs)
       t.strictSame(await alice.texts('@bob'), ['Off I go', 'Welcome back'])
       await clock.pass(dayMs)
+      t.equal(
+        await countGapNotes(alice, '@bob'),
+        isReleased ? 0 : 1,
+        'the expired message is noticed',
+      )
+      await bob.open()
+      await clock.pass(2 * hourMs)
       await expectNoLoss(t, alice, '@bob')
     },
   )
@@ -81,8 +90,11 @@ for (const isReleased of [false, true]) {
     for (const { messenger } of [carol, dave]) await messenger.close()
     await clock.pass(8 * dayMs)
     await alice.open()
-    await clock.pass(hourMs)
-    t.strictSame(await alice.texts(key), ['Farewell'])
+    await clock.pass(2 * hourMs)
+    t.strictSame(
+      await alice.texts(key),
+      isReleased ? ['Farewell'] : ['This one expires', 'Farewell'],
+    )
     matches(t, alice.messenger.conversation(key), { title: 'Hikes' })
     t.strictSame(alice.messenger.conversation(key)?.members, ['bob', 'dave'])
     t.strictSame(await alice.memory.all('doubts'), [])
@@ -112,7 +124,7 @@ t.test(
     await clock.pass(6 * hourMs)
     await phone.open()
     await clock.pass(hourMs)
-    t.strictSame(await tablet.texts('@bob'), ['Hello', 'For both'])
+    t.strictSame(await tablet.texts('@bob'), ['Hello', 'This one expires', 'For both'])
     await expectNoLoss(t, tablet, '@bob')
   },
 )

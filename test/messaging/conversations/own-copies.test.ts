@@ -61,11 +61,17 @@ t.test('copies arrive immediately when the user turns to another device', async 
   t.equal(copies(), 0)
   await phone.messenger.attend()
   await place.clock.until(isThere(phone, 'written on the laptop'), 'the copy', 2_000)
-  await laptop.messenger.send('bob', 'and another one')
+  const before = copies()
   await phone.messenger.attend()
   await place.clock.pass(2_000)
-  t.notOk(await isThere(phone, 'and another one')(), 'it does not ask all the time')
-  await place.clock.pass(30_000)
+  t.equal(copies(), before, 'it does not ask all the time')
+  await place.clock.pass(15 * minuteMs)
+  await laptop.messenger.send('bob', 'and another one')
+  await place.clock.pass(5_000)
+  t.notOk(
+    await isThere(phone, 'and another one')(),
+    'copies wait again when the phone is not in use',
+  )
   await phone.messenger.attend()
   await place.clock.until(isThere(phone, 'and another one'), 'the next copy', 2_000)
   await close([laptop, phone, bob])

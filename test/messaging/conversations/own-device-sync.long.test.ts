@@ -226,7 +226,7 @@ t.test('messages that the user deletes leave every own device, and stay away', a
   const confirmed = await bob.messenger.message(secret.key)
   t.strictSame(
     [confirmed?.state, confirmed?.deliveries],
-    ['delivered', { alice: { state: 'delivered' } }],
+    ['delivered', { alice: { state: 'delivered', isConfirmed: true } }],
   )
 
   // Tens of thousands of later envelopes would have the same effect.

@@ -44,7 +44,11 @@ t.test(
     t.equal(lettersTo('alice'), 0, 'nothing that a node could see')
 
     await clock.pass(hourMs)
-    t.strictSame(await lastDelivery(alice), { state: 'delivered' }, 'bob has said so himself')
+    t.strictSame(
+      await lastDelivery(alice),
+      { state: 'delivered', isConfirmed: true },
+      'bob has said so himself',
+    )
     t.equal(lettersTo('alice'), 1)
     for (const each of [alice, bob]) await each.messenger.close()
   },
@@ -63,7 +67,7 @@ t.test('sends receipts immediately if the delay is set to zero', async (t) => {
     'soon',
     2_000,
   )
-  t.strictSame(await lastDelivery(alice), { state: 'delivered' })
+  t.strictSame(await lastDelivery(alice), { state: 'delivered', isConfirmed: true })
   for (const each of [alice, bob]) await each.messenger.close()
 })
 

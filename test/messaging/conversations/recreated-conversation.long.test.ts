@@ -31,17 +31,13 @@ t.test(
     await clock.pass(hourMs)
     await tablet.open()
     await clock.pass(2 * dayMs)
-    t.strictSame((await tablet.texts('@carol')).slice(2), ['Is the tablet there?'])
+    t.strictSame((await tablet.texts('@carol')).slice(2), ['Is the tablet there?', 'Not yet'])
     await carol.messenger.send('bob', 'And now?')
     await clock.pass(dayMs)
     const all = ['Hello', 'Hello yourself', 'Is the tablet there?', 'Not yet', 'And now?']
     t.strictSame(await phone.texts('@carol'), all)
     t.strictSame(await carol.texts('@bob'), all)
-    // The message that bob sent from the phone meanwhile does not reach the tablet.
-    t.strictSame(
-      await tablet.texts('@carol'),
-      all.filter((text) => text !== 'Not yet'),
-    )
+    t.strictSame(await tablet.texts('@carol'), all)
     for (const each of [phone, tablet, carol, laptop]) await each.messenger.close()
   },
 )

@@ -46,7 +46,7 @@ t.test(
     const kept = await bob.texts('@bot')
     t.equal(kept.length, 20, 'what came first stays')
     const told = await deliveries(bot, 'bob')
-    t.strictSame(told.slice(0, 20), Array(20).fill({ state: 'delivered' }))
+    t.strictSame(told.slice(0, 20), Array(20).fill({ state: 'delivered', isConfirmed: true }))
     const held = { state: 'held', reason: "'bob' has not accepted your message request yet." }
     t.strictSame(told.slice(20), [held, held], 'a short one does not overtake a long one')
 
@@ -54,7 +54,10 @@ t.test(
     await clock.until(async () => (await bob.texts('@bot')).length === 22, 'the rest')
     await clock.pass(2 * hourMs)
     t.strictSame((await bob.texts('@bot')).at(-1), 'short')
-    t.strictSame(await deliveries(bot, 'bob'), Array(22).fill({ state: 'delivered' }))
+    t.strictSame(
+      await deliveries(bot, 'bob'),
+      Array(22).fill({ state: 'delivered', isConfirmed: true }),
+    )
     await closeAll(bob, bot)
   },
 )
@@ -93,7 +96,11 @@ t.test('a dismissed stranger who writes again is a new request, and can be answe
   t.strictSame(await bob.memory.all('history'), [])
   t.strictSame(await bob.memory.all('news'), [])
   await place.clock.pass(3 * 24 * hourMs)
-  t.strictSame(await deliveries(carol, 'bob'), [{ state: 'delivered' }], 'it was shown')
+  t.strictSame(
+    await deliveries(carol, 'bob'),
+    [{ state: 'delivered', isConfirmed: true }],
+    'it was shown',
+  )
   t.strictSame(bob.messenger.conversations(), [], 'and does not come back')
 
   await said(place, carol, bob, 'it is about your bike')
@@ -121,7 +128,11 @@ for (const answer of ['deleted', 'blocked for a while'] as const) {
     place.office.dropped.delete('carol')
     if (answer !== 'deleted') await bob.messenger.unblock('carol')
     await place.clock.pass(5 * 24 * hourMs)
-    t.strictSame(await deliveries(carol, 'bob'), [{ state: 'delivered' }], 'it was shown once')
+    t.strictSame(
+      await deliveries(carol, 'bob'),
+      [{ state: 'delivered', isConfirmed: true }],
+      'it was shown once',
+    )
     t.strictSame(bob.messenger.conversations(), [], 'and does not come back')
 
     await said(place, carol, bob, 'it is about your bike')

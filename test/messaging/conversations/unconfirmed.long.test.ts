@@ -42,11 +42,15 @@ t.test('resends a message that a device fetched and lost', async (t) => {
   await alice.messenger.send('bob', 'three')
   await clock.pass(hourMs)
   const reason = "Confirmed by the home node of 'bob', not yet by 'bob'."
-  t.strictSame(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered', reason })
+  t.strictSame(await deliveryOf(alice, '@bob', 'three'), {
+    state: 'delivered',
+    reason,
+    isConfirmed: false,
+  })
   office.dropped.clear()
   await clock.pass(3 * dayMs)
   t.strictSame(await bob.texts('@alice'), ['one', 'two', 'three'])
-  t.strictSame(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered' })
+  t.strictSame(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered', isConfirmed: true })
   t.strictSame(await alice.memory.all('outbox'), [], 'nothing is watched for ever')
   await closeAll(alice, bob)
 })
@@ -63,7 +67,11 @@ t.test('repeats a lost Welcome, followed by all messages in order', async (t) =>
   await clock.pass(3 * dayMs)
   t.strictSame(await bob.texts('@alice'), ['one', 'two'])
   for (const text of ['one', 'two']) {
-    t.strictSame(await deliveryOf(alice, '@bob', text), { state: 'delivered' }, text)
+    t.strictSame(
+      await deliveryOf(alice, '@bob', text),
+      { state: 'delivered', isConfirmed: true },
+      text,
+    )
   }
   await closeAll(alice, bob)
 })
@@ -88,7 +96,7 @@ t.test(
     const [message] = await alice.messenger.history('@bob')
     await alice.messenger.retry(message?.key ?? '')
     await place.clock.pass(hourMs)
-    t.strictSame(await deliveryOf(alice, '@bob', 'one'), { state: 'delivered' })
+    t.strictSame(await deliveryOf(alice, '@bob', 'one'), { state: 'delivered', isConfirmed: true })
     await closeAll(alice, bob)
   },
 )
@@ -117,12 +125,12 @@ t.test(
     for (const days of [1, 4]) {
       await clock.pass(days * dayMs)
       t.strictSame(await bob.texts(key), [])
-      t.strictSame(await told(), { state: 'stored', reason })
+      t.strictSame(await told(), { state: 'stored', reason, isConfirmed: false })
     }
     office.silent.clear()
     await clock.pass(dayMs)
     t.strictSame(await bob.texts(key), ['To the lake?'])
-    t.strictSame(await told(), { state: 'delivered' })
+    t.strictSame(await told(), { state: 'delivered', isConfirmed: true })
     await closeAll(alice, bob, carol, dave)
   },
 )
@@ -229,8 +237,14 @@ t.test(
     await clock.pass(25 * dayMs)
     await alice.open()
     await clock.pass(dayMs)
-    t.strictSame(await deliveryOf(alice, '@bob', 'see you'), { state: 'delivered' })
-    t.strictSame(await deliveryOf(alice, group, 'bye all'), { state: 'delivered' })
+    t.strictSame(await deliveryOf(alice, '@bob', 'see you'), {
+      state: 'delivered',
+      isConfirmed: true,
+    })
+    t.strictSame(await deliveryOf(alice, group, 'bye all'), {
+      state: 'delivered',
+      isConfirmed: true,
+    })
     t.strictSame(alice.messenger.conversation(group)?.members, ['bob', 'carol'])
     t.strictSame(await bob.texts('@alice'), ['old times', 'see you'], 'once')
     t.strictSame(await carol.texts(group), ['bye all'], 'once')
@@ -252,7 +266,7 @@ t.test('a message that waited for a replaced device reaches the new one', async 
   await next.open()
   await clock.pass(2 * dayMs)
   t.strictSame(await next.texts('@alice'), ['two'])
-  t.strictSame(await deliveryOf(alice, '@bob', 'two'), { state: 'delivered' })
+  t.strictSame(await deliveryOf(alice, '@bob', 'two'), { state: 'delivered', isConfirmed: true })
   await closeAll(alice, next)
 })
 
@@ -282,7 +296,7 @@ t.test('a clock that is 60 days ahead for an hour loses no message', async (t) =
   await bob.open()
   await clock.pass(dayMs)
   t.strictSame(await bob.texts('@alice'), ['one', 'two', 'three'])
-  t.strictSame(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered' })
+  t.strictSame(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered', isConfirmed: true })
   await closeAll(alice, bob)
 })
 

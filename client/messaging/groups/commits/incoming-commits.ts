@@ -17,6 +17,7 @@ import { syncNewOwnDevices } from '../../send/own-devices.js'
 import { resendToRejoined } from '../../send/resend.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
+import { refreshReaders } from '../../sync/readers.js'
 import { endUnauthorizedRemovals, repeatAnnouncements } from '../announced-removals.js'
 import { deviceRemovalReasonOf, handleNamesWithoutDevices } from '../departures.js'
 import {
@@ -26,6 +27,7 @@ import {
   removeMlsGroupRows,
   saveMlsStateAndRow,
 } from '../group-states.js'
+import { sendTitleToNewDevices } from '../group-title.js'
 import type { Admission } from '../join-links/admissions.js'
 import { sendLinkState } from '../join-links/group-link.js'
 import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
@@ -109,11 +111,14 @@ export async function applyCommit(
   })
   sendMissedRoles(deps, transaction, after, received)
   dropObsoleteWelcomes(transaction, before.key, received.added)
+  await refreshReaders(deps, transaction, after)
   await resendToNewDevices(deps, transaction, before, after, received.added)
   await syncNewOwnDevices(deps, transaction, after.key, received.added)
   if (isAdmin(after, deps.name) && !isAdmin(before, received.committer.name)) {
     // The new devices accept these settings only from a member who may change them.
     await sendLinkState(deps, transaction, after, received.added)
+    if (!hasPermission(after, received.committer.name, 'rename'))
+      await sendTitleToNewDevices(deps, transaction, after.key, received.added)
     if (!hasPermission(after, received.committer.name, 'timer'))
       await sendLifetimeToNewDevices(deps, transaction, after.key, received.added)
   }

@@ -1,11 +1,4 @@
-/**
- * Replaces this device's leaf by an empty commit, as RFC 9750 recommends. The first update follows the Welcome, because
- * the leaf key came from a key package whose secret may still be on disk. Further updates follow within a month, if
- * another name has sent anything since the last one. A new leaf also announces the capabilities of this client.
- *
- * `../resync/missed-leaf-updates.ts` helps members who were away for longer than their mailboxes kept the commit.
- */
-import { supportsAlbumsAndSync } from '../../mls/leaf-capabilities.js'
+import { supportsStreams } from '../../mls/leaf-capabilities.js'
 import { clampDueTime, type MessengerDeps } from '../../runtime/messenger-deps.js'
 import {
   leafUpdateFirstDelayMs,
@@ -18,6 +11,7 @@ import {
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
+import { updateReaders } from '../../sync/readers.js'
 import { activeGroupOf, loadMlsState } from '../group-states.js'
 import { joinedUnreplacedGroups, queueGroupChange } from '../pending-changes.js'
 import { isUpToDate } from '../resync/absence.js'
@@ -50,13 +44,12 @@ export async function scheduleLeafUpdates(
 ): Promise<void> {
   const { clock, timings, random } = deps
   for (const group of joinedUnreplacedGroups(transaction)) {
-    if (group.leafUpdate !== undefined) continue
-    const isCurrent = supportsAlbumsAndSync(
-      await loadMlsState(deps, transaction, group.key),
-      group.ownLeaf,
-    )
-    const leafUpdate = isCurrent
-      ? nextLeafUpdate(deps)
+    // Earlier versions have stored no streams.
+    if (group.leafUpdate && transaction.find('streams', group.conversation)) continue
+    const state = await loadMlsState(deps, transaction, group.key)
+    updateReaders(deps, transaction, group, state)
+    const leafUpdate = supportsStreams(state, group.ownLeaf)
+      ? (group.leafUpdate ?? nextLeafUpdate(deps))
       : { dueAtMs: clock.nowMs() + randomBelow(timings.renewalSpreadMs, random), isReady: true }
     transaction.put('groups', { ...group, leafUpdate })
   }

@@ -38,9 +38,11 @@ import type {
   PendingCommitRow,
 } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
+import { refreshReaders } from '../../sync/readers.js'
 import { repeatAnnouncements } from '../announced-removals.js'
 import { handleNamesWithoutDevices, isOnlyUnlisted } from '../departures.js'
 import { hasKey, loadMlsState, saveMlsStateAndRow } from '../group-states.js'
+import { sendTitleToNewDevices } from '../group-title.js'
 import { announceAdmissions, fulfilledJoinRequestsOf } from '../join-links/admissions.js'
 import { sendLinkState } from '../join-links/group-link.js'
 import { hasUncommittedRemoval } from '../membership.js'
@@ -406,6 +408,8 @@ async function applyOwnCommit(
   const admissions = fulfilledJoinRequestsOf(transaction, after)
   recordMembershipChanges(deps, transaction, deps.name, before, after, explained, { admissions })
   await announceAdmissions(deps, transaction, after.key, admissions)
+  await refreshReaders(deps, transaction, after)
+  await sendTitleToNewDevices(deps, transaction, after.key, pending.added)
   await resendToNewDevices(deps, transaction, before, after, pending.added)
   await syncNewOwnDevices(deps, transaction, after.key, pending.added)
   await sendLifetimeToNewDevices(deps, transaction, after.key, pending.added)

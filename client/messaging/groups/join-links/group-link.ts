@@ -21,7 +21,11 @@ import type { Member } from '../../mls/group.js'
 import type { MessageContext } from '../../receive/message-context.js'
 import { formerLinksMax } from '../../runtime/limits.js'
 import { isFromFuture, type MessengerDeps } from '../../runtime/messenger-deps.js'
-import { encryptAndQueueContent, requireWritableGroup } from '../../send/outgoing-messages.js'
+import {
+  encryptAndQueueContent,
+  encryptAndQueueSetting,
+  requireWritableGroup,
+} from '../../send/outgoing-messages.js'
 import type {
   ConversationRow,
   JoinLinkState,
@@ -70,7 +74,7 @@ export async function changeLink(
     }
     applyLinkChange(deps, transaction, row, content)
     const names = await namesSupportingUpdates(deps, transaction, group, memberNamesOf(group))
-    await encryptAndQueueContent(deps, transaction, group, content, { names })
+    await encryptAndQueueSetting(deps, transaction, group, content, { names })
   })
 }
 

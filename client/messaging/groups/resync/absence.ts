@@ -7,6 +7,7 @@
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { absenceClockSkewMsMax, absenceRecordIntervalMs } from '../../runtime/timings.js'
+import { probeAfterAbsence } from '../../sync/gaps.js'
 import { deleteObsoleteEpochs } from '../commits/retained-epochs.js'
 import { groupsLeftSince } from '../leave-notes.js'
 import { joinedUnreplacedGroups } from '../pending-changes.js'
@@ -72,6 +73,7 @@ export async function recordMailboxRead(
     const awayMs = Math.min(msSinceLatestTime(atMs, byNodes), msSinceLatestTime(readAtOwnMs, byUs))
     if (awayMs <= deps.timings.awayMs) return
     const sinceMs = Math.min(atMs, deps.timeMs())
+    probeAfterAbsence(deps, transaction, sinceMs - awayMs)
     // A leave note that was written during the absence may be unreadable for the others.
     const groups = [
       ...joinedUnreplacedGroups(transaction),

@@ -20,6 +20,8 @@ export interface ContactRow extends Row {
   readonly devices: readonly Uint8Array[]
   /** When this device last saw the list of devices change. */
   readonly devicesSinceMs?: number
+  /** For our own name, when another of our devices last said that it is in use, by the nodes' clocks. */
+  readonly attendedAtMs?: number
   /**
    * When devices were recently removed from the registration, by device key in hex (`../groups/removed-senders.ts`).
    */

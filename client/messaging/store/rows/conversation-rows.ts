@@ -17,6 +17,8 @@ export interface ConversationRow extends Row {
   readonly kind: 'pair' | 'group'
   /** The title of a group. Empty for a direct conversation (`pair`). */
   readonly title: string
+  /** When the title was set. Absent for the first title, and for one that an earlier version has stored. */
+  readonly titleSetAtMs?: number
   /** The name that created the conversation. */
   readonly creator: string
   readonly standing: Standing

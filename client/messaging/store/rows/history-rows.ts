@@ -31,6 +31,11 @@ export interface Delivery {
   readonly state: DeliveryState
   /** An English sentence that says why the delivery failed, what it waits for, or who reported it as delivered. */
   readonly reason?: string
+  /**
+   * True if the recipient's client has sent a receipt. False if a device has fetched the message, or may have, but no receipt
+   * has come: then neither `delivered` nor `expired` is certain. Absent in all other cases.
+   */
+  readonly isConfirmed?: boolean
 }
 
 /** The upload state of our own message's file, while no node has all of it. */
@@ -53,6 +58,7 @@ export type NoteKind =
   | 'added'
   | 'removed'
   | 'left'
+  /** The text is the new title. If `names` is an empty list, the sender has only reported an existing one. */
   | 'renamed'
   | 'recreated'
   | 'messages-lost'

@@ -158,8 +158,9 @@ export class ChatListStore {
     } else if (event.kind === 'group-changed') {
       const { conversation } = event
       const known = this.byKey.value.get(conversation.key)
-      if (known === undefined) void this.refresh(conversation.key).catch(() => {})
-      else this.#updateChat(conversation.key, (chat) => ({ ...chat, conversation }))
+      if (known) this.#updateChat(conversation.key, (chat) => ({ ...chat, conversation }))
+      // The user may have read messages on another device.
+      if (known?.unread !== 0) void this.refresh(conversation.key).catch(() => {})
     } else if (event.kind === 'history-progress') {
       if (event.direction === 'in') this.#reloadAllChats()
     } else if (event.kind === 'message-removed') {

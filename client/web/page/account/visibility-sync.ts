@@ -3,11 +3,14 @@
  * can wait until the user looks at another. So a page that becomes visible asks the other devices for their copies, and
  * a page that is hidden flushes its own, because the browser may soon suspend it.
  *
- * The page asks once each time it becomes visible, however long it stays so. If it asked on a timer, copies would leave
- * soon after each envelope, which would reveal the sender to nodes, and the requests would fill the mailbox of a device
- * that is off.
+ * The other devices then send their copies without delay for a quarter of an hour, which shows nodes more about who
+ * writes to whom. So the page asks again only while the user touches it, and never on a timer.
  */
 import type { Account } from './account.js'
+
+/** The time after which the user's next input repeats the request. */
+const requestAgainMs = 5 * 60_000
+const inputEvents = ['pointerdown', 'keydown'] as const
 
 /** The part of `Account` that `syncOnVisibilityChange` uses. */
 export type VisibilitySyncAccount = Pick<Account, 'turn' | 'rookery'>
@@ -33,13 +36,20 @@ export function syncOnVisibilityChange(account: VisibilitySyncAccount): () => vo
     sync().catch(() => {})
   }
   const handleVisibilityChange = () => {
+    requestedAtMs = performance.now()
     isRequestDue = document.visibilityState === 'visible'
     trySync()
   }
+  let requestedAtMs = performance.now()
+  const handleInput = () => {
+    if (performance.now() - requestedAtMs >= requestAgainMs) handleVisibilityChange()
+  }
+  for (const type of inputEvents) document.addEventListener(type, handleInput)
   const stop = account.turn.subscribe(trySync)
   document.addEventListener('visibilitychange', handleVisibilityChange)
   return () => {
     stop()
+    for (const type of inputEvents) document.removeEventListener(type, handleInput)
     document.removeEventListener('visibilitychange', handleVisibilityChange)
   }
 }

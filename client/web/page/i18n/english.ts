@@ -291,7 +291,9 @@ export const english = {
   heldBy: (name: string) => `${name} has not accepted your message request yet`,
   heldLater: (name: string) =>
     `${name} has not accepted your message request yet. Your message will be delivered once ${name} accepts.`,
-  toldByNode: (name: string) => `Delivered, according to ${name}’s home node`,
+  fetched: 'Fetched, not confirmed yet',
+  toldByNode: (name: string) =>
+    `Fetched, according to ${name}’s home node. A receipt can take some minutes.`,
 
   request: {
     text: (name: string) => `${name} wants to message you. ${name} is not in your contacts.`,
@@ -360,6 +362,8 @@ export const english = {
     noDevice: (who: Actor) =>
       `${who ? `${who} no longer has` : 'You no longer have'} a device in this group.`,
     left: (who: Actor) => `${who ?? 'You'} left.`,
+    titleIs: (title: string, reporter: string) =>
+      `The group is called “${title}”, according to ${reporter}.`,
     renamed: (who: Actor, title: string) => `${who ?? 'You'} renamed the group to “${title}”.`,
     recreated: (who: Actor) => `${who ?? 'You'} created this chat again.`,
     deleted: (who: Actor) => `${who ?? 'You'} deleted this message.`,

@@ -282,7 +282,9 @@ export const german: Translations = {
   heldBy: (name) => `${name} hat deine Nachrichtenanfrage noch nicht angenommen`,
   heldLater: (name) =>
     `${name} hat deine Nachrichtenanfrage noch nicht angenommen. Sobald ${name} sie annimmt, wird deine Nachricht zugestellt.`,
-  toldByNode: (name) => `Zugestellt, laut dem Heimatknoten von ${name}`,
+  fetched: 'Abgeholt, noch nicht bestätigt',
+  toldByNode: (name) =>
+    `Abgeholt, laut dem Heimatknoten von ${name}. Die Bestätigung kann einige Minuten dauern.`,
 
   request: {
     text: (name) => `${name} möchte dir schreiben. ${name} ist nicht in deinen Kontakten.`,
@@ -347,6 +349,7 @@ export const german: Translations = {
       'Frühere Nachrichten sind nicht auf diesem Gerät. Um sie zu bekommen, öffne die Einstellungen auf deinem anderen Gerät und übertrage deine Chats.',
     removed: (who, whom) => `${subjectWithHaben(who)} ${whom} entfernt.`,
     left: (who) => `${subjectWithHaben(who)} die Gruppe verlassen.`,
+    titleIs: (title, reporter) => `Die Gruppe heißt „${title}“, laut ${reporter}.`,
     renamed: (who, title) => `${subjectWithHaben(who)} die Gruppe in „${title}“ umbenannt.`,
     removalEnded: (name) => `${name} wurde doch nicht entfernt.`,
     noDevice: (who) => `${subjectWithHaben(who)} kein Gerät mehr in dieser Gruppe.`,

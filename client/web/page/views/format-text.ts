@@ -45,10 +45,8 @@ export function dateTimeText(ms: number): string {
 }
 
 /** Returns the translated text of a system message (kind `note`). */
-export function systemMessageText(
-  { note, sender, names = [], text }: Message,
-  ownName: string,
-): string {
+export function systemMessageText(message: Message, ownName: string): string {
+  const { note, sender, names = [], text } = message
   const { notes } = translations.value
   const actorOf = (name: string) => (name === ownName ? undefined : name)
   const listed = (you: string) => formatListWithAnd(names.map((name) => actorOf(name) ?? you))
@@ -76,7 +74,9 @@ export function systemMessageText(
         ? notes.noDevice(actorOf(sender))
         : notes.left(actorOf(names[0] ?? sender))
     case 'renamed':
-      return notes.renamed(who, text)
+      return message.names?.length === 0
+        ? notes.titleIs(text, who ?? sender)
+        : notes.renamed(who, text)
     case 'recreated':
       return notes.recreated(who)
     case 'deleted':

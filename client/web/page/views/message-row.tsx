@@ -18,6 +18,7 @@ import { dateTimeText, formatTimeOfDay, systemMessageText } from './format-text.
 import { Icon } from './icon.js'
 import { MessageAttachment } from './message-file.js'
 import {
+  iconStateOf,
   overallDeliveryText,
   RecipientDeliveryList,
   shownTextDeliveryProgress,
@@ -93,7 +94,7 @@ export function MessageRow(props: MessageRowProps) {
   const { reactions = [] } = message
   const voters = poll === undefined ? [] : openPollVotes(poll, reactions).flat()
   const progress = shownTextDeliveryProgress(message, edit)
-  const { state } = progress
+  const state = iconStateOf(progress)
   const hasFailed = state === 'failed' || state === 'expired'
   // If the last message is withheld, the reason is shown automatically, because the sender is waiting for a reply.
   const showsDeliveries = hasFailed || isDetailed.value || (state === 'held' && isLast)

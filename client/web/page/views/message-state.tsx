@@ -43,6 +43,12 @@ export function shownTextDeliveryProgress(
   return { state: 'failed', deliveries: { [conversation]: { state: 'failed', reason } } }
 }
 
+/** Returns the state whose icon is shown. That of `delivered` needs a receipt from every recipient. */
+export function iconStateOf({ state, deliveries = {} }: DeliveryProgress): Message['state'] {
+  const lacksReceipt = Object.values(deliveries).some(({ isConfirmed }) => !isConfirmed)
+  return state === 'delivered' && lacksReceipt ? 'stored' : state
+}
+
 export function hasFailedOrExpired({ state }: DeliveryProgress): boolean {
   return state === 'failed' || state === 'expired'
 }
@@ -71,10 +77,11 @@ export function RecipientDeliveryList({
   )
 }
 
-function recipientDeliveryText(name: string, { state, reason }: Delivery): string {
+function recipientDeliveryText(name: string, { state, reason, isConfirmed }: Delivery): string {
   const { states, heldLater, toldByNode, recipientNotRegistered } = translations.value
   if (state === 'held') return heldLater(name)
-  if (reason === undefined) return states[state]
+  // The reason describes only the last envelope, and an earlier one may have arrived.
+  if (reason === undefined || (state === 'expired' && isConfirmed === false)) return states[state]
   if (state === 'delivered') return toldByNode(name)
   const coded = reasonOf(reason)
   const isUnregistered = coded?.code === 'name-not-registered' && coded.name === name
@@ -83,12 +90,13 @@ function recipientDeliveryText(name: string, { state, reason }: Delivery): strin
 }
 
 export function overallDeliveryText({ state, deliveries = {} }: DeliveryProgress): string {
-  const { states, deliveredTo, heldBy } = translations.value
+  const { states, deliveredTo, heldBy, fetched } = translations.value
   const all = Object.values(deliveries)
   const [only = ''] = Object.keys(deliveries)
-  const arrived = all.filter((delivery) => delivery.state === 'delivered').length
+  const arrived = all.filter(({ isConfirmed }) => isConfirmed).length
   if (state === undefined) return ''
   if (state === 'held' && all.length === 1) return heldBy(only)
-  if (all.length < 2 || arrived === all.length) return states[state]
-  return `${states[state]}. ${deliveredTo(arrived, all.length)}`
+  const text = state === 'delivered' && arrived < all.length ? fetched : states[state]
+  if (all.length < 2 || arrived === all.length) return text
+  return `${text}. ${deliveredTo(arrived, all.length)}`
 }

@@ -1,0 +1,107 @@
+/** The contents by which a device gets what it has missed. They must be sent only to devices with the capability 0xF534. */
+
+import { expectNormalName } from '../../../proto/names/names.js'
+import type * as wire from '../../../proto/wire.js'
+import type { NumberRange } from './content-extensions.js'
+import { expectAscendingRanges, expectStreamDevice, rangeFromWire } from './content-extensions.js'
+import type { DeletedMessage } from './own-device-content.js'
+import { malformedError } from './read-fields.js'
+
+/** The maximum number of entries in one answer, and of contents in its snapshot. */
+export const answerEntriesMax = 256
+
+/** Asks for everything that the content's `report` does not list, and for a snapshot of the settings. */
+export interface GapRequestContent {
+  readonly kind: 'gap-request'
+  /** Whether the recipient has encrypted a message with a key that was used before, as a restored device does. */
+  readonly isKeyReused: boolean
+}
+
+/** Settles one or more numbers of a stream. */
+export interface StreamEntry extends NumberRange {
+  readonly previousTag: number
+  /** The encoded content. It is absent if the numbers hold nothing for the recipient. */
+  readonly content?: Uint8Array
+  /** True if the numbers held contents that the sender no longer supplies. */
+  readonly isLost?: boolean
+  /** For the user's own message, its recipients with and without a receipt. */
+  readonly confirmedBy?: string[]
+  readonly unconfirmedBy?: string[]
+}
+
+export interface StreamPart {
+  readonly name: string
+  readonly device: Uint8Array
+  readonly entries: readonly StreamEntry[]
+  /** Whether the author has used numbers twice, so that the recipient must forget those that it has. */
+  readonly isReset: boolean
+}
+
+export interface GapAnswerContent {
+  readonly kind: 'gap-answer'
+  readonly parts: readonly StreamPart[]
+  /** Encoded contents that state the current settings. */
+  readonly snapshot: readonly Uint8Array[]
+  /** Whether another request would bring more. */
+  readonly hasMore: boolean
+}
+
+/** Asks the user's other devices which of these messages were read there. */
+export interface UnreadListContent {
+  readonly kind: 'unread-list'
+  readonly messages: readonly DeletedMessage[]
+}
+
+export type SyncContent = GapRequestContent | GapAnswerContent | UnreadListContent
+
+/** Whether an encoded content begins with the key of the field `gap_answer`. */
+export function isGapAnswer(bytes: Uint8Array): boolean {
+  return bytes[0] === 0xa2 && bytes[1] === 0x01
+}
+
+export function gapAnswerToWire({
+  parts,
+  snapshot,
+  hasMore,
+}: GapAnswerContent): wire.GapAnswer.$Properties {
+  return {
+    parts: parts.map((part) => ({
+      ...part,
+      entries: part.entries.map((entry) => ({ ...entry, range: entry })),
+    })),
+    snapshot: [...snapshot],
+    hasMore,
+  }
+}
+
+/** Reads an answer. Its inner contents are decoded later, so that an unreadable one does not hide the others. */
+export function gapAnswerFromWire(answer: wire.GapAnswer.$Properties): GapAnswerContent {
+  const parts = (answer.parts ?? []).map(({ name, device, entries, isReset }) => ({
+    name: expectNormalName(name ?? ''),
+    device: expectStreamDevice(device),
+    entries: expectAscendingRanges((entries ?? []).map(entryFromWire), answerEntriesMax),
+    isReset: !!isReset,
+  }))
+  const snapshot = answer.snapshot ?? []
+  if (
+    Math.max(parts.length, parts.flatMap(({ entries }) => entries).length, snapshot.length) >
+    answerEntriesMax
+  )
+    throw malformedError('Gap answer: too many entries.')
+  return { kind: 'gap-answer', parts, snapshot, hasMore: !!answer.hasMore }
+}
+
+function entryFromWire(entry: wire.StreamEntry.$Properties): StreamEntry {
+  const range = rangeFromWire(entry.range ?? {})
+  const content = entry.content?.length ? entry.content : undefined
+  if (content && range.first !== range.last)
+    throw malformedError('Gap answer: a content has one number.')
+  return {
+    ...range,
+    previousTag: entry.previousTag ?? 0,
+    ...(content && { content }),
+    isLost: !!entry.isLost,
+    confirmedBy: (entry.confirmedBy ?? []).map((name) => expectNormalName(name)),
+    unconfirmedBy: (entry.unconfirmedBy ?? []).map((name) => expectNormalName(name)),
+  }
+}

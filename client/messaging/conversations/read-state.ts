@@ -1,0 +1,140 @@
+/** Keeps the user's devices in agreement on which messages have been read. `read-receipts.ts` has the receipts' format. */
+
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { locallyDeletedMax } from '../content/own-device-content.js'
+import type { UnreadListContent } from '../content/sync-content.js'
+import { historyPageMax, syncedUnreadMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { messageKeyOf } from '../runtime/messenger-deps.js'
+import { nextCopyDueAtMs } from '../send/own-copies.js'
+import { otherOwnDevices } from '../send/sync-own-devices.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
+import type { HistoryRow, UnreadRow } from '../store/rows/history-rows.js'
+import type { Transaction } from '../store/transactions.js'
+import { conversationOf } from './conversation-view.js'
+import { messageFromKey } from './deleted-for-me.js'
+import { startExpiryFromReadReceipt, startExpiryTimer } from './message-expiry.js'
+import {
+  earlyReadAtMs,
+  readIdOfRow,
+  readReceiptIdOf,
+  scheduleReadReceipt,
+  storeEarlyRead,
+} from './read-receipts.js'
+
+/** Records that the user has read messages on this device: starts their timers, and tells our other devices. */
+export async function recordRead(deps: MessengerDeps, keys: readonly string[]): Promise<void> {
+  const { transactions, timeMs } = deps
+  const hasOtherDevices = otherOwnDevices(deps, transactions).length > 0
+  const mayExpire = (key: string): boolean =>
+    transactions.find('conversations', key.slice(0, key.indexOf('/')))?.nextEndMs !== undefined
+  const affected = hasOtherDevices ? keys : keys.filter(mayExpire)
+  if (affected.length === 0) return
+  await transactions.step(async (transaction) => {
+    for (const key of affected) {
+      const row = await transaction.get('history', key)
+      if (row === undefined) continue
+      const isNewlyRead =
+        startExpiryTimer(transaction, row, timeMs()) || (await transaction.get('news', key))
+      if (isNewlyRead && row.direction === 'in')
+        scheduleReadReceipt(deps, transaction, row, nextCopyDueAtMs(deps, transaction))
+    }
+  })
+}
+
+/**
+ * Marks the messages as read that a receipt from another of our devices lists.
+ * @param readAtMs When the receipt reached our mailbox, since it carries no time of its own.
+ */
+export async function handleReadReceipt(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  conversation: ConversationRow,
+  ids: readonly Uint8Array[],
+  readAtMs: number,
+): Promise<void> {
+  if (ids.length === 0) return
+  const missing = new Set(ids.map((id) => bytesToHex(id)))
+  const unread = await readUnreadRows(transaction, conversation.key)
+  const read: HistoryRow[] = []
+  for (const { key } of unread) {
+    const row =
+      missing.size > 0 &&
+      missing.delete(bytesToHex(readReceiptIdOf(key))) &&
+      (await transaction.get('history', key))
+    if (row) read.push(row)
+  }
+  // System messages have other keys on each device. They count as read if the receipt names their event or a later message.
+  const lastPlace = Math.max(0, ...read.map(({ place = 0 }) => place))
+  for (const { key } of unread.slice(0, historyPageMax)) {
+    const row = await transaction.get('history', key)
+    if (row?.kind !== 'note' || row.note === 'key-changed') continue
+    if (missing.delete(bytesToHex(readIdOfRow(row))) || (row.place ?? 0) < lastPlace) read.push(row)
+  }
+  await startExpiryFromReadReceipt(transaction, conversation, ids, readAtMs)
+  for (const row of read) {
+    transaction.remove('news', row.key)
+    startExpiryTimer(transaction, (await transaction.get('history', row.key)) ?? row, readAtMs)
+  }
+  for (const id of missing) storeEarlyRead(transaction, id, readAtMs)
+  if (read.length > 0) emitUnreadChanged(deps, transaction, conversation.key)
+}
+
+/** Marks a message that has just arrived as read, if another of our devices has read it already. */
+export async function applyEarlyRead(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): Promise<void> {
+  const readAtMs = await earlyReadAtMs(transaction, key)
+  const row = readAtMs !== undefined && (await transaction.get('history', key))
+  if (!row) return
+  startExpiryTimer(transaction, row, readAtMs)
+  transaction.remove('news', key)
+  emitUnreadChanged(deps, transaction, row.conversation)
+}
+
+function emitUnreadChanged({ name }: MessengerDeps, transaction: Transaction, key: string): void {
+  const row = transaction.find('conversations', key)
+  if (row && !row.isDeleted)
+    transaction.emitAfterCommit({
+      kind: 'group-changed',
+      conversation: conversationOf(transaction, row, name),
+    })
+}
+
+/** Returns the unread messages of a conversation, oldest first. */
+function readUnreadRows(
+  transaction: Transaction,
+  conversation: string,
+): Promise<readonly UnreadRow[]> {
+  return transaction.readPage('news', conversation, Number.MAX_SAFE_INTEGER, syncedUnreadMax)
+}
+
+/** Returns the contents that ask our other devices about our unread messages, whose read receipts may have expired. */
+export async function unreadListsOf(
+  transaction: Transaction,
+  conversation: string,
+): Promise<UnreadListContent[]> {
+  const all = (await readUnreadRows(transaction, conversation)).map(({ key }) =>
+    messageFromKey(key),
+  )
+  const lists: UnreadListContent[] = []
+  for (let from = 0; from < all.length; from += locallyDeletedMax)
+    lists.push({ kind: 'unread-list', messages: all.slice(from, from + locallyDeletedMax) })
+  return lists
+}
+
+/** Repeats the read receipts for those of another device's unread messages that were read here. */
+export async function handleUnreadList(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  conversation: string,
+  { messages }: UnreadListContent,
+): Promise<void> {
+  for (const { writer, id } of messages) {
+    const row = await transaction.get('history', messageKeyOf(conversation, writer, id))
+    if (row?.direction === 'in' && !(await transaction.get('news', row.key)))
+      scheduleReadReceipt(deps, transaction, row, deps.clock.nowMs())
+  }
+}

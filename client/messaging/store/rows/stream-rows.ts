@@ -1,0 +1,90 @@
+/** The rows by which devices notice and fill the gaps in a conversation (`../../sync/README.md`). */
+
+import type { StreamProgress } from '../../content/content-extensions.js'
+import type { Row } from './row.js'
+
+/** The numbered contents of one device in one conversation, as far as this device has them. */
+export interface Stream extends StreamProgress {
+  readonly name: string
+  /** The highest number that is known to exist. */
+  readonly highest: number
+  /** The first number that was certainly meant for this device. Lower ones are requested, but get no note. */
+  readonly expectedFrom?: number | undefined
+  /** For a stream of our name, the number up to which each device (hex) has acknowledged it. */
+  readonly acknowledged?: Readonly<Record<string, number>>
+}
+
+/** Another device in the conversation, and the contents that it may request. */
+export interface Reader {
+  readonly name: string
+  readonly device: Uint8Array
+  /** False while the device runs a client that does not know streams. */
+  readonly isSupported: boolean
+  /** The `index` of the first journal row that was written while the device was in the conversation. */
+  readonly fromIndex: number
+  /** When a member's name listed this further device. It may request the contents since then too. */
+  readonly listedAtMs?: number
+  /** The time at which the device has paid for our answers, at the allowed rate. It gets no answer before then. */
+  readonly paidAtMs?: number
+}
+
+/** A gap request that is scheduled, or that waits for its answer. */
+export interface PendingRequest {
+  readonly name: string
+  readonly dueAtMs: number
+  readonly attempts: number
+  /** True if the request is sent even if no gap is known. */
+  readonly isProbe?: boolean
+  readonly isKeyReused?: boolean
+}
+
+export interface PendingAnswer {
+  readonly device: Uint8Array
+  readonly dueAtMs: number
+  /** The streams as the device has reported them. It is absent for a new device, which has not asked. */
+  readonly streams?: readonly StreamProgress[]
+}
+
+/** The streams of a conversation, including that of this device. The key is the conversation. */
+export interface StreamsRow extends Row {
+  readonly streams: readonly Stream[]
+  readonly readers: readonly Reader[]
+  readonly requests: readonly PendingRequest[]
+  readonly answers: readonly PendingAnswer[]
+  /** The `index` of the next journal row. */
+  readonly nextIndex: number
+  /** The first number of our stream that was sent to all current readers. */
+  readonly first: number
+  /** When the note about the current gap is due, and the key of its history row once it is shown. */
+  readonly noteDueAtMs?: number | undefined
+  readonly note?: string | undefined
+  /** The notes for unreadable messages, and the devices that may have written those and have not answered our request. */
+  readonly unreadable?:
+    | { readonly notes: readonly string[]; readonly devices: readonly Uint8Array[] }
+    | undefined
+  /** When an unreadable message last made this device ask all members. */
+  readonly probedAtMs?: number
+  /** The last time during which envelopes for this device may have expired, by the nodes' clocks. */
+  readonly absence?: { readonly sinceMs: number; readonly untilMs: number }
+}
+
+/**
+ * Maps a number of a stream to its message. The partition is the stream, and the position is the number. The row holds no
+ * text, so a message that is deleted from the history cannot be supplied again.
+ */
+export interface JournalRow extends Row {
+  readonly tag: number
+  readonly previousTag: number
+  /** The order in which this device has recorded the contents of the conversation. */
+  readonly index: number
+  /** When the content was sent or arrived, by the nodes' clocks. */
+  readonly atMs: number
+  /** The id of the content, if it has one. */
+  readonly id?: Uint8Array
+  /** The message that the content is or changes. It is absent for a setting, which a snapshot replaces. */
+  readonly target?: {
+    readonly what: 'version' | 'reaction' | 'deletion'
+    readonly writer: string
+    readonly id: Uint8Array
+  }
+}

@@ -1,0 +1,161 @@
+/** Records the numbers that arrive, notices gaps, and schedules the requests for them. */
+
+import type { Content } from '../content/content.js'
+import type { NumberRange, StreamPosition } from '../content/content-extensions.js'
+import { reportedRangesMax } from '../content/content-extensions.js'
+import type { Member } from '../mls/group.js'
+import { storedRangesMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { longestDelayMs, probeIntervalMs, randomDelayMs, reorderingMs } from '../runtime/timings.js'
+import type { PendingRequest, Stream } from '../store/rows/stream-rows.js'
+import type { Transaction } from '../store/transactions.js'
+import { putJournalRow } from './journal.js'
+import {
+  containsRange,
+  missingRanges,
+  overstated,
+  understated,
+  withRange,
+} from './number-ranges.js'
+import {
+  putStream,
+  streamOf,
+  streamsRowOf,
+  supportingDevicesOf,
+  updateStreamsRow,
+} from './streams.js'
+
+type Author = Pick<Member, 'name' | 'deviceKey'>
+
+export interface Arrival {
+  readonly range: NumberRange
+  readonly previousTag: number
+  /** The content, if this device has accepted it. */
+  readonly content: Content | undefined
+  readonly atMs: number
+}
+
+/** Records numbers of another device's stream. The caller then calls `reviewGaps`. */
+export function recordArrival(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  author: Author,
+  { range, previousTag, content, atMs }: Arrival,
+): void {
+  const stream = streamOf(streamsRowOf(transaction, key), author)
+  if (containsRange(stream.received, range)) return
+  const unshown = content ? stream.unshown : withRange(stream.unshown, { ...range, tag: 0 })
+  putStream(deps, transaction, key, {
+    ...stream,
+    highest: Math.max(stream.highest, range.last),
+    received: understated(withRange(stream.received, range, previousTag), storedRangesMax),
+    unshown: overstated(unshown, reportedRangesMax),
+  })
+  if (content)
+    putJournalRow(transaction, key, stream, {
+      number: range.last,
+      tag: range.tag,
+      previousTag,
+      content,
+      atMs,
+    })
+}
+
+/**
+ * Records that a device has reached a position, and schedules requests if that opens a gap.
+ * @param isArriving Whether the content of this position is the one that is being handled.
+ */
+export function recordHead(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  author: Author,
+  { number, first }: StreamPosition,
+  isArriving: boolean,
+): void {
+  const stream = streamOf(streamsRowOf(transaction, key), author)
+  if (number <= stream.highest && stream.expectedFrom !== undefined) return
+  const highest = Math.max(stream.highest, number)
+  putStream(deps, transaction, key, {
+    ...stream,
+    highest,
+    expectedFrom: stream.expectedFrom ?? first,
+  })
+  if (number <= stream.highest + (isArriving ? 1 : 0)) return
+  for (const name of new Set([deps.name, author.name]))
+    scheduleRequest(deps, transaction, key, name)
+}
+
+export function hasGap({ received, highest }: Stream, from = 1): boolean {
+  return missingRanges(received, from, highest).length > 0
+}
+
+/** Returns the delay of a request or an answer. One to another name waits like a receipt, and for the same reason. */
+export function syncDelayMs({ name: own, timings, random }: MessengerDeps, name: string): number {
+  return name === own ? 0 : randomDelayMs(timings.receiptDelayMs, random)
+}
+
+/** Schedules a request to the devices of a name. It first waits for envelopes that others have overtaken. */
+export function scheduleRequest(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  name: string,
+  flags: Pick<PendingRequest, 'isProbe' | 'isKeyReused'> = {},
+  notBeforeMs = 0,
+): void {
+  const row = streamsRowOf(transaction, key)
+  if (supportingDevicesOf(row, name).length === 0) return
+  const before = row.requests.find((request) => request.name === name)
+  const earliestMs = Math.max(notBeforeMs, deps.clock.nowMs() + reorderingMs)
+  const isSoon =
+    before?.attempts === 0 &&
+    before.dueAtMs <= earliestMs + longestDelayMs(deps.timings.receiptDelayMs)
+  const dueAtMs = isSoon ? before.dueAtMs : earliestMs + syncDelayMs(deps, name)
+  const others = row.requests.filter((request) => request !== before)
+  updateStreamsRow(transaction, key, {
+    requests: [...others, { ...before, ...flags, name, dueAtMs, attempts: 0 }],
+  })
+}
+
+/** Asks all members, because this device may have missed the last contents of any stream, which no number reveals. */
+export function probeAllMembers(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  notBeforeMs = 0,
+): void {
+  for (const name of new Set(streamsRowOf(transaction, key).readers.map((reader) => reader.name)))
+    scheduleRequest(deps, transaction, key, name, { isProbe: true }, notBeforeMs)
+}
+
+/** Asks all members after a sign of loss that another member can forge. So the rate of such requests is limited. */
+export function probeAfterSignOfLoss(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): void {
+  const nowMs = deps.clock.nowMs()
+  const { probedAtMs: lastMs = 0 } = streamsRowOf(transaction, key)
+  const isScheduled = lastMs + reorderingMs > nowMs && lastMs <= nowMs + probeIntervalMs
+  if (isScheduled) return
+  const probedAtMs = Math.max(nowMs, Math.min(lastMs, nowMs) + probeIntervalMs)
+  updateStreamsRow(transaction, key, { probedAtMs })
+  probeAllMembers(deps, transaction, key, probedAtMs)
+}
+
+/** Asks in every conversation for the contents whose envelopes have expired since `sinceMs`. */
+export function probeAfterAbsence(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  sinceMs: number,
+): void {
+  for (const { key, requests, absence } of transaction.list('streams')) {
+    const earlierMs = requests.length > 0 && absence ? absence.sinceMs : sinceMs
+    updateStreamsRow(transaction, key, {
+      absence: { sinceMs: Math.min(sinceMs, earlierMs), untilMs: deps.timeMs() },
+    })
+    probeAllMembers(deps, transaction, key)
+  }
+}

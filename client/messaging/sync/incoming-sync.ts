@@ -1,0 +1,227 @@
+/** Handles gap requests and their answers, after their sender's authority has been checked. */
+
+import { equalBytes } from '../../../proto/basics/bytes.js'
+import { isSenderSuspended } from '../contacts/suspended-names.js'
+import type { Content } from '../content/content.js'
+import { encodeContent, tryDecodeContent } from '../content/content.js'
+import type { ContentExtensions } from '../content/content-extensions.js'
+import type {
+  GapAnswerContent,
+  GapRequestContent,
+  StreamEntry,
+  StreamPart,
+} from '../content/sync-content.js'
+import { recordCompleteAnswer } from '../conversations/gap-notes.js'
+import { queueGroupChange } from '../groups/pending-changes.js'
+import type { Member } from '../mls/group.js'
+import { handleDeletion, handleReaction } from '../receive/incoming-message-updates.js'
+import { handleText } from '../receive/incoming-texts.js'
+import type { MessageContext } from '../receive/message-context.js'
+import { isReceiptPending } from '../receive/receipts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { messageKeyOf } from '../runtime/messenger-deps.js'
+import { confirmDelivery } from '../send/confirm-delivery.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { hasGap, recordArrival, scheduleRequest } from './gaps.js'
+import { targetOf } from './journal.js'
+import { containsRange } from './number-ranges.js'
+import { scheduleAnswer } from './reports.js'
+import { isSetting } from './snapshot.js'
+import { findByDevice, putStream, streamOf, streamsRowOf, updateStreamsRow } from './streams.js'
+
+/**
+ * Checks and applies a content as if the answer's sender had sent it alone, and returns whether it was accepted.
+ * @throws LookupNeeded
+ */
+export type ApplyContent = (
+  bytes: Uint8Array,
+  overrides: Partial<MessageContext>,
+) => Promise<boolean>
+
+export function handleGapRequest(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { group, sender }: Omit<MessageContext, 'conversation'>,
+  { isKeyReused, report }: GapRequestContent & ContentExtensions,
+): void {
+  const isRepeat = findByDevice(
+    streamsRowOf(transaction, group.conversation).answers,
+    sender.deviceKey,
+  )
+  scheduleAnswer(deps, transaction, group.conversation, sender, report?.streams ?? [])
+  const isOpen = transaction.find('conversations', group.conversation)?.standing === 'open'
+  // Our next keys of this epoch may be used up as well.
+  if (isKeyReused && isOpen && !isRepeat)
+    queueGroupChange(deps, transaction, group.key, { want: 'refresh', name: deps.name })
+}
+
+/** @throws LookupNeeded */
+export async function handleGapAnswer(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  context: Omit<MessageContext, 'conversation'>,
+  { parts, snapshot, hasMore, report }: GapAnswerContent & ContentExtensions,
+  apply: ApplyContent,
+): Promise<void> {
+  const {
+    sender,
+    group: { conversation: key },
+  } = context
+  const isOwn = sender.name === deps.name
+  for (const bytes of snapshot) {
+    const content = tryDecodeContent(bytes)
+    if (typeof content !== 'string' && isSetting(content)) await apply(bytes, {})
+  }
+  const { nextIndex } = streamsRowOf(transaction, key)
+  for (const part of parts) {
+    const isByAuthor = part.name === sender.name && equalBytes(part.device, sender.deviceKey)
+    if (isByAuthor) await applyPart(deps, transaction, context, part, apply)
+    else if (isOwn && !equalBytes(part.device, deps.engine.deviceKey))
+      await applyForwardedPart(deps, transaction, context, part)
+  }
+  const row = streamsRowOf(transaction, key)
+  const isComplete =
+    report && !row.streams.some((stream) => stream.name === sender.name && hasGap(stream))
+  if (report && !hasMore) recordCompleteAnswer(transaction, key, sender.deviceKey)
+  if (hasMore) scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
+  else if (isComplete) {
+    const requests = row.requests.filter(
+      ({ name, attempts }) => name !== sender.name || attempts === 0,
+    )
+    updateStreamsRow(transaction, key, { requests })
+  }
+  // The user may have read or deleted these messages on another device.
+  if (row.nextIndex > nextIndex)
+    scheduleRequest(deps, transaction, key, deps.name, { isProbe: true })
+}
+
+async function applyPart(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  context: Omit<MessageContext, 'conversation'>,
+  { entries, isReset }: StreamPart,
+  apply: ApplyContent,
+): Promise<void> {
+  const {
+    sender,
+    group: { conversation: key },
+  } = context
+  const before = streamOf(streamsRowOf(transaction, key), sender)
+  if (isReset)
+    putStream(deps, transaction, key, {
+      ...before,
+      received: [],
+      unshown: [],
+      highest: 0,
+      acknowledged: {},
+    })
+  for (const entry of entries) await applyEntry(deps, transaction, context, entry, apply)
+  const isLost = entries.some((entry) => entry.isLost && !containsRange(before.received, entry))
+  if (isLost)
+    await apply(encodeContent({ kind: 'history-note', note: 'messages-lost', text: '' }), {})
+}
+
+/** Applies contents that another of our devices has accepted. Only that device vouches for their author. */
+async function applyForwardedPart(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  own: Omit<MessageContext, 'conversation'>,
+  { name, device, entries }: StreamPart,
+): Promise<void> {
+  const key = own.group.conversation
+  if (
+    isSenderSuspended(deps, name) ||
+    (key.startsWith('@') && name !== deps.name && name !== key.slice(1))
+  )
+    return
+  const context = { ...own, sender: { name, deviceKey: device, leafIndex: -1 }, isBrought: true }
+  const apply: ApplyContent = async (bytes, overrides) => {
+    const conversation = transaction.find('conversations', key)
+    const content = tryDecodeContent(bytes)
+    if (conversation === undefined || typeof content === 'string') return false
+    const scene = {
+      ...context,
+      ...overrides,
+      conversation,
+      arrivedAtMs: overrides.datedAtMs ?? own.arrivedAtMs,
+    }
+    if (content.kind === 'reaction') await handleReaction(deps, transaction, scene, content)
+    else if (content.kind === 'deletion') await handleDeletion(deps, transaction, scene, content)
+    else if (content.kind === 'text' || content.kind === 'edit')
+      await handleText(deps, transaction, scene, content)
+    return true
+  }
+  for (const entry of entries) await applyEntry(deps, transaction, context, entry, apply)
+}
+
+async function applyEntry(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  context: Omit<MessageContext, 'conversation'>,
+  {
+    first,
+    last,
+    tag,
+    previousTag,
+    content: bytes,
+    confirmedBy = [],
+    unconfirmedBy = [],
+  }: StreamEntry,
+  apply: ApplyContent,
+): Promise<void> {
+  const {
+    sender,
+    arrivedAtMs,
+    group: { conversation: key },
+  } = context
+  const record = (content: Content | undefined, atMs = arrivedAtMs): void =>
+    recordArrival(deps, transaction, key, sender, {
+      range: { first, last, tag },
+      previousTag,
+      content,
+      atMs,
+    })
+  if (bytes === undefined) return record(undefined)
+  const content = tryDecodeContent(bytes)
+  if (typeof content === 'string') {
+    // The user is warned, and the author is told.
+    await apply(bytes, {})
+    return record(undefined)
+  }
+  const target = targetOf(sender.name, content)
+  const sentAtMs = Math.min('sentAtMs' in content ? content.sentAtMs : arrivedAtMs, arrivedAtMs)
+  const { deletedUntilMs = -1 } = transaction.find('conversations', key) ?? {}
+  if (target === undefined || sentAtMs <= deletedUntilMs) return record(undefined)
+  const isOwn = sender.name === deps.name
+  // Another name's date is believed only within our absence. Otherwise it could put a message anywhere in the past.
+  const { absence } = streamsRowOf(transaction, key)
+  const isDated =
+    isOwn ||
+    context.isBrought ||
+    (absence && sentAtMs >= absence.sinceMs && sentAtMs <= absence.untilMs)
+  const isAccepted = await apply(bytes, {
+    ...(isDated && { datedAtMs: sentAtMs }),
+    ...(isOwn && { audience: [...confirmedBy, ...unconfirmedBy].sort() }),
+  })
+  for (const name of isOwn && target.what === 'version' ? confirmedBy : [])
+    await confirmDelivery(deps, transaction, messageKeyOf(key, deps.name, target.id), name)
+  record(
+    isAccepted && wasShown(deps, transaction, key, sender, content) ? content : undefined,
+    sentAtMs,
+  )
+}
+
+/** Whether a content that has just been handled took effect. Its handler has then scheduled the receipt for it. */
+export function wasShown(
+  deps: MessengerDeps,
+  reading: RowReader,
+  conversation: string,
+  sender: Member,
+  content: Content,
+): boolean {
+  if (!('id' in content) || content.kind === 'group-link') return false
+  return (
+    sender.name === deps.name ||
+    isReceiptPending(reading, { conversation, sender: sender.name, id: content.id })
+  )
+}

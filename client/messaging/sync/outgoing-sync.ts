@@ -1,0 +1,220 @@
+/** The background work that sends gap requests and their answers. Each conversation has one queue. */
+
+import { hasKeyChanged } from '../contacts/contacts.js'
+import { suspensionOf } from '../contacts/suspended-names.js'
+import type { Content } from '../content/content.js'
+import { encodeContent } from '../content/content.js'
+import { showGapNote } from '../conversations/gap-notes.js'
+import { unreadListsOf } from '../conversations/read-state.js'
+import { activeGroupOf, hasKey } from '../groups/group-states.js'
+import { readerNamesOf } from '../groups/removed-senders.js'
+import {
+  answerBytesMax,
+  answerBytesPerDayMax,
+  answerCostMin,
+  resendRequestsMax,
+} from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { clampDueTime } from '../runtime/messenger-deps.js'
+import { gapNoteDelayMs, gapRequestAgainMs, jitteredBackoffMs } from '../runtime/timings.js'
+import type { WorkQueue } from '../runtime/work-queues.js'
+import { earliestPerQueue } from '../runtime/work-queues.js'
+import { encryptAndQueueContent } from '../send/outgoing-messages.js'
+import { makeOwnCopiesDueWithin } from '../send/own-copies.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
+import type { PendingAnswer, PendingRequest, StreamsRow } from '../store/rows/stream-rows.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { hasGap } from './gaps.js'
+import { refreshReaders } from './readers.js'
+import { privateSettingsOf, sharedSettingsOf } from './snapshot.js'
+import { selectStreamParts } from './stream-parts.js'
+import {
+  findByDevice,
+  reportFor,
+  streamsRowOf,
+  supportingDevicesOf,
+  updateStreamsRow,
+  withoutDevice,
+} from './streams.js'
+
+const dayMs = 86_400_000
+
+interface Task {
+  readonly dueAtMs: number
+  readonly run: (transaction: Transaction) => Promise<void>
+}
+
+export function syncDueTimes(deps: MessengerDeps): WorkQueue[] {
+  const { transactions } = deps
+  return earliestPerQueue(
+    transactions
+      .list('streams')
+      .flatMap((row) =>
+        tasksOf(deps, transactions, row).map(({ dueAtMs }) => ({ queue: row.key, dueAtMs })),
+      ),
+  )
+}
+
+export function runSync(deps: MessengerDeps, key: string): Promise<void> {
+  return deps.transactions.step(async (transaction) => {
+    const tasks = tasksOf(deps, transaction, streamsRowOf(transaction, key))
+    await tasks.find(({ dueAtMs }) => dueAtMs <= deps.clock.nowMs())?.run(transaction)
+  })
+}
+
+/** Returns the scheduled work that is possible now. The rest stays scheduled, for example until a name is unblocked. */
+function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task[] {
+  const { key, requests, answers, noteDueAtMs } = row
+  if (requests.length + answers.length === 0 && noteDueAtMs === undefined) return []
+  const conversation = reading.find('conversations', key)
+  const isOpen =
+    conversation?.standing === 'open' &&
+    !(conversation.kind === 'pair' && reading.find('contacts', key.slice(1))?.isBlocked)
+  const tasks: Task[] = []
+  if (isOpen && noteDueAtMs !== undefined) {
+    const dueAtMs = clampDueTime(deps, noteDueAtMs, gapNoteDelayMs)
+    tasks.push({ dueAtMs, run: (transaction) => showGapNote(deps, transaction, key) })
+  }
+  const group = activeGroupOf(reading, conversation)
+  // The members could not read what we encrypt for an outdated epoch.
+  if (group === undefined || conversation?.standing === 'left' || reading.find('doubts', group.key))
+    return tasks
+  const add = (name: string, atMs: number, run: Task['run']): void => {
+    const isOwn = name === deps.name
+    const contact = reading.find('contacts', name)
+    if (!isOwn && (!isOpen || (contact && hasKeyChanged(contact)) || suspensionOf(deps, name)))
+      return
+    const dueAtMs = clampDueTime(deps, atMs, deps.timings.wantedMaxMs + dayMs)
+    tasks.push({ dueAtMs, run })
+  }
+  // Like a receipt, a request waits for a run that does not log in. The requester has waited then, so an answer does not.
+  for (const request of requests) {
+    const patienceMs = request.name === deps.name ? 0 : deps.timings.loginPatienceMs
+    add(request.name, request.dueAtMs + patienceMs, (transaction) =>
+      sendRequest(deps, transaction, group, request),
+    )
+  }
+  for (const answer of answers) {
+    const name = findByDevice(row.readers, answer.device)?.name ?? deps.name
+    add(name, answer.dueAtMs, (transaction) => sendAnswer(deps, transaction, group, answer))
+  }
+  return tasks
+}
+
+/** Sends a request. While a gap remains, it is repeated often enough that one is always in the author's mailbox. */
+async function sendRequest(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  request: PendingRequest,
+): Promise<void> {
+  const { name, attempts, isProbe, isKeyReused = false } = request
+  const { clock, timings, random } = deps
+  await refreshReaders(deps, transaction, group)
+  const row = streamsRowOf(transaction, group.conversation)
+  const isOwn = name === deps.name
+  const devices = readerNamesOf(transaction, group).includes(name)
+    ? supportingDevicesOf(row, name)
+    : []
+  const isMissing =
+    devices.length > 0 &&
+    row.streams.some((stream) => (isOwn || hasKey(devices, stream.device)) && hasGap(stream))
+  const requests = row.requests.filter((other) => other.name !== name)
+  if (isMissing && attempts < resendRequestsMax) {
+    const delayMs = jitteredBackoffMs(attempts, gapRequestAgainMs, timings.wantedMaxMs, random)
+    requests.push({ name, attempts: attempts + 1, dueAtMs: clock.nowMs() + delayMs })
+  }
+  updateStreamsRow(transaction, row.key, { requests })
+  if (devices.length === 0 || !(isMissing || isProbe)) return
+  const report = reportFor(deps, row, name, { hasAllStreams: isOwn })
+  const unread = isOwn ? await unreadListsOf(transaction, row.key) : []
+  await queueContents(deps, transaction, group, name, devices, [
+    { kind: 'gap-request', isKeyReused, report },
+    ...unread,
+  ])
+}
+
+async function sendAnswer(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  { device, streams }: PendingAnswer,
+): Promise<void> {
+  await refreshReaders(deps, transaction, group)
+  const row = streamsRowOf(transaction, group.conversation)
+  updateStreamsRow(transaction, row.key, { answers: withoutDevice(row.answers, device) })
+  const reader = findByDevice(row.readers, device)
+  if (!reader?.isSupported || !readerNamesOf(transaction, group).includes(reader.name)) return
+  if (!hasKey(transaction.find('contacts', reader.name)?.devices ?? [], device)) return
+  const isOwn = reader.name === deps.name
+  const { parts, bytes, hasMore } = await selectStreamParts(
+    deps,
+    transaction,
+    row.key,
+    reader,
+    streams,
+  )
+  if (!streams && !isOwn && parts.length === 0) return
+  const settings = [
+    ...(isOwn ? await privateSettingsOf(deps, transaction, row.key) : []),
+    ...(streams ? await sharedSettingsOf(deps, transaction, group) : []),
+  ].map(encodeContent)
+  const [snapshot = [], ...earlier] = batchesOf(settings, bytes)
+  await queueContents(
+    deps,
+    transaction,
+    group,
+    reader.name,
+    [device],
+    [
+      ...earlier.map(
+        (batch): Content => ({ kind: 'gap-answer', parts: [], snapshot: batch, hasMore: false }),
+      ),
+      { kind: 'gap-answer', parts, snapshot, hasMore, report: reportFor(deps, row, reader.name) },
+    ],
+  )
+  if (isOwn) return
+  const cost = settings.reduce((sum, { length }) => sum + length, Math.max(bytes, answerCostMin))
+  const nowMs = deps.clock.nowMs()
+  const fromMs = Math.min(nowMs, Math.max(reader.paidAtMs ?? 0, nowMs - dayMs))
+  const paidAtMs = fromMs + Math.ceil((dayMs * cost) / answerBytesPerDayMax)
+  updateStreamsRow(transaction, row.key, {
+    readers: [...withoutDevice(row.readers, device), { ...reader, paidAtMs }],
+  })
+}
+
+/** Splits encoded settings into batches that each fit an answer. The first shares its answer with `usedBytes` of entries. */
+function batchesOf(settings: readonly Uint8Array[], usedBytes: number): Uint8Array[][] {
+  const batches: Uint8Array[][] = [[]]
+  let bytes = usedBytes
+  for (const setting of settings) {
+    if (bytes + setting.length > answerBytesMax) {
+      batches.push([])
+      bytes = 0
+    }
+    batches.at(-1)?.push(setting)
+    bytes += setting.length
+  }
+  return batches
+}
+
+async function queueContents(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  name: string,
+  devices: readonly Uint8Array[],
+  contents: readonly Content[],
+): Promise<void> {
+  // Our report would otherwise announce numbers whose copies still wait here.
+  if (name === deps.name) await makeOwnCopiesDueWithin(deps, transaction, 0)
+  for (const content of contents) {
+    const current = transaction.find('groups', group.key) ?? group
+    await encryptAndQueueContent(deps, transaction, current, content, {
+      names: [name],
+      devices,
+      isExpendable: true,
+      isAside: true,
+    })
+  }
+}

@@ -1,0 +1,65 @@
+/** Tracks since when each device of a conversation reads it. That limits what the device can request. */
+
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { groupForSendingReceipts, hasKey, peekMlsState } from '../groups/group-states.js'
+import type { MlsGroupHandle } from '../mls/group.js'
+import { supportsStreams } from '../mls/leaf-capabilities.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
+import type { Reader } from '../store/rows/stream-rows.js'
+import type { Transaction } from '../store/transactions.js'
+import { findByDevice, ownStreamOf, streamsRowOf, updateStreamsRow } from './streams.js'
+
+/**
+ * Makes the readers match the devices of the group in which the conversation is written. A further device of a member gets
+ * an answer without asking, because members learn of it late, and have not encrypted their latest messages for it.
+ */
+export function updateReaders(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  state: MlsGroupHandle,
+): void {
+  if (groupForSendingReceipts(transaction, group.conversation)?.key !== group.key) return
+  const row = streamsRowOf(transaction, group.conversation)
+  const leaves = group.members.filter(({ leafIndex }) => leafIndex !== group.ownLeaf)
+  const readers = leaves.map(({ name, deviceKey: device, leafIndex }): Reader => {
+    const isSupported = supportsStreams(state, leafIndex)
+    const known = findByDevice(row.readers, device)
+    if (known?.name === name && known.isSupported === isSupported) return known
+    const contact = transaction.find('contacts', name)
+    const wasMember = name === deps.name || row.readers.some((reader) => reader.name === name)
+    const isFurther =
+      !known && isSupported && wasMember && contact && hasKey(contact.devices, device)
+    const listed = isFurther && { listedAtMs: contact.devicesSinceMs ?? 0 }
+    return { name, device, isSupported, fromIndex: row.nextIndex, ...listed }
+  })
+  const added = readers.filter((reader) => !row.readers.includes(reader))
+  if (added.length === 0 && readers.length === row.readers.length) return
+  const dueAtMs = deps.clock.nowMs()
+  const further = added.filter(
+    ({ listedAtMs }) => listedAtMs !== undefined && row.readers.length > 0,
+  )
+  const staying = new Set(readers.map(({ device }) => bytesToHex(device)))
+  const streams = row.streams.map(({ acknowledged = {}, ...stream }) => ({
+    ...stream,
+    acknowledged: Object.fromEntries(
+      Object.entries(acknowledged).filter(([device]) => staying.has(device)),
+    ),
+  }))
+  updateStreamsRow(transaction, row.key, {
+    streams,
+    readers,
+    answers: [...row.answers, ...further.map(({ device }) => ({ device, dueAtMs }))],
+    ...(added.length > 0 && { first: ownStreamOf(deps, row).highest + 1 }),
+  })
+}
+
+/** Updates the readers from the stored state of a group. */
+export async function refreshReaders(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+): Promise<void> {
+  updateReaders(deps, transaction, group, await peekMlsState(deps, transaction, group.key))
+}

@@ -1,0 +1,83 @@
+/**
+ * States the current settings of a conversation as ordinary contents. The recipient checks each against the table of who may
+ * send what, and the later of two settings wins, so a snapshot can do nothing that its sender could not do anyway.
+ */
+
+import { messageIdBytes } from '../../../proto/limits.js'
+import type { Content, DecisionContent } from '../content/content.js'
+import { locallyDeletedMax } from '../content/own-device-content.js'
+import { recentlyDeletedForMe } from '../conversations/deleted-for-me.js'
+import { marksContentOf } from '../conversations/marks.js'
+import { reportedTitleOf } from '../groups/group-title.js'
+import { hasPermission } from '../groups/roles/permissions.js'
+import { snapshotBlocksMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+
+/** Whether a snapshot may contain this content. */
+export function isSetting(content: Content): boolean {
+  if (content.kind === 'group-note') return content.note === 'renamed'
+  return ['lifetime', 'group-link', 'marks', 'decision', 'local-deletion'].includes(content.kind)
+}
+
+/** Returns the settings that all members share, as far as our name may change them. */
+export async function sharedSettingsOf(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+): Promise<Content[]> {
+  const {
+    lifetime,
+    door,
+    formerMembers: former = [],
+  } = transaction.find('conversations', group.conversation) ?? {}
+  const title = await reportedTitleOf(deps, transaction, group)
+  const contents: Content[] = title ? [title] : []
+  if (lifetime && hasPermission(group, deps.name, 'timer'))
+    contents.push({ kind: 'lifetime', id: deps.random(messageIdBytes), lifetime, isKnown: true })
+  if (door && hasPermission(group, deps.name, 'manage'))
+    contents.push({
+      kind: 'group-link',
+      id: door.id,
+      link: door.link,
+      setAtMs: door.setAtMs,
+      former,
+    })
+  return contents
+}
+
+/** Returns the settings that only the user's own devices may see. */
+export async function privateSettingsOf(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): Promise<Content[]> {
+  const row = transaction.find('conversations', key)
+  if (row === undefined) return []
+  const contents: Content[] = []
+  const name = row.kind === 'pair' ? key.slice(1) : ''
+  if (row.standing === 'open' && !row.isAssumed)
+    contents.push({ kind: 'decision', decision: 'accepted', name, atMs: deps.timeMs() })
+  if (row.kind === 'pair' && row.deletedUntilMs)
+    contents.push({ kind: 'decision', decision: 'cleared', name, atMs: row.deletedUntilMs })
+  if (row.markedAtMs) contents.push(await marksContentOf(deps, transaction, row))
+  const deleted = await recentlyDeletedForMe(transaction, key)
+  for (let from = 0; from < deleted.length; from += locallyDeletedMax)
+    contents.push({
+      kind: 'local-deletion',
+      conversation: key,
+      messages: deleted.slice(from, from + locallyDeletedMax),
+    })
+  return [...contents, ...blockDecisionsOf(transaction)]
+}
+
+/** Returns the latest blocks and unblocks. Every snapshot has them, because a blocked stranger has no conversation. */
+function blockDecisionsOf(reading: RowReader): DecisionContent[] {
+  const decisions = reading
+    .list('contacts')
+    .flatMap(({ key: name, isBlocked, blockedAtMs: atMs }): DecisionContent[] =>
+      atMs ? [{ kind: 'decision', decision: isBlocked ? 'blocked' : 'unblocked', name, atMs }] : [],
+    )
+  return decisions.sort((a, b) => b.atMs - a.atMs).slice(0, snapshotBlocksMax)
+}

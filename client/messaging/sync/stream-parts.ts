@@ -1,0 +1,190 @@
+/** Selects the contents that answer a gap request. This file alone decides which device may get which message. */
+
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { encodeContent } from '../content/content.js'
+import type { NumberRange, StreamProgress } from '../content/content-extensions.js'
+import type { StreamEntry, StreamPart } from '../content/sync-content.js'
+import { answerEntriesMax } from '../content/sync-content.js'
+import { hasReceipt } from '../conversations/delivery-states.js'
+import { deliveryTo } from '../conversations/history.js'
+import { hasExpired } from '../conversations/message-expiry.js'
+import { answerBytesMax, journalRowsMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { messageKeyOf } from '../runtime/messenger-deps.js'
+import { resendAgeMsMax } from '../runtime/timings.js'
+import type { HistoryRow } from '../store/rows/history-rows.js'
+import type { JournalRow, Reader, Stream } from '../store/rows/stream-rows.js'
+import type { Transaction } from '../store/transactions.js'
+import { readJournal, rebuildContent } from './journal.js'
+import { missingRanges } from './number-ranges.js'
+import { matchesJournal } from './reports.js'
+import { findByDevice, ownStreamOf, streamsRowOf, withoutDevice } from './streams.js'
+
+/** An upper bound of the bytes that an entry or a part needs apart from its content and recipients. */
+const framingBytes = 48
+
+interface Selection {
+  readonly deps: MessengerDeps
+  readonly transaction: Transaction
+  readonly key: string
+  readonly reader: Reader
+  /** The entries and bytes that the answer has so far. */
+  count: number
+  bytes: number
+  hasMore: boolean
+}
+
+/**
+ * Returns as much of what a device lacks as fits one answer, the latest contents first. Another name gets only our own stream.
+ * @param reported Undefined for a new device, which has not asked.
+ */
+export async function selectStreamParts(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  reader: Reader,
+  reported: readonly StreamProgress[] | undefined,
+): Promise<{ parts: StreamPart[]; bytes: number; hasMore: boolean }> {
+  const selection: Selection = {
+    deps,
+    transaction,
+    key,
+    reader,
+    count: 0,
+    bytes: 0,
+    hasMore: false,
+  }
+  const row = streamsRowOf(transaction, key)
+  const own = ownStreamOf(deps, row)
+  const parts = [await ownPart(selection, own, findByDevice(reported ?? [], own.device))]
+  if (reader.name === deps.name && reported) {
+    for (const stream of withoutDevice(withoutDevice(row.streams, own.device), reader.device))
+      parts.push(await forwardedPart(selection, stream, findByDevice(reported, stream.device)))
+  }
+  const { bytes, hasMore } = selection
+  return {
+    parts: parts.filter(({ entries, isReset }) => isReset || entries.length > 0),
+    bytes,
+    hasMore,
+  }
+}
+
+/** Settles every missing number of our own stream, with or without a content. */
+async function ownPart(
+  selection: Selection,
+  own: Stream,
+  progress: StreamProgress | undefined,
+): Promise<StreamPart> {
+  const { deps, transaction, key, reader } = selection
+  const isReset = progress !== undefined && !(await matchesJournal(transaction, key, own, progress))
+  const acknowledged = own.acknowledged?.[bytesToHex(reader.device)] ?? 0
+  const kept =
+    isReset && acknowledged > 0 ? [{ first: 1, last: acknowledged, tag: 0, previousTag: 0 }] : []
+  const received = isReset ? kept : (progress?.received ?? [])
+  const entries: StreamEntry[] = []
+  selection.count += kept.length
+  for (const gap of missingRanges(received, 1, own.highest).reverse()) {
+    let rest: StreamEntry = {
+      ...gap,
+      previousTag: 0,
+      isLost: gap.first <= own.highest - journalRowsMax,
+    }
+    for (const row of await readNextRows(selection, own, gap)) {
+      // A device that has acknowledged a content needs it again only after a restore. A thief must not get all of the past.
+      const isTooOld = rest.last <= acknowledged && row.atMs < deps.timeMs() - resendAgeMsMax
+      if (isTooOld || !wasReader(reader, row)) {
+        rest = { ...rest, tag: row.tag, isLost: wasReader(reader, row) }
+        break
+      }
+      if (!addEntry(selection, entries, await entryOf(selection, own, row))) break
+      rest = { ...rest, last: (row.place ?? 0) - 1, tag: row.previousTag }
+    }
+    if (rest.first <= rest.last) addEntry(selection, entries, rest)
+  }
+  return { name: own.name, device: own.device, entries: [...kept, ...entries], isReset }
+}
+
+/** Passes on what we have of another device's stream. Only its author can declare the other numbers empty. */
+async function forwardedPart(
+  selection: Selection,
+  stream: Stream,
+  progress: StreamProgress | undefined,
+): Promise<StreamPart> {
+  const entries: StreamEntry[] = []
+  for (const gap of missingRanges(progress?.received ?? [], 1, stream.highest).reverse()) {
+    for (const row of await readNextRows(selection, stream, gap)) {
+      // A setting is left to its author, whose snapshot the other device accepts even if our name may not change it.
+      if (row.target === undefined || !wasReader(selection.reader, row)) continue
+      const message = await findTarget(selection, row)
+      // The message would arrive without its mark.
+      if (message?.isDoubtful || message?.isAfterRemoval) continue
+      if (!addEntry(selection, entries, await entryOf(selection, stream, row))) break
+    }
+  }
+  if (entries.length > 0) selection.bytes += framingBytes + stream.name.length
+  return { name: stream.name, device: stream.device, entries, isReset: false }
+}
+
+async function readNextRows(
+  { transaction, key, hasMore }: Selection,
+  { device }: Stream,
+  gap: NumberRange,
+): Promise<JournalRow[]> {
+  return hasMore ? [] : readJournal(transaction, key, device, gap, 2 * answerEntriesMax)
+}
+
+/** Whether a device was in the conversation, or listed by a member, when a content was sent. */
+function wasReader(
+  { fromIndex, listedAtMs = Number.POSITIVE_INFINITY }: Reader,
+  row: JournalRow,
+): boolean {
+  return row.index >= fromIndex || row.atMs >= listedAtMs
+}
+
+/** Puts an entry before the others, and returns false if the answer is full. */
+function addEntry(selection: Selection, entries: StreamEntry[], entry: StreamEntry): boolean {
+  const { content, confirmedBy = [], unconfirmedBy = [] } = entry
+  const bytes =
+    framingBytes + (content?.length ?? 0) + [...confirmedBy, ...unconfirmedBy].join('..').length
+  const isTooLong = selection.bytes > 0 && selection.bytes + bytes > answerBytesMax
+  selection.hasMore ||= isTooLong || selection.count === answerEntriesMax
+  if (selection.hasMore) return false
+  selection.count += 1
+  selection.bytes += bytes
+  entries.unshift(entry)
+  return true
+}
+
+async function findTarget(
+  { deps, transaction, key }: Selection,
+  { target }: JournalRow,
+): Promise<HistoryRow | undefined> {
+  const message =
+    target && (await transaction.get('history', messageKeyOf(key, target.writer, target.id)))
+  return message && !hasExpired(message, deps.timeMs()) ? message : undefined
+}
+
+async function entryOf(
+  selection: Selection,
+  { name: author }: Stream,
+  row: JournalRow,
+): Promise<StreamEntry> {
+  const { deps, transaction, key, reader } = selection
+  const { place = 0, tag, previousTag, id } = row
+  const empty = { first: place, last: place, tag, previousTag }
+  const message = await findTarget(selection, row)
+  const content = rebuildContent(author, row, message)
+  if (content === undefined || id === undefined) return empty
+  const entry = { ...empty, content: encodeContent(content) }
+  if (reader.name !== deps.name) {
+    const delivery = deliveryTo(
+      await transaction.get('history', messageKeyOf(key, author, id)),
+      reader.name,
+    )
+    return delivery === undefined || delivery.state === 'failed' ? empty : entry
+  }
+  const deliveries = Object.entries(message?.deliveries ?? {})
+  const namesWhere = (isConfirmed: boolean): string[] =>
+    deliveries.filter(([, delivery]) => hasReceipt(delivery) === isConfirmed).map(([name]) => name)
+  return { ...entry, confirmedBy: namesWhere(true), unconfirmedBy: namesWhere(false) }
+}

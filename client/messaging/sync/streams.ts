@@ -1,0 +1,124 @@
+/** Reads and writes the stored streams of a conversation. */
+
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { devicesMax } from '../../../proto/limits.js'
+import type { StreamReport } from '../content/content-extensions.js'
+import { reportedRangesMax, streamsMax } from '../content/content-extensions.js'
+import type { Member } from '../mls/group.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { Stream, StreamsRow } from '../store/rows/stream-rows.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { understated } from './number-ranges.js'
+
+export function streamsRowOf(reading: RowReader, key: string): StreamsRow {
+  const empty = { streams: [], readers: [], requests: [], answers: [], nextIndex: 0, first: 1 }
+  return reading.find('streams', key) ?? { key, ...empty }
+}
+
+export function updateStreamsRow(
+  transaction: Transaction,
+  key: string,
+  changes: Partial<StreamsRow>,
+): void {
+  transaction.put('streams', { ...streamsRowOf(transaction, key), ...changes })
+}
+
+interface HasDevice {
+  readonly device: Uint8Array
+}
+
+export function findByDevice<Item extends HasDevice>(
+  items: readonly Item[],
+  device: Uint8Array,
+): Item | undefined {
+  return items.find((item) => equalBytes(item.device, device))
+}
+
+export function withoutDevice<Item extends HasDevice>(
+  items: readonly Item[],
+  device: Uint8Array,
+): Item[] {
+  return items.filter((item) => !equalBytes(item.device, device))
+}
+
+/** Returns the stream of a device, which is empty if nothing is known of it. */
+export function streamOf(
+  row: StreamsRow,
+  { name, deviceKey: device }: Pick<Member, 'name' | 'deviceKey'>,
+): Stream {
+  const known = findByDevice(row.streams, device)
+  return known?.name === name ? known : { name, device, received: [], unshown: [], highest: 0 }
+}
+
+export function ownStreamOf({ name, engine }: MessengerDeps, row: StreamsRow): Stream {
+  return streamOf(row, { name, deviceKey: engine.deviceKey })
+}
+
+/** Stores a stream. If there are too many, that of the former device that has been silent for longest is dropped. */
+export function putStream(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  stream: Stream,
+): void {
+  const row = streamsRowOf(transaction, key)
+  let others = withoutDevice(row.streams, stream.device)
+  const oldest =
+    others.length >= streamsMax &&
+    withoutDevice(others, deps.engine.deviceKey).find(
+      ({ device }) => !findByDevice(row.readers, device),
+    )
+  if (oldest) {
+    others = withoutDevice(others, oldest.device)
+    transaction.removeBelowPosition(
+      'journal',
+      journalPartitionOf(key, oldest.device),
+      Number.MAX_SAFE_INTEGER,
+    )
+  }
+  updateStreamsRow(transaction, key, { streams: [...others, stream] })
+}
+
+export function journalPartitionOf(conversation: string, device: Uint8Array): string {
+  return `${conversation}/${bytesToHex(device.subarray(0, 16))}`
+}
+
+/** Removes the journal of a conversation whose messages are all gone. The streams stay, so nothing is requested again. */
+export function clearJournal(transaction: Transaction, key: string): void {
+  for (const { device } of streamsRowOf(transaction, key).streams)
+    transaction.removeBelowPosition(
+      'journal',
+      journalPartitionOf(key, device),
+      Number.MAX_SAFE_INTEGER,
+    )
+}
+
+/** Returns the devices of a name that answer gap requests, without this one. */
+export function supportingDevicesOf({ readers }: StreamsRow, name: string): Uint8Array[] {
+  return readers
+    .filter((reader) => reader.name === name && reader.isSupported)
+    .map(({ device }) => device)
+}
+
+/** Returns our cumulative receipt for a name. */
+export function reportFor(
+  deps: MessengerDeps,
+  row: StreamsRow,
+  name: string,
+  { hasAllStreams = false } = {},
+): StreamReport {
+  const { highest: number, received } = ownStreamOf(deps, row)
+  const streams = withoutDevice(row.streams, deps.engine.deviceKey).filter(
+    (one) => hasAllStreams || one.name === name,
+  )
+  return {
+    ...(number > 0 && {
+      head: { number, tag: received[0]?.tag ?? 0, previousTag: 0, first: row.first },
+    }),
+    streams: streams.slice(hasAllStreams ? 0 : -devicesMax).map((stream) => ({
+      device: stream.device,
+      received: understated(stream.received, reportedRangesMax),
+      unshown: name === deps.name ? [] : stream.unshown,
+    })),
+  }
+}

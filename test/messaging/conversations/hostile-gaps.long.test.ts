@@ -1,0 +1,149 @@
+import t from 'tap'
+import { type Content, encodeContent } from '../../../client/messaging/content/content.js'
+import { answerBytesPerDayMax } from '../../../client/messaging/runtime/limits.js'
+import {
+  backUp,
+  countGapNotes,
+  createSettledGroup,
+  day,
+  hour,
+  minute,
+  whileLosing,
+} from './gaps.js'
+import { takeOver, visibleState } from './hostile.js'
+import type { Device } from './people.js'
+
+const id = new Uint8Array(16).fill(9)
+const request: Content = { kind: 'gap-request', isKeyReused: false, report: { streams: [] } }
+
+function answerOf(
+  { name, signer }: Device,
+  contents: Content[],
+  snapshot: Content[] = [],
+): Content {
+  const entries = contents.map((content, i) => ({
+    first: i + 1,
+    last: i + 1,
+    tag: 0,
+    previousTag: 0,
+    content: encodeContent(content),
+  }))
+  const parts = [{ name, device: signer.publicKey, entries, isReset: false }]
+  return { kind: 'gap-answer', parts, snapshot: snapshot.map(encodeContent), hasMore: false }
+}
+
+t.test('an answer can do nothing that its sender may not do', async (t) => {
+  const { clock, alice, bob, phone, key } = await createSettledGroup(1)
+  await alice.messenger.changeRoles(key, { restrict: ['rename', 'timer'] })
+  const message = await alice.messenger.sendGroup(key, 'stays')
+  await clock.pass(hour)
+  const forge = await takeOver(bob, key)
+  const atMs = clock.nowMs()
+  const text: Content = { kind: 'text', id, text: 'forged', sentAtMs: atMs - 300 * day }
+  const of = Buffer.from(message.id, 'hex')
+  const forbidden: Content[] = [
+    {
+      kind: 'group-note',
+      note: 'renamed',
+      text: 'Mine',
+      titleVersion: { setAtMs: atMs, isReported: true },
+    },
+    { kind: 'lifetime', id, lifetime: { seconds: 60, setAtMs: atMs }, isKnown: true },
+    { kind: 'group-link', id, link: { secret: id, entry: 'anybody' }, setAtMs: atMs, former: [] },
+    { kind: 'decision', decision: 'cleared', name: '', atMs },
+    {
+      kind: 'local-deletion',
+      conversation: key,
+      messages: [{ writer: 'alice', id: of, noteAtMs: 0 }],
+    },
+    { kind: 'deletion', id, of, writer: 'alice' },
+    answerOf(bob, [text]),
+  ]
+  const before = await visibleState(phone, key)
+  await forge(phone, answerOf(bob, forbidden, forbidden))
+  await forge(phone, answerOf(alice, [text]))
+  t.strictSame(await visibleState(phone, key), before)
+  await forge(phone, answerOf(bob, [text]))
+  const shown = (await phone.messenger.history(key)).find((one) => one.text === 'forged')
+  t.equal(shown?.sender, 'bob', 'its own message is accepted')
+  t.ok((shown?.arrivedAtMs ?? 0) >= atMs, 'but does not count as an old one')
+})
+
+t.test(
+  'endless requests cost a limited number of bytes, and a removed member gets nothing',
+  async (t) => {
+    const { world, clock, alice, bob, key } = await createSettledGroup(2)
+    for (const letter of 'ab') await alice.messenger.sendGroup(key, letter.repeat(13_500))
+    await clock.pass(hour)
+    const forge = await takeOver(bob, key)
+    const countAnswers = () =>
+      world.office.accepted
+        .splice(0)
+        .filter(({ recipient, envelope }) => recipient === 'bob' && envelope.length > 27_000).length
+    for (let i = 0; i < 96; i++) {
+      await forge(alice, request)
+      await clock.pass(15 * minute)
+    }
+    const count = countAnswers()
+    t.ok(count > 10 && count <= (2 * answerBytesPerDayMax) / 27_000 + 1, `${count} answers`)
+    await forge(alice, request)
+    await alice.messenger.remove(key, 'bob')
+    await clock.pass(6 * hour)
+    t.equal(countAnswers(), 0)
+  },
+)
+
+t.test(
+  'a message that a device acknowledged over four weeks ago is not supplied again, and leaves a note',
+  async (t) => {
+    const { clock, alice, bob, key } = await createSettledGroup(3)
+    const restore = await backUp(bob)
+    await alice.messenger.sendGroup(key, 'long ago')
+    await clock.pass(29 * day)
+    await alice.messenger.sendGroup(key, 'recent')
+    await clock.pass(hour)
+    await restore()
+    await clock.pass(day)
+    t.strictSame([await bob.texts(key), await countGapNotes(bob, key)], [['recent'], 1])
+  },
+)
+
+t.test('a cumulative receipt does not confirm a withheld message', async (t) => {
+  const { clock, alice, bob } = await createSettledGroup(4)
+  await alice.messenger.send('bob', 'hi')
+  await clock.pass(2 * hour)
+  await bob.messenger.block('alice')
+  let key = ''
+  await whileLosing(alice, async () => {
+    key = (await alice.messenger.send('bob', 'withheld')).key
+    await clock.pass(hour)
+    await bob.messenger.unblock('alice')
+  })
+  await bob.messenger.send('alice', 'reply')
+  await clock.pass(1_000)
+  t.strictSame(await bob.texts('@alice'), ['hi', 'reply'])
+  t.strictSame(
+    [
+      (await alice.texts('@bob')).at(-1),
+      (await alice.messenger.message(key))?.deliveries?.bob?.isConfirmed,
+    ],
+    ['reply', false],
+  )
+})
+
+t.test('invented numbers cause one note and few requests', async (t) => {
+  const { world, clock, alice, bob, key } = await createSettledGroup(5)
+  const forge = await takeOver(bob, key)
+  world.office.accepted.length = 0
+  for (const number of [5, 1_000, 2 ** 32 - 1])
+    await forge(alice, {
+      kind: 'receipt',
+      ids: [id],
+      knowsReactions: true,
+      position: { number, tag: 1, previousTag: 2, first: 1 },
+    })
+  await clock.pass(3 * day)
+  t.equal(await countGapNotes(alice, key), 1)
+  t.ok(world.office.accepted.length <= 6, `${world.office.accepted.length} requests`)
+  t.strictSame(alice.warnings(), [])
+})
