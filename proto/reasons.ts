@@ -1,7 +1,7 @@
 /**
  * The catalog of reasons that clients can translate. Each has a stable code, named parameters and one English text.
  *
- * Nodes' refusals and stored rows hold only the English text, and `reasonFromEnglishText` recovers the code from it. A released text must
+ * Stored rows and the refusals of older nodes hold only the English text, and `reasonFromEnglishText` recovers the code from it. A released text must
  * therefore stay as it is here. To say something in other words, add a reason with a new code.
  */
 
@@ -153,6 +153,13 @@ export function describeReason<Code extends ReasonCode>(
   if (translate !== undefined) return translate(reason)
   const parameters: Readonly<Record<string, string>> = reason
   return reasonTemplates[reason.code].replace(placeholder, (_, name) => parameters[name] ?? '')
+}
+
+/** Returns the names of a reason's parameters in alphabetical order, or undefined for an unknown code. */
+export function parameterNamesOf(code: string): string[] | undefined {
+  if (!Object.hasOwn(reasonTemplates, code)) return undefined
+  const matches = reasonTemplates[code as ReasonCode].matchAll(placeholder)
+  return [...new Set([...matches].map(([, name = '']) => name))].sort()
 }
 
 let patterns: readonly (readonly [code: string, pattern: RegExp])[] | undefined

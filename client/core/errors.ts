@@ -125,7 +125,7 @@ export class ClientError extends Error {
 
   /** The specific code and the parameters of `message`, for translating it. Rare errors have none. */
   get translatable(): Reason | undefined {
-    // An error that passes on a node's refusal or a stored reason was made from the text alone.
+    // An error that passes on an older node's refusal or a stored reason was made from the text alone.
     return this.#reason ?? reasonFromEnglishText(this.message)
   }
 }

@@ -4,7 +4,6 @@
  */
 
 import { randomBytes } from 'node:crypto'
-import { notInvitedError } from '../../cluster/rules/voucher-validity.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { utcDayNumberOf } from '../../proto/basics/days.js'
 import type { RefusedError } from '../../proto/errors.js'
@@ -13,7 +12,8 @@ import { invitationSecretBytes, invitationsPerMonthMax } from '../../proto/limit
 import type { Voucher } from '../../proto/members/voucher.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Registration } from '../../proto/names/registration.js'
-import { describeReason, type Reason } from '../../proto/reasons.js'
+import type { Reason } from '../../proto/reasons.js'
+import { RefusedWithReason } from '../../proto/requests/refusal-reasons.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { utcMonthIndexOf } from '../limits/months.js'
 import { registrationsPerCodeMax } from '../settings.js'
@@ -143,7 +143,7 @@ export class InvitationCodeStore {
         remaining === 0
           ? { code: 'invitations-used-up' }
           : { code: 'invitations-limited', count: String(remaining) }
-      throw notInvitedError(describeReason(reason))
+      throw new RefusedWithReason('not-invited', reason)
     }
     if (fresh.length === 0) return remaining
     this.#tables.inTransaction(() => {
@@ -204,17 +204,17 @@ export class InvitationCodeStore {
     const hash = hashInvitationSecret(code)
     const row = this.#findCodeRow(hash)
     if (row === undefined) {
-      throw notInvitedError(describeReason({ code: 'invitation-invalid' }))
+      throw new RefusedWithReason('not-invited', { code: 'invitation-invalid' })
     }
     if (row.state === 'stopped')
-      throw notInvitedError(describeReason({ code: 'invitation-cancelled' }))
+      throw new RefusedWithReason('not-invited', { code: 'invitation-cancelled' })
     const last = row.last_registration
     const isSame = last !== null && equalBytes(last, registrationId)
     if (row.state === 'open' && last !== null && !isSame)
       this.#assertPreviousAttemptEnded(row, last, replaced, nowMs)
     if (row.state === 'used' && !isSame) throw alreadyUsedError()
     if (!isSame && row.registrations >= registrationsPerCodeMax) {
-      throw notInvitedError(describeReason({ code: 'invitation-tried-too-often' }))
+      throw new RefusedWithReason('not-invited', { code: 'invitation-tried-too-often' })
     }
     return this.#numbers.signOrReuseVoucher(
       registrationId,
@@ -274,7 +274,7 @@ export class InvitationCodeStore {
       const winner = names.certificateAt(replaced.name, replaced.sequence)?.certificate.registration
       if (winner !== undefined && !equalBytes(winner.id, last)) return
     }
-    throw notInvitedError(describeReason({ code: 'invitation-in-use' }))
+    throw new RefusedWithReason('not-invited', { code: 'invitation-in-use' })
   }
 
   /** Marks a code as used when the registration that it was redeemed for is certified. */
@@ -357,5 +357,5 @@ export class InvitationCodeStore {
 }
 
 function alreadyUsedError(): RefusedError {
-  return notInvitedError(describeReason({ code: 'invitation-used' }))
+  return new RefusedWithReason('not-invited', { code: 'invitation-used' })
 }

@@ -5,9 +5,9 @@ import type { NameLookupResult } from '../../cluster/ports.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { keysAllowedToLogIn, type Registration } from '../../proto/names/registration.js'
-import { describeReason } from '../../proto/reasons.js'
 import type { ContactToken, ContactTokensAnswer } from '../../proto/requests/contact-tokens.js'
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
+import { RefusedWithReason } from '../../proto/requests/refusal-reasons.js'
 import type { RelayedMessage, RelayOutcome } from '../../proto/requests/relay.js'
 import { toSendableRefusal } from '../../proto/requests/responses.js'
 import type { Federation } from '../membership/federation.js'
@@ -193,7 +193,7 @@ function requireActiveRegistration(name: string, known: NameLookupResult): Regis
       throw new RefusedError('unknown-name', `The name '${name}' is retired.`)
     }
     case 'absent':
-      throw new RefusedError('unknown-name', describeReason({ code: 'name-not-registered', name }))
+      throw new RefusedWithReason('unknown-name', { code: 'name-not-registered', name })
     case 'pending':
       throw new RefusedError(
         'not-ready',

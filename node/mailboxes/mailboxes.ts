@@ -133,6 +133,14 @@ export class Mailboxes {
   }
 
   /**
+   * Returns the envelope of the commit in a slot, or undefined if the slot is free.
+   * @throws RefusedError `superseded`
+   */
+  readCommit(recipient: string, order: CommitOrder): Uint8Array | undefined {
+    return readOrFault(() => this.#storage.readCommit(recipient, order))
+  }
+
+  /**
    * Returns a device's waiting messages in queue order, starting behind position `after`. They total at most
    * `bytesMax`, except that the first message is always returned.
    * @param leadMs How far calendar time is ahead of the steady time in which messages are stored (steady-clock.ts).

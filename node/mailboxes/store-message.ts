@@ -116,6 +116,14 @@ export class MessageStorage {
   }
 
   /**
+   * Returns the envelope of the commit in a slot, or undefined if the slot is free.
+   * @throws RefusedError `superseded`
+   */
+  readCommit(recipient: string, order: CommitOrder): Uint8Array | undefined {
+    return this.#findCommitSlotConflict(commitSlotKeysOf(recipient, order))?.envelope
+  }
+
+  /**
    * Stores a message, unless it is a repeat or its commit slot is taken. Must run inside a transaction.
    * @throws RefusedError `malformed`, `superseded`, `stale`, `mailbox-full`. Nothing has changed in that case.
    */
@@ -143,7 +151,9 @@ export class MessageStorage {
    * Returns a `conflict` with the commit that won a slot, or undefined if the slot is free.
    * @throws RefusedError `superseded` if the winning commit is no longer kept
    */
-  #findCommitSlotConflict(keys: CommitSlotKeys): SendOutcome | undefined {
+  #findCommitSlotConflict(
+    keys: CommitSlotKeys,
+  ): Extract<SendOutcome, { outcome: 'conflict' }> | undefined {
     const row = this.#statements.inOrder.get(keys.key) ?? this.#deps.places.winner(keys)
     if (row === undefined) return undefined
     if (row === 'taken') {

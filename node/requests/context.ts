@@ -75,6 +75,8 @@ export interface RequestContext {
   readonly senderTag: SenderTag
   readonly entrance: MixnetEndpoint
   readonly requestId: Uint8Array
+  /** Whether a refusal may have a reason. Older clients would refuse that field. */
+  readonly wantsReason?: boolean | undefined
   readonly nowMs: number
 }
 

@@ -10,6 +10,7 @@
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { RefusedError } from '../../proto/errors.js'
 import { replyBlocksKept, requestBytesMax } from '../../proto/limits.js'
+import { RefusedWithReason } from '../../proto/requests/refusal-reasons.js'
 import {
   decodeRequest,
   encodeResponse,
@@ -42,7 +43,7 @@ import { answerLeavePushAddress, answerLeaveRingNumber, answerRingKey } from './
 import { createRateLimits, type RateLimits } from './rate-limits.js'
 import { answerRegister } from './register.js'
 import { ResponseCache } from './response-cache.js'
-import { answerSend, answerStatus } from './send.js'
+import { answerReadCommit, answerSend, answerStatus } from './send.js'
 import { answerLogin, answerLogout, answerPing } from './session.js'
 
 const handlers: { readonly [Kind in RequestBody['kind']]: Handler<Kind> } = {
@@ -56,6 +57,7 @@ const handlers: { readonly [Kind in RequestBody['kind']]: Handler<Kind> } = {
   logout: answerLogout,
   ping: answerPing,
   send: answerSend,
+  'read-commit': answerReadCommit,
   fetch: answerFetch,
   acknowledge: answerAcknowledge,
   status: answerStatus,
@@ -276,7 +278,7 @@ export class FrameHandler {
   }
 
   #answerFromCacheOrHandler(
-    { id, body }: Request,
+    { id, body, wantsReason }: Request,
     frame: IncomingFrame,
   ): Promise<Uint8Array> | Uint8Array {
     const { senderTag, entrance, nowMs } = frame
@@ -291,7 +293,7 @@ export class FrameHandler {
       return earlier
     }
     this.#rateLimits.chargeExtra(senderTag, extraCosts[body.kind] ?? 0, nowMs)
-    const context = { senderTag, entrance, requestId: id, nowMs }
+    const context = { senderTag, entrance, requestId: id, nowMs, wantsReason }
     return this.#answerUncachedRequest(this.#trimLookupToRate(body, context), context)
   }
 
@@ -353,11 +355,12 @@ function callHandlerCatchingRefusal(
 ): ResponseBody | Promise<ResponseBody> {
   // The table has one handler for each kind, which the compiler cannot follow through a union.
   const handler = handlers[body.kind] as Handler<RequestBody['kind']>
+  const refuse = (error: unknown): ResponseBody => refusalResponseOrRethrow(error, context)
   try {
     const answer = handler(deps, context, body)
-    return answer instanceof Promise ? answer.catch(refusalResponseOrRethrow) : answer
+    return answer instanceof Promise ? answer.catch(refuse) : answer
   } catch (error) {
-    return refusalResponseOrRethrow(error)
+    return refuse(error)
   }
 }
 
@@ -374,11 +377,12 @@ function requestIdOfUndecodedFrame(bytes: Uint8Array): Uint8Array | undefined {
 const retryAfterMsMax = 2 ** 32 - 1
 
 /** Converts a RefusedError into a response. Any other error is rethrown. */
-function refusalResponseOrRethrow(error: unknown): ResponseBody {
+function refusalResponseOrRethrow(error: unknown, request?: RequestContext): ResponseBody {
   if (!(error instanceof RefusedError)) throw error
   const refusal = toSendableRefusal(error)
   const retryAfterMs = Math.min(retryAfterMsMax, Math.ceil(refusal.retryAfterMs))
-  return { kind: 'refusal', ...refusal, retryAfterMs }
+  const reason = request?.wantsReason && error instanceof RefusedWithReason && error.reason
+  return { kind: 'refusal', ...refusal, retryAfterMs, ...(reason && { reason }) }
 }
 
 /**
@@ -386,7 +390,7 @@ function refusalResponseOrRethrow(error: unknown): ResponseBody {
  * expensive ones.
  */
 const uncachedKinds: ReadonlySet<ResponseBody['kind']> = new Set([
-  ...(['send', 'fetch', 'acknowledge', 'status'] as const),
+  ...(['send', 'read-commit', 'fetch', 'acknowledge', 'status'] as const),
   ...(['shelve', 'take-piece', 'shelf-state'] as const),
   ...(['read-poll', 'read-ballots'] as const),
 ])

@@ -16,7 +16,9 @@ import {
 } from '../../proto/members/manifest.js'
 import { encodePresence, type Presence } from '../../proto/members/presence.js'
 import { newestRecoveryOf } from '../../proto/members/recovery.js'
+import { requestExtensionTypes } from '../../proto/requests/refusal-reasons.js'
 import {
+  extensionsVersion,
   helloVersions,
   type Purpose,
   quickLoginVersion,
@@ -62,6 +64,7 @@ export const answerHello: Handler<'hello'> = (deps, request, { versions, knownEp
       challenges: { register: issue('register'), login: issue('login') },
     }),
     ...(version >= reportsVersion && { reportsTo: announcedReportRecipient(deps) }),
+    ...(version >= extensionsVersion && { extensionTypes: requestExtensionTypes }),
     ...(recoveryId && { recoveryId }),
   }
 }

@@ -8,10 +8,9 @@
  * Refusals: `not-invited`, `busy`. LeaveInvitations also has `no-session`, `not-home`, `not-ready`.
  */
 
-import { notInvitedError } from '../../cluster/rules/voucher-validity.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
-import { describeReason } from '../../proto/reasons.js'
+import { RefusedWithReason } from '../../proto/requests/refusal-reasons.js'
 import { assertIsCountingNode } from '../invitations/counting-node.js'
 import type { Handler, HandlerDeps } from './context.js'
 import { requireSession } from './context.js'
@@ -31,7 +30,7 @@ export const answerLeaveInvitations: Handler<'leave-invitations'> = (deps, reque
   if (isHome !== true)
     throw new RefusedError('not-home', 'You can only create invitations at a home node.')
   if (!deps.ages.isOwnedSince(name, request.nowMs - inviterAgeMs, request.nowMs)) {
-    throw notInvitedError(describeReason({ code: 'inviter-too-new' }))
+    throw new RefusedWithReason('not-invited', { code: 'inviter-too-new' })
   }
   const { members } = federation.current
   assertIsCountingNode(
@@ -50,8 +49,7 @@ function assertCanVouch({ federation }: HandlerDeps): void {
   const { members, policy } = federation.current
   const isMember = members.some(({ nodeKey }) => equalBytes(nodeKey, federation.nodeKey.publicKey))
   if (isMember && policy.isByInvitation) return
-  const reason = isMember
-    ? describeReason({ code: 'registration-open' })
-    : describeReason({ code: 'node-not-member' })
-  throw notInvitedError(reason)
+  throw new RefusedWithReason('not-invited', {
+    code: isMember ? 'registration-open' : 'node-not-member',
+  })
 }

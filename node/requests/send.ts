@@ -1,15 +1,18 @@
 /**
- * Handles Send, which sends a message to a name, and Status, which asks for its delivery state. See
+ * Handles Send, which sends a message to a name, Status, which asks for its delivery state, and ReadCommit. See
  * docs/protocol/messages.md, "Path of a message".
  *
  * Limits: `mailboxes.recipientMessagesPerSecond` to one name from all senders together, `mailboxes.statesPerMinute` for
  * one sender, and the quotas of the mailboxes (mailboxes/settings.ts) and the outbox (relay/outbox.ts).
  *
  * Refusals:
- * - Both: `rate-limited`.
+ * - All: `rate-limited`.
+ * - ReadCommit: also `superseded`, and for a free slot `unknown-name`, `not-ready` and `not-home`.
  * - Send: also `unknown-name`, `not-ready`, `not-home`, `malformed` (another message has its id), `superseded`,
  *   `stale`, `mailbox-full`, `busy`, and `not-owner` for a suspended name.
  */
+
+import { notHomeError } from '../mailboxes/home-node.js'
 import { lookUpDeliveryState } from '../messages/delivery-state.js'
 import { enforceRateLimit } from '../messages/message-rates.js'
 import type { Handler } from './context.js'
@@ -24,4 +27,17 @@ export const answerStatus: Handler<'status'> = ({ messages }, { senderTag, nowMs
   const { recipient, messageId, receiptKey } = body
   enforceRateLimit(messages.rates.states, senderTag, nowMs, 'Too many requests about messages.')
   return { kind: 'status', state: lookUpDeliveryState(messages, recipient, messageId, receiptKey) }
+}
+
+/** Returns the commit in a slot. Only a node that could give the slot away says that it is free. */
+export const answerReadCommit: Handler<'read-commit'> = (
+  { messages },
+  _request,
+  { recipient, order },
+) => {
+  const { mailboxes, home } = messages
+  const envelope = mailboxes.readCommit(recipient, order)
+  if (envelope === undefined && !home.isHomeOf(home.registration(recipient)))
+    throw notHomeError('This node is not a home node of this name.')
+  return { kind: 'read-commit', envelope }
 }

@@ -1,5 +1,6 @@
 /** The refusal of requests by or for a suspended name. See docs/protocol/orders.md, "Refusals". */
-import { RefusedError } from '../errors.js'
+import type { RefusedError } from '../errors.js'
+import { RefusedWithReason } from '../requests/refusal-reasons.js'
 import type { SuspensionReason } from './entry.js'
 
 /**
@@ -9,8 +10,9 @@ import type { SuspensionReason } from './entry.js'
 export const suspendedRefusalCode = 'not-owner'
 
 export function suspendedError(name: string, reason: SuspensionReason): RefusedError {
-  return new RefusedError(
+  return new RefusedWithReason(
     suspendedRefusalCode,
+    { code: 'suspension-claimed' },
     `The operators of this federation have suspended '${name}' (reason: ${reason}).`,
   )
 }

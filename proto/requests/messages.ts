@@ -51,6 +51,14 @@ export interface SendBody {
   readonly order?: CommitOrder | undefined
 }
 
+/** Reads a commit slot without claiming it. The node must support `extensionsVersion`. */
+export interface ReadCommitBody {
+  readonly kind: 'read-commit'
+  /** The creator of the group. */
+  readonly recipient: string
+  readonly order: CommitOrder
+}
+
 export interface FetchBody {
   readonly kind: 'fetch'
   /** The queue position of the last message received, or 0 to fetch from the start. */
@@ -94,6 +102,7 @@ export interface TakeKeyPackageBody {
 
 export type MessageRequestBody =
   | SendBody
+  | ReadCommitBody
   | FetchBody
   | AcknowledgeBody
   | StatusBody
@@ -139,6 +148,8 @@ export interface DeviceKeyPackage {
 
 export type MessageResponseBody =
   | ({ readonly kind: 'send' } & SendOutcome)
+  /** `envelope` is undefined if the slot is free. */
+  | { readonly kind: 'read-commit'; readonly envelope: Uint8Array | undefined }
   | {
       readonly kind: 'fetch'
       readonly messages: readonly WaitingMessage[]
@@ -168,6 +179,8 @@ export function messageRequestToWire(body: MessageRequestBody): RequestFields {
       const { recipient, messageId, envelope, receiptHash, order } = body
       return { send: { recipient, messageId, envelope, receiptHash, ...(order && { order }) } }
     }
+    case 'read-commit':
+      return { readCommit: { recipient: body.recipient, order: body.order } }
     case 'fetch':
       return { fetch: { after: body.after, bytesMax: body.bytesMax } }
     case 'acknowledge':
@@ -200,6 +213,14 @@ export function messageRequestToWire(body: MessageRequestBody): RequestFields {
  */
 export function readMessageRequest(one: wire.Request): MessageRequestBody | undefined {
   if (one.send) return readSendRequest(one.send)
+  if (one.readCommit) {
+    const order = readCommitOrder(expectPresent(one.readCommit.order, 'Commit slot'))
+    return {
+      kind: 'read-commit',
+      recipient: expectNormalName(one.readCommit.recipient ?? ''),
+      order,
+    }
+  }
   if (one.fetch) {
     const after = expectSafeInteger(one.fetch.after, 'Place in the queue')
     return { kind: 'fetch', after, bytesMax: one.fetch.bytesMax ?? 0 }
@@ -236,11 +257,13 @@ function readSendRequest(one: wire.SendRequest.$Properties): SendBody {
     envelope: expectValidEnvelopeSize(one.envelope),
     receiptHash: expectBytesOfLength(one.receiptHash, hashBytes, 'Receipt hash'),
   } as const
-  if (!one.order) return body
-  const group = expectBytesOfLength(one.order.group, orderGroupBytes, 'Group of an order')
+  return one.order ? { ...body, order: readCommitOrder(one.order) } : body
+}
+
+function readCommitOrder({ group, epoch }: wire.CommitOrder.$Properties): CommitOrder {
   return {
-    ...body,
-    order: { group, epoch: expectSafeInteger(one.order.epoch, 'Epoch of an order') },
+    group: expectBytesOfLength(group, orderGroupBytes, 'Group of an order'),
+    epoch: expectSafeInteger(epoch, 'Epoch of an order'),
   }
 }
 
@@ -291,6 +314,8 @@ export function messageResponseToWire(body: MessageResponseBody): ResponseFields
   switch (body.kind) {
     case 'send':
       return { send: sendOutcomeToWire(body) }
+    case 'read-commit':
+      return { readCommit: { envelope: body.envelope ?? new Uint8Array() } }
     case 'fetch':
       return {
         fetch: { messages: [...body.messages], waiting: body.waiting, more: body.more },
@@ -330,6 +355,13 @@ function sendOutcomeToWire(body: SendOutcome): wire.SendAnswer.$Properties {
  */
 export function readMessageResponse(one: wire.Response): MessageResponseBody | undefined {
   if (one.send) return { kind: 'send', ...readSendOutcome(one.send) }
+  if (one.readCommit) {
+    const { envelope } = one.readCommit
+    return {
+      kind: 'read-commit',
+      envelope: envelope?.length ? expectValidEnvelopeSize(envelope) : undefined,
+    }
+  }
   if (one.fetch) {
     const messages = (one.fetch.messages ?? []).map(readWaitingMessage)
     if (messages.some(({ place }, i) => i > 0 && place <= (messages[i - 1]?.place ?? 0))) {

@@ -5,6 +5,7 @@
 import { asciiBytes } from '../basics/bytes.js'
 import { decodeCanonical, encode, expectLength, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
+import { readExtensions, writeExtensions } from '../extensions.js'
 import {
   lookupNamesMax,
   nodeKeyBytes,
@@ -31,6 +32,7 @@ import {
 import { type MessageRequestBody, messageRequestToWire, readMessageRequest } from './messages.js'
 import { type PollRequestBody, pollRequestToWire, readPollRequest } from './polls.js'
 import { type PushRequestBody, pushRequestToWire, readPushRequest } from './push.js'
+import { reasonExtension, requestExtensionTypes } from './refusal-reasons.js'
 
 export * from './files.js'
 // Re-exported because code that uses requests also uses responses.
@@ -111,6 +113,8 @@ export interface Request {
   /** The request id, 16 random bytes. A retry reuses the id, and gets the same response. */
   readonly id: Uint8Array
   readonly body: RequestBody
+  /** Asks for the reason of a refusal. The node must have listed `reasonExtension`. */
+  readonly wantsReason?: boolean | undefined
 }
 
 // ---------------------------------------------------------------- signatures that answer challenges
@@ -160,8 +164,9 @@ export function sessionSigningBytes(
 
 // ---------------------------------------------------------------- requests
 
-export function encodeRequest({ id, body }: Request): Uint8Array {
-  return addVersionByte(encode(wire.Request, { id, ...requestBodyToWire(body) }))
+export function encodeRequest({ id, body, wantsReason }: Request): Uint8Array {
+  const extensions = writeExtensions(wantsReason ? [[reasonExtension, new Uint8Array()]] : [])
+  return addVersionByte(encode(wire.Request, { id, ...requestBodyToWire(body), extensions }))
 }
 
 function requestBodyToWire(body: RequestBody): Omit<wire.Request.$Properties, 'id'> {
@@ -263,7 +268,9 @@ export function decodeRequest(bytes: Uint8Array): Request {
     throw new RefusedError('oversized', reason)
   }
   const id = expectLength(message.id, requestIdBytes, 'Request id')
-  return { id, body: readRequestBody(message) }
+  const extensions = readExtensions(message.extensions, requestExtensionTypes, 'Request')
+  const wantsReason = extensions.has(reasonExtension)
+  return { id, body: readRequestBody(message), ...(wantsReason && { wantsReason }) }
 }
 
 function readRequestBody(message: wire.Request): RequestBody {

@@ -9,6 +9,7 @@ import {
   expectTimestampMs,
 } from '../codec.js'
 import { type RefusalCode, RefusedError, refusalCodeFromWire, refusalKinds } from '../errors.js'
+import { readExtensions, writeExtensions } from '../extensions.js'
 import {
   hashBytes,
   lookupNamesMax,
@@ -25,6 +26,7 @@ import { type Presence, presenceToWire, readPresence } from '../members/presence
 import { absenceToWire, readAbsence, type SignedNameAbsence } from '../names/absence.js'
 import { type Certificate, certificateToWire, readCertificate } from '../names/certificate.js'
 import { expectNormalName } from '../names/names.js'
+import type { Reason } from '../reasons.js'
 import * as wire from '../wire.js'
 import {
   type ContactTokensAnswer,
@@ -41,6 +43,12 @@ import {
 import { type MessageResponseBody, messageResponseToWire, readMessageResponse } from './messages.js'
 import { type PollResponseBody, pollResponseToWire, readPollResponse } from './polls.js'
 import { type PushResponseBody, pushResponseToWire, readPushResponse } from './push.js'
+import {
+  decodeRefusalReason,
+  encodeRefusalReason,
+  reasonExtension,
+  requestExtensionTypes,
+} from './refusal-reasons.js'
 
 export interface ServiceLimits {
   readonly requestBytesMax: number
@@ -60,6 +68,8 @@ export interface Refusal {
   /** Whether sending the same bytes again may succeed, after `retryAfterMs`. */
   readonly retry: boolean
   readonly retryAfterMs: number
+  /** The code and parameters of `sentence`. Older nodes send none, and `code` says enough about many refusals. */
+  readonly reason?: Reason
 }
 
 export type RegisterOutcome =
@@ -122,6 +132,8 @@ export type ResponseBody =
       readonly reportsTo?: string | undefined
       /** The id of the newest recovery record in the node's chain, if there is one. From `recoveryVersion` on. */
       readonly recoveryId?: Uint8Array | undefined
+      /** The types of extensions that the node knows. From `extensionsVersion` on. */
+      readonly extensionTypes?: readonly number[] | undefined
     }
   | {
       readonly kind: 'presence'
@@ -179,10 +191,12 @@ export interface Response {
 }
 
 export function encodeResponse({ requestId, body }: Response): Uint8Array {
+  const reason = body.kind === 'refusal' ? body.reason : undefined
   return addVersionByte(
     encode(wire.Response, {
       requestId: requestId ?? new Uint8Array(),
       ...responseBodyToWire(body),
+      extensions: writeExtensions([[reasonExtension, reason && encodeRefusalReason(reason)]]),
     }),
   )
 }
@@ -202,6 +216,7 @@ function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties,
           ...(challenges && { challenges }),
           ...(reportsTo && { reportsTo }),
           ...(body.recoveryId && { recoveryId: body.recoveryId }),
+          extensionTypes: [...(body.extensionTypes ?? [])],
         },
       }
     }
@@ -321,6 +336,7 @@ export function decodeResponse(bytes: Uint8Array): Response {
 }
 
 function readResponseBody(message: wire.Response): ResponseBody {
+  const extensions = readExtensions(message.extensions, requestExtensionTypes, 'Response')
   if (message.hello) return readHelloAnswer(message.hello)
   if (message.presence) {
     const { nodes, more } = message.presence
@@ -358,7 +374,10 @@ function readResponseBody(message: wire.Response): ResponseBody {
       sessionSeconds: sessionSeconds ?? 0,
     }
   }
-  if (message.refusal) return { kind: 'refusal', ...readRefusal(message.refusal) }
+  if (message.refusal) {
+    const reason = readSafeReason(extensions.get(reasonExtension))
+    return { kind: 'refusal', ...readRefusal(message.refusal), ...(reason && { reason }) }
+  }
   if (message.decided) {
     return { kind: 'decided', certificate: readCertificate(message.decided.certificate) }
   }
@@ -398,6 +417,7 @@ function readHelloAnswer(message: wire.HelloAnswer.$Properties): ResponseBody {
     ...(message.recoveryId?.length && {
       recoveryId: expectLength(message.recoveryId, hashBytes, 'Recovery id'),
     }),
+    ...(message.extensionTypes?.length && { extensionTypes: message.extensionTypes }),
   }
 }
 
@@ -476,6 +496,13 @@ export function readRefusal(message: wire.Refusal.$Properties): Refusal {
     retry: message.retry ?? false,
     retryAfterMs: message.retryAfterMs ?? 0,
   }
+}
+
+function readSafeReason(bytes: Uint8Array | undefined): Reason | undefined {
+  const reason = bytes && decodeRefusalReason(bytes)
+  if (reason && unsafeCharacters.test(Object.values(reason).join()))
+    throw new RefusedError('malformed', 'A reason has control characters.')
+  return reason
 }
 
 /** Converts an error to a refusal that can be sent. Its message is truncated, and made safe to display. */

@@ -28,6 +28,8 @@ export const pushKeysVersion = 10
 export const checkpointsVersion = 11
 /** From this version on, a lookup can ask for the proof that the checkpoint includes a certificate of a closed epoch. */
 export const inclusionVersion = 12
+/** From this version on, requests and responses have an extension list, and a commit slot can be read. */
+export const extensionsVersion = 13
 /** The versions that a client offers in its Hello. */
 export const helloVersions: readonly number[] = [
   protocolVersion,
@@ -42,4 +44,5 @@ export const helloVersions: readonly number[] = [
   pushKeysVersion,
   checkpointsVersion,
   inclusionVersion,
+  extensionsVersion,
 ]

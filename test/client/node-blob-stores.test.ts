@@ -80,7 +80,7 @@ t.test('an older node has no blob store, and old and new nodes each need one Hel
     t.equal((await answers.cachedOrFreshIntroduction('earlier', deadline)).hasBlobStore, false)
     t.equal((await answers.cachedOrFreshIntroduction('present', deadline)).hasBlobStore, true)
   }
-  const versions = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
+  const versions = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13]
   matches(t, asked, [{ versions }, { versions }])
   t.equal(asked.length, 2, 'no Hello more than before')
 })

@@ -54,11 +54,11 @@ t.test('answers Hello, Presence and Challenge requests', async (t) => {
   const caller = new Caller(node, clock)
 
   const hello = expectKind(
-    await caller.ask({ kind: 'hello', versions: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13] }),
+    await caller.ask({ kind: 'hello', versions: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14] }),
     'hello',
   )
   matches(t, hello, {
-    version: 12,
+    version: 13,
     more: false,
     timeMs: clock(),
     limits: { requestBytesMax, sessionSeconds: 86_400 },

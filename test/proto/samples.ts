@@ -375,6 +375,11 @@ export const requests: Record<string, RequestBody> = {
   'fetch the next': { kind: 'fetch', after: 7, bytesMax: 1 },
   acknowledge: { kind: 'acknowledge', messageIds: [messageId, labelBytes('other message', 16)] },
   status: { kind: 'status', recipient: 'alice', messageId, receiptKey: labelBytes('receipt') },
+  'read a commit': {
+    kind: 'read-commit',
+    recipient: 'alice',
+    order: { group: labelBytes('slot'), epoch: 0 },
+  },
   publish: {
     kind: 'publish-key-packages',
     packages: [new Uint8Array(400).fill(8), labelBytes('p', 1)],
@@ -518,6 +523,16 @@ export const responses: Record<string, ResponseBody> = {
       { kind: 'status', state },
     ]),
   ),
+  'occupied slot': { kind: 'read-commit', envelope },
+  'free slot': { kind: 'read-commit', envelope: undefined },
+  'refusal with a reason': {
+    kind: 'refusal',
+    code: 'unknown-name',
+    sentence: 'Nobody has this name.',
+    retry: false,
+    retryAfterMs: 0,
+    reason: { code: 'name-not-registered', name: 'alice' },
+  },
   published: { kind: 'publish-key-packages', available: 32 },
   'key packages': {
     kind: 'take-key-package',

@@ -150,6 +150,7 @@ export class ObservationCollector implements NodeObservations {
         this.questions.push({ atMs, name: body.name })
         return
       case 'status':
+      case 'read-commit':
         this.questions.push({ atMs, name: body.recipient })
         return
       case 'draw-ballot':
@@ -225,6 +226,8 @@ function observedActionOfRequest(body: RequestBody, tag: string | undefined): Ob
       return { marks: [...marks, fileIdentifier(body.fileId)] }
     case 'status':
       return { marks: [...marks, messageIdentifier(body.messageId)], asked: [body.recipient] }
+    case 'read-commit':
+      return { marks, asked: [body.recipient], group: bytesToHex(body.order.group) }
     case 'send':
       return {
         marks: [...marks, messageIdentifier(body.messageId)],

@@ -151,7 +151,11 @@ async function requestVoucher(
       refused = error
     }
   }
-  throw new ClientError('not-invited', refused?.message ?? '', refused?.details)
+  throw new ClientError(
+    'not-invited',
+    refused?.translatable ?? refused?.message ?? '',
+    refused?.details,
+  )
 }
 
 function issuerUnreachableError({ nodeKey }: Member): ClientError {

@@ -84,5 +84,5 @@ export async function createFriendInviteLinks(
 
 function toInvitationError(error: unknown): unknown {
   if (!(error instanceof ClientError) || error.details.refusal?.code !== 'not-invited') return error
-  return new ClientError('not-invited', error.message, error.details)
+  return new ClientError('not-invited', error.translatable ?? error.message, error.details)
 }

@@ -423,16 +423,34 @@ export class Federation {
       if (!shouldRetry || pauseMs >= remainingMs(deadline)) {
         // Only a lookup can prove a suspension, so a node's claim is not passed on as a fact.
         const isClaim = body.code === suspendedRefusalCode && request.kind !== 'register'
-        const message = isClaim ? ({ code: 'suspension-claimed' } as const) : body.sentence
+        const message = isClaim
+          ? ({ code: 'suspension-claimed' } as const)
+          : (body.reason ?? body.sentence)
         throw new ClientError('refused', message, { refusal: body, node: address })
       }
       await sleep(pauseMs, deadline)
     }
   }
 
-  #requestOnce(address: string, request: RequestBody, deadline: Deadline): Promise<NodeResponse> {
+  async #requestOnce(
+    address: string,
+    request: RequestBody,
+    deadline: Deadline,
+  ): Promise<NodeResponse> {
     if (request.kind === 'lookup')
       return this.#lookups.ask(address, request.name, deadline, request)
-    return this.#options.exchange.ask(address, request, deadline)
+    const { exchange } = this.#options
+    const { introduced } = this.#knowledge
+    const wantsReason = request.kind !== 'hello' && introduced.get(address)?.givesReasons
+    const response = await exchange.ask(address, request, deadline, { wantsReason })
+    if (!wantsReason || !isMalformedRefusal(response)) return response
+    // The operator may have gone back to a version without extensions since the node's Hello.
+    const plain = await exchange.ask(address, request, deadline)
+    if (!isMalformedRefusal(plain)) introduced.delete(address)
+    return plain
   }
+}
+
+function isMalformedRefusal({ body }: NodeResponse): boolean {
+  return body.kind === 'refusal' && body.code === 'malformed'
 }

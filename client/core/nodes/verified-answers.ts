@@ -14,10 +14,12 @@ import {
 import type { Presence } from '../../../proto/members/presence.js'
 import type { SignedNameAbsence } from '../../../proto/names/absence.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
+import { reasonExtension } from '../../../proto/requests/refusal-reasons.js'
 import {
   blobStoreVersion,
   checkpointsVersion,
   contactTokensVersion,
+  extensionsVersion,
   helloVersions,
   inclusionVersion,
   keySharesVersion,
@@ -82,6 +84,10 @@ export interface IntroducedNode {
   readonly supportsCheckpoints: boolean
   /** Whether the node can prove that its checkpoint includes a certificate. */
   readonly supportsInclusion: boolean
+  /** Whether a commit slot can be read without claiming it. */
+  readonly servesCommitLog: boolean
+  /** Whether a request can ask for the reason of a refusal. */
+  readonly givesReasons: boolean
   /** The name that this node announces for reports of abuse. One node's word is not enough: see report-recipient.ts. */
   readonly reportsTo?: string | undefined
 }
@@ -299,7 +305,7 @@ export class VerifiedAnswers {
   #recordIntroduction(
     address: string,
     presence: Verified<Presence>,
-    { timeMs, version, reportsTo }: AnswerTo<HelloBody>,
+    { timeMs, version, reportsTo, extensionTypes = [] }: AnswerTo<HelloBody>,
     roundTripMs: number,
   ): IntroducedNode {
     const { clock, tell } = this.#deps
@@ -323,6 +329,8 @@ export class VerifiedAnswers {
       supportsOrders: version >= ordersVersion,
       supportsCheckpoints: version >= checkpointsVersion,
       supportsInclusion: version >= inclusionVersion,
+      servesCommitLog: version >= extensionsVersion,
+      givesReasons: extensionTypes.includes(reasonExtension),
       reportsTo,
     }
     this.#knowledge.nodes.markResponsive(address)

@@ -8,6 +8,7 @@ import { requestIdBytes } from '../../../proto/limits.js'
 import {
   encodeRequest,
   protocolVersion,
+  type Request,
   type RequestBody,
   type ResponseBody,
 } from '../../../proto/requests/requests.js'
@@ -126,10 +127,15 @@ export class RequestExchange {
    * @throws ClientError `timeout`, `unreachable`, `misbehaviour` (an undecodable response, or one of another kind),
    *   `aborted`, `closed`
    */
-  async ask(address: string, body: RequestBody, deadline: Deadline): Promise<NodeResponse> {
+  async ask(
+    address: string,
+    body: RequestBody,
+    deadline: Deadline,
+    { wantsReason }: Pick<Request, 'wantsReason'> = {},
+  ): Promise<NodeResponse> {
     if (this.#closed) throw closedError()
     const requestId = this.#options.random(requestIdBytes)
-    const bytes = encodeRequest({ id: requestId, body })
+    const bytes = encodeRequest({ id: requestId, body, wantsReason })
     const key = bytesToHex(requestId)
     const answer = new Promise<ResponseBody>((resolve, reject) => {
       const settle: Settle = (outcome) =>

@@ -25,6 +25,8 @@ const answerPackets: Partial<Record<RequestBody['kind'], number>> = {
   presence: 8,
   // Enough for the key packages of six devices.
   'take-key-package': 2,
+  // Enough for a commit in an envelope of 6,000 bytes.
+  'read-commit': 4,
 }
 
 /** The requests that also replace the reply blocks which the node has used for pushes, so that it can keep pushing. */

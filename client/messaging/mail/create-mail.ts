@@ -5,6 +5,7 @@ import { encodeDirectEnvelope } from './direct-envelope.js'
 import { EnvelopeSender } from './envelope-sender.js'
 import { fetchKeyPackages } from './fetch-key-packages.js'
 import type { Mail } from './mail.js'
+import { readCommit } from './read-commit.js'
 import { createRecipientDirectory, type RecipientDirectory } from './recipient-directory.js'
 
 /**
@@ -23,6 +24,7 @@ export function createMail(
     remembered: recipients.remembered,
     post: (outgoing, deadline) => sender.post(outgoing, deadline),
     postInOrder: (...ordered) => sender.postInOrder(...ordered),
+    readCommit: (...slot) => readCommit(context, ...slot),
     stateOf: (...outgoing) => fetchDeliveryState(context, recipients, ...outgoing),
     takeKeyPackages: (...wanted) => fetchKeyPackages(context, recipients, ...wanted),
     sendDirect: (address, outgoing) => context.sendForeign(address, encodeDirectEnvelope(outgoing)),

@@ -83,6 +83,9 @@ export type OrderedPostResult =
   /** Another commit already holds this slot. The answer carries its envelope. */
   | { readonly outcome: 'conflict'; readonly messageId: Uint8Array; readonly envelope: Uint8Array }
 
+/** The content of a commit slot: the envelope of its commit, or why there is none. */
+export type SlotContent = Uint8Array | 'free' | 'evicted' | 'unsupported'
+
 /** An envelope from our mailbox, or directly from a contact. */
 export interface ReceivedEnvelope {
   /** The id of the envelope: 16 bytes. */
@@ -137,6 +140,16 @@ export interface Mail {
     sequencer: Uint8Array,
     deadline: Deadline,
   ): Promise<OrderedPostResult>
+  /**
+   * Reads a commit slot of a group that `creator` has created, without claiming it.
+   * @throws ClientError `refused` (not-home, unknown-name: the slot is free, but the node no longer orders the group)
+   */
+  readCommit?(
+    creator: string,
+    order: CommitOrder,
+    sequencer: Uint8Array,
+    deadline: Deadline,
+  ): Promise<SlotContent>
   /**
    * Asks the node that accepted an envelope, and the recipient's home nodes, for its delivery state. Returns the most
    * advanced one.

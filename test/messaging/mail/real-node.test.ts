@@ -18,6 +18,7 @@ import { defaultSettings } from '../../../node/settings.js'
 import { startNode } from '../../../node/start-node.js'
 import { uint32BigEndianBytes } from '../../../proto/basics/bytes.js'
 import { keysAllowedToLogIn } from '../../../proto/names/registration.js'
+import { decodeRequest } from '../../../proto/requests/requests.js'
 import { temporaryFolder } from '../../client/local-federation.js'
 import { fastRetransmission } from '../../client/rig.js'
 import { filled } from '../../client/small-federation.js'
@@ -35,12 +36,17 @@ async function realPlace(t: Place, options: MemoryNetworkOptions = {}) {
   t.teardown(folder.remove)
   const dataDirectory = join(folder.path, 'node')
   foundSingleMemberFederation({ dataDirectory, admissionBits: 4, quarantineMs: 0 })
+  const filter = { apply: (request: Uint8Array) => request }
   const node = await startNode({
     dataDirectory,
     settings: defaultSettings,
     loggers: createLoggers('silent', { write: () => undefined }),
     clock: Date.now,
-    openCarrier: (events) => network.open(events),
+    openCarrier: (events) =>
+      network.open({
+        ...events,
+        onFrame: (frame) => events.onFrame({ ...frame, bytes: filter.apply(frame.bytes) }),
+      }),
   })
   t.teardown(() => node.close())
   const enter = async (isAlone = false) => {
@@ -60,7 +66,7 @@ async function realPlace(t: Place, options: MemoryNetworkOptions = {}) {
     const context = contextOf(client)
     return { client, context, keys, mail: createMail(context) }
   }
-  return { network, enter }
+  return { network, enter, filter }
 }
 
 const within = (timeoutMs = 30_000) => deadlineIn(systemClock, timeoutMs)
@@ -118,6 +124,8 @@ t.test('delivers an envelope, and lets the sender query its state', async (t) =>
   ])
   const order = { group: filled(3), epoch: 0 }
   const [home = filled(0)] = homeNodes
+  const read = async (name: string) => mail.readCommit?.(name, order, home, within())
+  t.equal(await read('bob'), 'free')
   matches(t, await mail.postInOrder(testEnvelope('bob', 2), order, home, within()), {
     outcome: 'stored',
   })
@@ -125,6 +133,9 @@ t.test('delivers an envelope, and lets the sender query its state', async (t) =>
     outcome: 'conflict',
     messageId: testEnvelope('bob', 2).messageId,
   })
+  t.strictSame(await read('bob'), testEnvelope('bob', 2).envelope)
+  const reason = { code: 'name-not-registered', name: 'carol' }
+  t.strictSame(await read('carol').catch((error) => error.details.refusal.reason), reason)
   await t.rejects(mail.post(testEnvelope('carol', 1), within()), { code: 'unknown-name' })
   await mailbox.close()
   await bob.client.close()
@@ -183,3 +194,14 @@ for (const seed of [1, 2]) {
     },
   )
 }
+
+t.test('a node that no longer knows extensions still gets the envelope', async (t) => {
+  const place = await realPlace(t)
+  await openBob(place)
+  const { mail } = await place.enter()
+  await mail.post(testEnvelope('bob', 1), within())
+  // A trailing byte makes the node refuse the request as an older one would.
+  place.filter.apply = (bytes) =>
+    decodeRequest(bytes).wantsReason ? Uint8Array.of(...bytes, 0) : bytes
+  matches(t, await mail.post(testEnvelope('bob', 2), within()), { outcome: 'stored' })
+})
