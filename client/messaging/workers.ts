@@ -15,15 +15,16 @@ import { acceptJoinedSuccessors, successorOfferDueTimes } from './groups/commits
 import { joinRequestDueTimes, runJoinRequest } from './groups/join-links/incoming-join-requests.js'
 import { joinTimeoutDueTimes, runJoinTimeout } from './groups/join-links/outgoing-join-requests.js'
 import { draftDueTimes, ensureGroupAndEncryptDrafts } from './groups/new-direct-conversation.js'
+import { commitLogDueTimes, runCommitLogRead } from './groups/resync/commit-log.js'
 import { resyncDueTimes, runResync } from './groups/resync/stale-groups.js'
 import { adminSuccessionDueTimes, runAdminSuccession } from './groups/roles/role-changes.js'
 import { runWaitingMessages, waitingMessageDueTimes } from './receive/inbox.js'
 import { receiptDueTimes, sendDueReceipt } from './receive/receipts.js'
 import {
   errorMessageOf,
-  isRetryable,
   type MessengerDeps,
   newRequestDeadline,
+  rethrowIfFault,
 } from './runtime/messenger-deps.js'
 import { stepWithLookups } from './runtime/step-with-lookups.js'
 import { randomBelow } from './runtime/timings.js'
@@ -86,13 +87,14 @@ export function createBackgroundWorkers(
     due: commitConfirmationDueTimes,
     run: runCommitConfirmation,
   })
+  const log = queuesOf({ runningMax: 4, due: commitLogDueTimes, run: runCommitLogRead })
   const joinRequests = queuesOf({ runningMax: 2, due: joinRequestDueTimes, run: runJoinRequest })
   const successions = queuesOf({
     runningMax: 1,
     due: adminSuccessionDueTimes,
     run: runAdminSuccession,
   })
-  const queues = [waiting, proofs, joinRequests, successions, ...workKinds.map(queuesOf)]
+  const queues = [waiting, proofs, log, joinRequests, successions, ...workKinds.map(queuesOf)]
   // Finding that an admin's name is retired changes no row, so nothing else would wake that queue.
   const checks = createContactChecks(deps, () => successions.startDueQueues())
   queues.push(new WorkQueues({ ...common, runningMax: 2, ...checks }))
@@ -101,10 +103,13 @@ export function createBackgroundWorkers(
       for (const queue of queues) queue.startDueQueues()
     },
     async caughtUp() {
+      // A read of the log may have waited for the fetch that has just ended.
+      log.startDueQueues()
       // A processed commit may need the sequencer's confirmation, and a confirmation may make more messages readable.
-      while (!(waiting.isIdle && proofs.isIdle)) {
+      while (!(waiting.isIdle && proofs.isIdle && log.isIdle)) {
         await waiting.idle()
         await proofs.idle()
+        await log.idle()
       }
       // Join requests are awaited too, so that a client that only fetches now and then still admits people to groups.
       await joinRequests.idle()
@@ -141,9 +146,8 @@ function createContactChecks(deps: MessengerDeps, onChecked: () => void) {
         if (name === ownName)
           await stepWithLookups(deps, async (transaction) => syncOwnDevices(deps, transaction))
       } catch (error) {
-        // The name is looked up again in the next interval, or sooner by any code that needs it. `isRetryable` rethrows
-        // bugs and store failures.
-        if (!deps.signal.aborted) isRetryable(error)
+        // The name is looked up again in the next interval, or sooner by any code that needs it.
+        if (!deps.signal.aborted) rethrowIfFault(error)
       }
       onChecked()
       const halfMs = timings.contactCheckMs / 2

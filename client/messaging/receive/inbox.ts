@@ -18,15 +18,13 @@ import {
 } from '../groups/commits/commit-order.js'
 import { applyCommit } from '../groups/commits/incoming-commits.js'
 import { decryptInAnyEpoch } from '../groups/commits/retained-epochs.js'
-import { hasKey, memberDevicesOf } from '../groups/group-states.js'
 import { handleJoinRequest } from '../groups/join-links/incoming-join-requests.js'
 import { handleJoinRefusal } from '../groups/join-links/outgoing-join-requests.js'
-import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../groups/leave-notes.js'
+import { repeatLeaveNote } from '../groups/leave-notes.js'
 import { handleRemovalNotice } from '../groups/own-removal.js'
-import { queueGroupChange } from '../groups/pending-changes.js'
-import { recordRemovedDevices } from '../groups/removed-senders.js'
-import { isKeyOverdue } from '../groups/resync/missed-commits.js'
+import { isKeyOverdue, isMissingCommits } from '../groups/resync/missed-commits.js'
 import { handleRejoinRequest } from '../groups/resync/rejoin-requests.js'
+import { seekCommitsWithoutLog } from '../groups/resync/stale-groups.js'
 import { requestRejoinFromOwnDevices } from '../groups/resync/unknown-groups.js'
 import { isCommitAllowed } from '../groups/roles/permissions.js'
 import { handleRefusedCommit } from '../groups/roles/role-effects.js'
@@ -44,11 +42,6 @@ import {
 import { LookupNeeded } from '../runtime/name-cache.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
-import {
-  behindSinceMs,
-  resendOutdatedMessages,
-  resendOutdatedSettings,
-} from '../send/outdated-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { WaitingRow } from '../store/rows/queue-rows.js'
 import { seenPartition, type Transaction } from '../store/transactions.js'
@@ -204,11 +197,7 @@ async function handlePrivateMessage(
       if (!isCommitAllowed(deps, transaction, row, received.summary)) {
         return handleRefusedCommit(deps, transaction, row, received)
       }
-      await handleUnconfirmedCommit(deps, transaction, row, received, incoming)
-      if (received.isSelfRemoved) return
-      if (received.added.length > 0)
-        await sendLeaveNoteToNewDevices(deps, transaction, row.key, received.added)
-      return repeatLeaveNote(deps, transaction, row.key, incoming.arrivedAtMs)
+      return handleUnconfirmedCommit(deps, transaction, row, received, incoming)
     case 'future-epoch':
       return deferMessage(deps, transaction, incoming, 'future-epoch')
     case 'undecryptable': {
@@ -258,18 +247,8 @@ async function handleUnconfirmedCommit(
     earlier,
     await unconfirmedCommitOf(deps, transaction, row, message, isHeld),
   )
-  if (!isHeld) await applyCommit(deps, transaction, row, received, { message })
-  const after = transaction.find('groups', row.key)
-  if (after === undefined) return
-  transaction.put('unproven', unproven)
-  // A device that was offline reads the commit late. The removal counts from its arrival in the mailbox.
-  const removed = received.removed.filter(
-    (one) => !hasKey(memberDevicesOf(after, one.name), one.deviceKey),
-  )
-  recordRemovedDevices(transaction, row.key, removed, arrivedAtMs)
-  const sinceMs = behindSinceMs(transaction, row.key, arrivedAtMs)
-  await resendOutdatedSettings(deps, transaction, row.key, sinceMs)
-  await resendOutdatedMessages(deps, transaction, after, sinceMs)
+  if (!isHeld) await applyCommit(deps, transaction, row, received, { message, arrivedAtMs })
+  if (transaction.find('groups', row.key) !== undefined) transaction.put('unproven', unproven)
 }
 
 // ---------------------------------------------------------------- Messages that cannot be decrypted yet
@@ -333,10 +312,7 @@ export async function runWaitingMessages(deps: MessengerDeps, queue: string): Pr
   const group = transactions.find('groups', queue)
   await transactions.step(async (transaction) => {
     if (group === undefined) return requestRejoinFromOwnDevices(deps, transaction, queue)
-    // An empty commit fetches a missed one: the sequencer answers a claim for a taken slot with the commit that holds
-    // it.
-    if (!group.isSuperseded)
-      queueGroupChange(deps, transaction, queue, { want: 'refresh', name: deps.name })
+    if (isMissingCommits(deps, transaction, queue)) seekCommitsWithoutLog(deps, transaction, queue)
   })
 }
 

@@ -45,10 +45,10 @@ import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-r
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
 import { dropPendingAdditions, ownTurnIndex, queueGroupChange } from '../groups/pending-changes.js'
 import { recordRemovedDevices, removedAtMs } from '../groups/removed-senders.js'
-import { confirmLeafUpdates } from '../groups/resync/missed-leaf-updates.js'
 import { takeSuccessorAnswer } from '../groups/resync/missed-successors.js'
 import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
 import { isSenderVerified } from '../groups/unchecked-members.js'
+import { confirmLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import {
   announcesMessageUpdates,
   isEarlyClient,

@@ -103,12 +103,17 @@ export function clampDueTime(
   return dueAtMs > clock.nowMs() + delayMsMax ? 0 : dueAtMs
 }
 
+/** Rethrows a failure of the store or a bug. The failure of a node request passes. */
+export function rethrowIfFault(error: unknown): asserts error is ClientError {
+  if (!(error instanceof ClientError) || error.code === 'memory') throw error
+}
+
 /**
  * Whether a failed operation may succeed when it is retried. If not, the error's message says why.
  * @throws the error itself if it is a failure of the store or a bug, rather than that of a node request
  */
 export function isRetryable(error: unknown): boolean {
-  if (!(error instanceof ClientError)) throw error
+  rethrowIfFault(error)
   switch (error.code) {
     case 'refused':
       // No lookup has confirmed this suspension, so the node may not have heard of a lift yet.
@@ -122,8 +127,6 @@ export function isRetryable(error: unknown): boolean {
     case 'invalid-name':
     case 'invalid-input':
       return false
-    case 'memory':
-      throw error
     default:
       return true
   }

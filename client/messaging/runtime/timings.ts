@@ -71,7 +71,7 @@ export interface Timings {
   readonly invitedMs: number
   /** How long a message is kept whose group or epoch is not known yet. */
   readonly waitingMs: number
-  /** How long a group waits for a missing commit before it asks its sequencer. */
+  /** How long a group waits for a missing commit that the sequencer's log has not supplied. */
   readonly catchUpMs: number
   /** The interval within which each contact's registration is looked up once. */
   readonly contactCheckMs: number
@@ -340,6 +340,12 @@ export const absenceRecordIntervalMs = 3_600_000
 
 /** The largest difference between the clocks of nodes that is tolerated. */
 export const absenceClockSkewMsMax = 86_400_000
+
+/** How long a message of a later epoch waits for its commit to arrive in the mailbox, before the log is read. */
+export const logReadDelayMs = 60_000
+
+/** The minimum time between two reads of the same commit slot. */
+export const logReadIntervalMs = 4 * 60_000
 
 /** How long messages from a future epoch do not count as a sign of missed commits after a false alarm. */
 export const falseAlarmPauseMs = 86_400_000

@@ -22,6 +22,7 @@ import {
   isRetryable,
   type MessengerDeps,
   newRequestDeadline,
+  rethrowIfFault,
   retryAtMs,
 } from '../runtime/messenger-deps.js'
 import { lookUpIfRegistered } from '../runtime/step-with-lookups.js'
@@ -297,7 +298,7 @@ export async function queryUnconfirmedDeliveries(
   const asked = rows.map((row) =>
     queryEnvelopeStatus(deps, row, { isExtra: true }).catch((error: unknown) => {
       // The check is repeated at its regular time.
-      if (!signal.aborted) isRetryable(error)
+      if (!signal.aborted) rethrowIfFault(error)
     }),
   )
   await Promise.all(asked)

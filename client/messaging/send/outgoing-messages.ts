@@ -27,8 +27,8 @@ import {
 import { hasUncommittedRemoval } from '../groups/membership.js'
 import { queueGroupChange } from '../groups/pending-changes.js'
 import { hasLeftWithoutCommit, readerNamesOf } from '../groups/removed-senders.js'
-import { repeatOwnLeafUpdates } from '../groups/resync/missed-leaf-updates.js'
 import { recordSentSetting } from '../groups/sent-settings.js'
+import { repeatOwnLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import type { MlsGroupHandle } from '../mls/group.js'
 import {
   groupAcceptsFullText,

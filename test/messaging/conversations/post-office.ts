@@ -3,6 +3,7 @@
  * delays, duplicates and reorders. It implements the interface in `mail.ts` as documented there.
  */
 import { ClientError } from '../../../client/core/errors.js'
+import { isRefusedFor } from '../../../client/core/requests/failures.js'
 import type {
   EnvelopeHandler,
   HomeState,
@@ -12,6 +13,7 @@ import type {
   OutgoingEnvelope,
   ReceivedEnvelope,
   RecipientInfo,
+  SlotContent,
 } from '../../../client/messaging/mail/mail.js'
 import { PublishedContactTokens } from '../../../client/messaging/mail/published-contact-tokens.js'
 import { LookupCache } from '../../../client/messaging/mail/recipient-directory.js'
@@ -92,6 +94,12 @@ export class PostOffice {
   placesKnownMs = retentionMs
   /** If true, nodes do not report the commit slots of names that have left them, like nodes of `2cf1d87`. */
   areMovesForgotten = false
+  /** If false, nodes refuse to read a commit slot, like those of 0.3.0. */
+  servesCommitLog = true
+  /** If true, nodes keep a commit as long as its slot, also if the creator has not fetched it. */
+  keepsUnfetchedCommits = false
+  /** How often clients have read a commit slot. */
+  slotReads = 0
   /** Names whose clients fetch envelopes and then discard them. */
   readonly dropped = new Set<string>()
   /** How far the nodes' clock is ahead when key packages are published. */
@@ -203,6 +211,7 @@ export class PostOffice {
             throw new ClientError('timeout', 'No answer came.', { node: 'silent' })
           return this.#postInOrder(letter, order, sequencer)
         }),
+      readCommit: (creator, order, node) => asked(() => this.#readCommit(creator, order, node)),
       stateOf: ({ recipient, messageId }) =>
         asked(() => {
           if (this.silent.has(recipient))
@@ -436,6 +445,21 @@ export class PostOffice {
     return { outcome: 'stored' } as const
   }
 
+  #readCommit(creator: string, { group, epoch }: CommitOrder, node: Uint8Array): SlotContent {
+    if (this.silent.has(creator))
+      throw new ClientError('timeout', 'No answer came.', { node: 'silent' })
+    if (!this.servesCommitLog || this.areMovesForgotten) return 'unsupported'
+    this.slotReads++
+    try {
+      const winner = this.#winnerOf(`${bytesToHex(node)}/${bytesToHex(group)}/${epoch}`)
+      if (winner === undefined) this.#expectHome(creator, node)
+      return winner?.envelope ?? 'free'
+    } catch (error) {
+      if (isRefusedFor(error, 'superseded')) return 'evicted'
+      throw error
+    }
+  }
+
   /**
    * Returns the envelope that won a commit slot, as long as the slot is remembered.
    * @throws ClientError `refused` if the slot is taken but its envelope is gone.
@@ -446,7 +470,8 @@ export class PostOffice {
     if (key === undefined || stored === undefined) return undefined
     const ageMs = this.nowMs - stored.storedAtMs
     const isTaken = stored.waitingFor.size === 0
-    if (ageMs <= (isTaken ? this.placesKnownMs : retentionMs)) return stored.letter
+    if (ageMs <= (isTaken || this.keepsUnfetchedCommits ? this.placesKnownMs : retentionMs))
+      return stored.letter
     if (this.#known(key) === undefined && ageMs > this.placesKnownMs) return undefined
     const sentence = 'Another change of this group came first, and is no longer available.'
     const refusal = { code: 'superseded', sentence, retry: false, retryAfterMs: 0 } as const

@@ -59,7 +59,7 @@ export async function claimSlot(
   throw new ClientError('refused', 'A member blocks all changes. An admin can recreate the group.')
 }
 
-function nextSlot({ group, epoch }: CommitOrder): CommitOrder {
+export function nextSlot({ group, epoch }: CommitOrder): CommitOrder {
   return { group: sha256OfParts(slotDomain, group), epoch }
 }
 

@@ -5,6 +5,7 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { isKeptLeafUpdate } from '../../legacy/missed-leaf-updates.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { decodeGroup, describeGroup } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
@@ -28,7 +29,6 @@ import { isOnlyUnlisted } from '../departures.js'
 import { loadMlsState, memberDevicesOf } from '../group-states.js'
 import { deviceKeysByName } from '../new-group.js'
 import { isOnlyLeafUpdatePending, queueGroupChange } from '../pending-changes.js'
-import { isKeptLeafUpdate } from '../resync/missed-leaf-updates.js'
 import { markStateStale } from '../resync/stale-groups.js'
 import { isSlotForgotten, openWinningCommit } from './commit-order.js'
 import { claimSlot } from './commit-slots.js'

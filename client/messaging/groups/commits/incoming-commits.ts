@@ -8,11 +8,17 @@ import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
 import { addSystemMessage } from '../../conversations/history.js'
 import { sendLifetimeToNewDevices } from '../../conversations/set-lifetime.js'
+import { keepLeafUpdate, pruneLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import type { MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import { type MessengerDeps, retryAtMs } from '../../runtime/messenger-deps.js'
 import { dropObsoleteWelcomes } from '../../send/invitations.js'
+import {
+  behindSinceMs,
+  resendOutdatedMessages,
+  resendOutdatedSettings,
+} from '../../send/outdated-messages.js'
 import { syncNewOwnDevices } from '../../send/own-devices.js'
 import { resendToRejoined } from '../../send/resend.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
@@ -22,7 +28,9 @@ import { endUnauthorizedRemovals, repeatAnnouncements } from '../announced-remov
 import { deviceRemovalReasonOf, handleNamesWithoutDevices } from '../departures.js'
 import {
   dropUnsettledCommitRows,
+  hasKey,
   loadMlsState,
+  memberDevicesOf,
   memberNamesOf,
   removeMlsGroupRows,
   saveMlsStateAndRow,
@@ -31,18 +39,18 @@ import { sendTitleToNewDevices } from '../group-title.js'
 import type { Admission } from '../join-links/admissions.js'
 import { sendLinkState } from '../join-links/group-link.js'
 import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
+import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
 import { applyOwnRemoval } from '../own-removal.js'
 import { giveUpChange, syncGroupsWithRegistration } from '../pending-changes.js'
-import { updateRemovalsAfterCommit } from '../removed-senders.js'
+import { recordRemovedDevices, updateRemovalsAfterCommit } from '../removed-senders.js'
 import { resendToNewDevices } from '../resend-to-new-devices.js'
-import { keepLeafUpdate, pruneLeafUpdates } from '../resync/missed-leaf-updates.js'
 import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
 import { markStateStale, postponeResync } from '../resync/stale-groups.js'
 import { plantedDevicesAfter } from '../roles/device-upkeep.js'
 import { hasPermission, isAdmin } from '../roles/permissions.js'
 import { applyRoleEffects, sendMissedRoles } from '../roles/role-effects.js'
+import { closeEpoch } from './after-commit.js'
 import { openWinningCommit } from './commit-order.js'
-import { retainDroppedEpochs } from './retained-epochs.js'
 import { announceSuccessorToNewDevices } from './successors.js'
 
 interface CommitContext {
@@ -50,6 +58,8 @@ interface CommitContext {
   readonly message?: Uint8Array | undefined
   /** The group that the commit was made for, if we have since applied another commit that it undoes. */
   readonly origin?: GroupRow
+  /** When the commit reached our mailbox. The default is now, for a commit from the sequencer. */
+  readonly arrivedAtMs?: number
 }
 
 /** @throws LookupNeeded */
@@ -58,7 +68,7 @@ export async function applyCommit(
   transaction: Transaction,
   before: GroupRow,
   received: ReceivedCommit,
-  { message, origin = before }: CommitContext = {},
+  { message, origin = before, arrivedAtMs = deps.timeMs() }: CommitContext = {},
 ): Promise<void> {
   dropUnsettledCommitRows(transaction, before.key)
   if (received.isSelfRenewed || isDisplaced(deps, before, received))
@@ -81,7 +91,7 @@ export async function applyCommit(
     ({ name, deviceKey }) => !deps.nameCache.isDeviceKnown(name, deviceKey),
   )
   const unchecked = [...(before.unchecked ?? []), ...unlisted.map(({ deviceKey }) => deviceKey)]
-  await retainDroppedEpochs(deps, transaction, before.key, received.group)
+  await closeEpoch(deps, transaction, before.key, received.group)
   const after = saveMlsStateAndRow(transaction, withVerifiedRoles(deps, before, received), {
     ...before,
     isConfirmed,
@@ -132,6 +142,17 @@ export async function applyCommit(
     const contact = transaction.find('contacts', name)
     if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
   }
+  // A device that was offline reads the commit late. The removal counts from its arrival in the mailbox.
+  const removed = received.removed.filter(
+    (one) => !hasKey(memberDevicesOf(after, one.name), one.deviceKey),
+  )
+  recordRemovedDevices(transaction, after.key, removed, arrivedAtMs)
+  const sinceMs = behindSinceMs(transaction, after.key, arrivedAtMs)
+  await resendOutdatedSettings(deps, transaction, after.key, sinceMs)
+  await resendOutdatedMessages(deps, transaction, after, sinceMs)
+  if (received.added.length > 0)
+    await sendLeaveNoteToNewDevices(deps, transaction, after.key, received.added)
+  await repeatLeaveNote(deps, transaction, after.key, arrivedAtMs)
   retryWaitingMessages(transaction, after.key)
 }
 

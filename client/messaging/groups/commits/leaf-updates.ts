@@ -1,3 +1,10 @@
+/**
+ * Replaces this device's leaf by an empty commit, as RFC 9750 recommends. The first update follows the Welcome, because
+ * the leaf key came from a key package whose secret may still be on disk. Further updates follow within a month, if
+ * another name has sent anything since the last one. A new leaf also announces the capabilities of this client.
+ *
+ * `../resync/commit-log.ts` helps members who were away for longer than their mailboxes kept the commit.
+ */
 import { supportsStreams } from '../../mls/leaf-capabilities.js'
 import { clampDueTime, type MessengerDeps } from '../../runtime/messenger-deps.js'
 import {

@@ -10,6 +10,8 @@ import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
 import { sendLifetimeToNewDevices } from '../../conversations/set-lifetime.js'
+import { keepLeafUpdate, pruneLeafUpdates } from '../../legacy/missed-leaf-updates.js'
+import { isSafeToApply } from '../../legacy/probes.js'
 import {
   createPendingMlsCommit,
   describeDuplicateKey,
@@ -37,7 +39,7 @@ import type {
   LeafRow,
   PendingCommitRow,
 } from '../../store/rows/group-rows.js'
-import type { RowReader, Transaction } from '../../store/transactions.js'
+import type { Transaction } from '../../store/transactions.js'
 import { refreshReaders } from '../../sync/readers.js'
 import { repeatAnnouncements } from '../announced-removals.js'
 import { handleNamesWithoutDevices, isOnlyUnlisted } from '../departures.js'
@@ -51,7 +53,6 @@ import { giveUpChange, isOnlyLeafUpdatePending } from '../pending-changes.js'
 import { resendToNewDevices } from '../resend-to-new-devices.js'
 import { isUpToDate } from '../resync/absence.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
-import { keepLeafUpdate, pruneLeafUpdates } from '../resync/missed-leaf-updates.js'
 import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
 import { askAboutAbsence, markStateStale, mayCommit } from '../resync/stale-groups.js'
 import { removeAbsenceRecord } from '../resync/unconfirmed-absence.js'
@@ -62,6 +63,7 @@ import {
   isRoleChangeDone,
   roleClaimForNextCommit,
 } from '../roles/role-changes.js'
+import { closeEpoch } from './after-commit.js'
 import {
   hasUnconfirmedCommit,
   isSlotForgotten,
@@ -71,7 +73,6 @@ import {
 import { claimSlot, type Slot } from './commit-slots.js'
 import { handleCommitConflict, recordMembershipChanges } from './incoming-commits.js'
 import { nextLeafUpdate } from './leaf-updates.js'
-import { retainDroppedEpochs } from './retained-epochs.js'
 import {
   isSequencerGone,
   needsCommitsFromMembers,
@@ -362,15 +363,6 @@ async function postPendingCommit(deps: MessengerDeps, pending: PendingCommitRow)
   }
 }
 
-/**
- * Whether to apply our commit although the group seems to be in a later epoch. Unless this device was away, the
- * messages that suggest so are probably forged, and the members will follow the commit. If they do not, an empty commit
- * has at least not shown the user a change that never happened.
- */
-function isSafeToApply(reading: RowReader, key: string): boolean {
-  return !reading.find('doubts', key)?.isAfterAbsence && isOnlyLeafUpdatePending(reading, key)
-}
-
 /** Applies our commit after it has won its slot, and sends it to the other members. */
 async function applyOwnCommit(
   deps: MessengerDeps,
@@ -387,7 +379,7 @@ async function applyOwnCommit(
   const isRemoving = describeGroup(next).members.length < before.members.length + added.length
   // A commit that only adds members keeps our leaf.
   const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(deps) }
-  await retainDroppedEpochs(deps, transaction, before.key, next)
+  await closeEpoch(deps, transaction, before.key, next)
   const after = saveMlsStateAndRow(transaction, next, { ...before, encrypted: 0, ...schedule })
   pruneLeafUpdates(transaction, before.key, before.epoch)
   removeAbsenceRecord(transaction, before.key)

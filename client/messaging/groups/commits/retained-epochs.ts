@@ -3,7 +3,7 @@
  * several nodes, so any number of them can overtake a message that waits at a node that is down.
  *
  * The MLS state holds only the last five epochs, because it is saved with every message. Each older epoch has its own
- * row in `states`, and a record with the same key in `returns` that says since when.
+ * row in `states`, and a record that says since when.
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { MlsGroupHandle } from '../../mls/group.js'
@@ -12,25 +12,25 @@ import { decryptInPastEpoch, epochsDroppedBetween } from '../../mls/past-epochs.
 import { retainedEpochsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { retainedEpochMarginMs, retainedEpochMsMax } from '../../runtime/timings.js'
+import { retainedEpochs } from '../../store/group-records.js'
 import type { Transaction } from '../../store/transactions.js'
 import { loadMlsState } from '../group-states.js'
 
-const infix = '/retained-epoch/'
+const keyOf = (group: string, epoch: number | string): string => `${group}/retained-epoch/${epoch}`
 
-/** Retains the epochs that a commit drops. Call it before `next` replaces the stored state. */
-export async function retainDroppedEpochs(
+/** Retains the epochs that a commit drops on the way from the state `stored` to `next`. */
+export function retainDroppedEpochs(
   deps: MessengerDeps,
   transaction: Transaction,
   group: string,
+  stored: MlsGroupHandle,
   next: MlsGroupHandle,
-): Promise<void> {
-  const stored = await loadMlsState(deps, transaction, group)
+): void {
   for (const { epoch, keys } of epochsDroppedBetween(stored, next)) {
-    const key = group + infix + epoch
-    transaction.put('states', { key, shelf: group, state: keys })
-    transaction.put('returns', { key, shelf: group, epoch, atMs: deps.timeMs() })
-    const oldest = group + infix + (epoch - retainedEpochsMax)
-    if (transaction.find('returns', oldest)) deleteEpoch(transaction, oldest)
+    transaction.put('states', { key: keyOf(group, epoch), shelf: group, state: keys })
+    retainedEpochs.put(transaction, group, { atMs: deps.timeMs() }, epoch)
+    const oldest = epoch - retainedEpochsMax
+    if (retainedEpochs.find(transaction, group, oldest)) deleteEpoch(transaction, group, oldest)
   }
 }
 
@@ -45,7 +45,7 @@ export async function decryptInAnyEpoch(
   const state = await loadMlsState(deps, transaction, group)
   const result = await decryptAndVerifyMessage(deps.engine, state, message)
   if (result.kind !== 'old-epoch') return result
-  const row = await transaction.get('states', group + infix + epoch)
+  const row = await transaction.get('states', keyOf(group, epoch))
   if (row === undefined) return result
   const { received, keys } = await decryptInPastEpoch(deps.engine, state, row.state, message)
   if (received.kind === 'application') transaction.put('states', { ...row, state: keys })
@@ -58,17 +58,15 @@ export function deleteObsoleteEpochs(deps: MessengerDeps, transaction: Transacti
     .homes()
     .map(({ node }) => transaction.find('homes', bytesToHex(node))?.readAtMs ?? 0)
   const allReadAtMs = reads.length === 0 ? 0 : Math.min(...reads)
-  const needed = new Set(
-    transaction.list('waiting').map(({ group, epoch }) => group + infix + epoch),
-  )
-  for (const { key, atMs } of transaction.list('returns')) {
-    if (!key.includes(infix)) continue
-    const isRead = allReadAtMs > atMs + retainedEpochMarginMs && !needed.has(key)
-    if (isRead || Math.abs(deps.timeMs() - atMs) > retainedEpochMsMax) deleteEpoch(transaction, key)
+  const needed = new Set(transaction.list('waiting').map(({ group, epoch }) => keyOf(group, epoch)))
+  for (const { group, id, atMs } of retainedEpochs.list(transaction)) {
+    const isRead = allReadAtMs > atMs + retainedEpochMarginMs && !needed.has(keyOf(group, id))
+    if (isRead || Math.abs(deps.timeMs() - atMs) > retainedEpochMsMax)
+      deleteEpoch(transaction, group, id)
   }
 }
 
-function deleteEpoch(transaction: Transaction, key: string): void {
-  transaction.remove('states', key)
-  transaction.remove('returns', key)
+function deleteEpoch(transaction: Transaction, group: string, epoch: number | string): void {
+  transaction.remove('states', keyOf(group, epoch))
+  retainedEpochs.remove(transaction, group, epoch)
 }

@@ -52,8 +52,17 @@ export async function postToSequencer(
   commit: PendingCommitRow | UnprovenCommitRow,
 ): Promise<OrderedPostResult> {
   const envelope = outgoingEnvelopeOf(group.creator, commit)
-  const ask = (sequencer: Uint8Array) =>
-    deps.mail.postInOrder(envelope, commitSlotOf(commit), sequencer, newRequestDeadline(deps))
+  return askSequencer(deps, group, (sequencer) =>
+    deps.mail.postInOrder(envelope, commitSlotOf(commit), sequencer, newRequestDeadline(deps)),
+  )
+}
+
+/** Sends a request to the group's original sequencer, and then to its replacement if it has one. */
+export async function askSequencer<Answer>(
+  deps: MessengerDeps,
+  group: GroupRow,
+  ask: (sequencer: Uint8Array) => Promise<Answer>,
+): Promise<Answer> {
   try {
     return await ask(group.sequencer)
   } catch (error) {

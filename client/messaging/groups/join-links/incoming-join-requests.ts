@@ -26,9 +26,9 @@ import { joinRequestsMax, joinRequestsPerDayMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
   directConversationKey,
-  isRetryable,
   type MessengerDeps,
   newRequestDeadline,
+  rethrowIfFault,
   retryAtMs,
 } from '../../runtime/messenger-deps.js'
 import { lookUpIfRegistered, stepWithLookups } from '../../runtime/step-with-lookups.js'
@@ -240,7 +240,7 @@ export async function runJoinRequest(deps: MessengerDeps, queue: string): Promis
     await stepWithLookups(deps, (transaction) => decideJoinRequest(deps, transaction, key, name))
   } catch (error) {
     if (deps.signal.aborted) return
-    isRetryable(error)
+    rethrowIfFault(error)
     await deps.transactions.step(async (transaction) => {
       const { row, knock } = findJoinRequest(transaction, key, name)
       if (row === undefined || knock?.state !== 'unchecked') return

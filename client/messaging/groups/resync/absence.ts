@@ -1,8 +1,6 @@
 /**
- * Detects that this device was offline for a long time. Home nodes forget the slots of commits, and the commits in our
- * mailbox, when these expire. A device that was away for longer cannot know whether a group has moved on. Its next
- * commit could claim a slot that was taken long ago, and start a branch that no member follows. So all its groups are
- * resynced first (`stale-groups.ts`).
+ * Detects that this device was offline for so long that commits may have expired in its mailbox. It cannot know then
+ * whether a group has moved on, so all its groups are resynced (`stale-groups.ts`).
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'

@@ -7,6 +7,7 @@ import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../../proto/limits.js'
 import { sha256 } from '../../../../proto/signatures/sha256.js'
 import type { RejoinClaim } from '../../content/rejoin-request.js'
+import { sendMissedLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { scheduleReceipt } from '../../receive/receipts.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
@@ -16,7 +17,6 @@ import { hasKey, memberDevicesOf } from '../group-states.js'
 import { latestSuccessorKeyOf } from '../membership.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { hasPermission } from '../roles/permissions.js'
-import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 
 export function groupReplacedReceiptIdOf(request: Uint8Array): Uint8Array {
   const label = new TextEncoder().encode(`replaced ${bytesToHex(request)}`)

@@ -8,6 +8,7 @@ import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { hasKeyChanged } from '../../contacts/contacts.js'
 import { decodeRejoinRequest, type RejoinRequest } from '../../content/rejoin-request.js'
+import { sendMissedLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { scheduleReceipt } from '../../receive/receipts.js'
@@ -23,8 +24,8 @@ import { latestSuccessorKeyOf } from '../membership.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { joinedUnreplacedGroups, queueGroupChange } from '../pending-changes.js'
 import { readerNamesOf } from '../removed-senders.js'
-import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 import { answerInSuccessor } from './missed-successors.js'
+import { isStateCurrent } from './resync-state.js'
 import { rejoinRecordKey } from './stale-groups.js'
 
 export async function handleRejoinRequest(deps: MessengerDeps, message: Uint8Array): Promise<void> {
@@ -82,7 +83,7 @@ async function answerRejoinRequest(
   const isSame = equalBytes(epochAuthenticator(group), request.epochAuthenticator)
   // During our own resync we cannot vouch for the state, unless both states match and the group has no third device
   // that could have committed.
-  const isResyncing = transaction.find('doubts', key) !== undefined
+  const isResyncing = !isStateCurrent(transaction, key)
   if (isResyncing && !(isSame && row.members.length === 2)) return
   transaction.put('returns', { key: rejoinRecordKey(key, deviceKey), shelf: key, atMs: sentAtMs })
   if (isSame) {

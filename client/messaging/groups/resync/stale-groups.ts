@@ -1,11 +1,7 @@
 /**
- * Resyncs groups whose state may be stale. Each has a row in the table `doubts`. Only members can tell whether the
- * state is current. They are asked by a rejoin request outside MLS (`../../content/rejoin-request.ts`), because both
- * sides may no longer share any keys. This device commits none of its changes until a member has confirmed the state.
- *
- * If the state is stale, the sequencer may still return the missed commits one by one. If it has forgotten them, a
- * member repeats them (`missed-leaf-updates.ts`) or adds this device again. Failing that, a direct conversation is
- * recreated.
+ * Moves a group whose state may be stale through the states of `resync-state.ts`. Each such group has a row in the table
+ * `doubts`. The sequencer's log comes first (`commit-log.ts`). Then members are asked by a rejoin request outside MLS,
+ * because both sides may no longer share any keys. A direct conversation that nobody repairs is recreated.
  */
 
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
@@ -14,23 +10,25 @@ import { suspensionOf } from '../../contacts/suspended-names.js'
 import type { Content } from '../../content/content.js'
 import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-request.js'
 import { noteUnreadableMessage } from '../../conversations/gap-notes.js'
+import { probeWithEmptyCommit, probeWithLastMessage } from '../../legacy/probes.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
 import { decryptTriesMax, historyPageMax, membersAskedAtOnceMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
-  isRetryable,
   longestRetryDelayMs,
   type MessengerDeps,
+  rethrowIfFault,
   retryAtMs,
 } from '../../runtime/messenger-deps.js'
 import { jitteredBackoffMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { behindSinceMs, resendOutdatedSettings } from '../../send/outdated-messages.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
-import { encryptAndQueueMessage, queueHistoryRow } from '../../send/outgoing-messages.js'
+import { encryptAndQueueMessage } from '../../send/outgoing-messages.js'
 import { restartDirectConversation } from '../../send/resend.js'
+import { logReads } from '../../store/group-records.js'
 import type { GroupRow, LeafRow, ResyncRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { updatesPartitionOf } from '../../store/update-rows.js'
@@ -39,12 +37,9 @@ import { dropPendingChangesAndCommits } from '../commits/commit-order.js'
 import { loadMlsState } from '../group-states.js'
 import { groupsLeftSince } from '../leave-notes.js'
 import { deviceKeysByName } from '../new-group.js'
-import {
-  dropPendingAdditions,
-  joinedUnreplacedGroups,
-  queueGroupChange,
-} from '../pending-changes.js'
+import { dropPendingAdditions, joinedUnreplacedGroups } from '../pending-changes.js'
 import { isMissingCommits, recordFalseAlarm } from './missed-commits.js'
+import { isStateCurrent, logVerdictOf, resyncStateOf } from './resync-state.js'
 import { recordUnansweredAbsence, removeAbsenceRecord } from './unconfirmed-absence.js'
 
 /**
@@ -60,6 +55,7 @@ export function startResync(
 ): void {
   // Our pending commit is dropped, because it would claim a slot that may have been taken long ago.
   transaction.remove('pendings', group)
+  logReads.remove(transaction, group)
   const known = transaction.find('groups', group)
   if (known?.awaited !== undefined) {
     // Members without a device are no longer awaited, because we may have missed the announcement of their removal.
@@ -72,19 +68,32 @@ export function startResync(
   transaction.put('doubts', { ...row, ...cause })
 }
 
-/**
- * Whether this device may commit in a group. During a resync it may only if commits are known to be missing, because
- * the sequencer then answers with the commit that holds the slot.
- */
+/** Whether this device may commit in a group. Without a current state, its commit may only probe for missing ones. */
 export function mayCommit(deps: MessengerDeps, key: string): boolean {
-  const resync = deps.transactions.find('doubts', key)
-  if (resync === undefined) return true
-  return !resync.isForgotten && isMissingCommits(deps, deps.transactions, key)
+  const { transactions } = deps
+  if (isStateCurrent(transactions, key)) return true
+  return (
+    resyncStateOf(transactions, key) === 'asking-members' &&
+    isMissingCommits(deps, transactions, key)
+  )
+}
+
+/** Turns to other sources for overdue commits, once a read of the log has not supplied them. */
+export function seekCommitsWithoutLog(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): void {
+  const verdict = logVerdictOf(transaction, key)
+  if (verdict === undefined || transaction.find('groups', key)?.isSuperseded) return
+  if (['stale', 'awaiting-welcome'].includes(resyncStateOf(transaction, key))) return
+  if (verdict === 'unavailable') probeWithEmptyCommit(deps, transaction, key)
+  else markStateStale(deps, transaction, key)
 }
 
 /**
- * Marks our group state as stale beyond what the sequencer can repair, so that a member has to help. Either the slot of
- * our commit was free although the group has moved on, or it is taken by a commit that we cannot get.
+ * Marks our group state as stale beyond what the sequencer can repair, so that a member has to help. Either the next
+ * slot is free although the group has moved on, or it is taken by a commit that we cannot get.
  */
 export function markStateStale(deps: MessengerDeps, transaction: Transaction, key: string): void {
   const before = transaction.find('doubts', key)
@@ -223,9 +232,12 @@ export function checkResyncConfirmation(
 
 export function resyncDueTimes(deps: MessengerDeps): WorkQueue[] {
   const delayMsMax = longestRetryDelayMs(deps.timings)
-  return deps.transactions.list('doubts').map(({ key, dueAtMs }) => {
-    return { queue: key, dueAtMs: clampDueTime(deps, dueAtMs, delayMsMax) }
-  })
+  return deps.transactions
+    .list('doubts')
+    .filter(({ key }) => resyncStateOf(deps.transactions, key) !== 'reading-log')
+    .map(({ key, dueAtMs }) => {
+      return { queue: key, dueAtMs: clampDueTime(deps, dueAtMs, delayMsMax) }
+    })
 }
 
 export async function runResync(deps: MessengerDeps, key: string): Promise<void> {
@@ -243,7 +255,7 @@ export async function runResync(deps: MessengerDeps, key: string): Promise<void>
     })
   } catch (error) {
     // The resync is retried when its row is due again.
-    if (!signal.aborted) isRetryable(error)
+    if (!signal.aborted) rethrowIfFault(error)
   }
 }
 
@@ -278,29 +290,43 @@ async function advanceResync(
   const sinceMs = Math.min(resync.sinceMs, timeMs())
   const next: ResyncRow = { ...resync, sinceMs, attempts, dueAtMs: clock.nowMs() + delayMs }
   transaction.put('doubts', next)
-  if (!resync.isForgotten && isMissingCommits(deps, transaction, key)) {
-    queueGroupChange(deps, transaction, key, { want: 'refresh', name: deps.name })
-    return undefined
+  switch (resyncStateOf(transaction, key)) {
+    case 'stale':
+    case 'awaiting-welcome': {
+      const isPair = transaction.find('conversations', group.conversation)?.kind === 'pair'
+      if (isPair && !(await awaitsLeafUpdates(deps, transaction, group, next)))
+        return group.conversation
+      await askMembersIfStateIsCurrent(deps, transaction, group, next)
+      return undefined
+    }
+    case 'confirmed':
+    case 'asking-members':
+      await awaitMemberAnswer(deps, transaction, group, next)
+      return undefined
+    case 'in-sync':
+    case 'reading-log':
+      return undefined
   }
+}
+
+/** Asks members about a state that is not known to be stale, until one answers or the resync times out. */
+async function awaitMemberAnswer(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  resync: ResyncRow,
+): Promise<void> {
+  const { key, attempts, sinceMs } = resync
+  if (isMissingCommits(deps, transaction, key)) return seekCommitsWithoutLog(deps, transaction, key)
   // Waiting messages are read first. They may show that commits are missing, and would be unreadable once a member
   // re-adds this device.
-  const isReading = transaction.list('waiting').some((row) => row.group === key)
-  if (!resync.isForgotten && isReading && attempts <= decryptTriesMax) {
-    transaction.put('doubts', { ...next, dueAtMs: retryAtMs(deps, attempts) })
-    return undefined
-  }
-  const isPair = transaction.find('conversations', group.conversation)?.kind === 'pair'
-  if (resync.isForgotten && isPair && !(await awaitsLeafUpdates(deps, transaction, group, next)))
-    return group.conversation
-  if (!resync.isForgotten && timeMs() - sinceMs > timings.doubtMs) {
-    // No member has answered and nothing shows that commits are missing. The resync ends, so that our changes do not
-    // wait for ever.
-    finishResync(deps, transaction, key)
-    if (resync.isAfterAbsence) recordUnansweredAbsence(transaction, key, timeMs())
-    return undefined
-  }
-  await askMembersIfStateIsCurrent(deps, transaction, group, next)
-  return undefined
+  if (attempts <= decryptTriesMax && transaction.list('waiting').some((row) => row.group === key))
+    return transaction.put('doubts', { ...resync, dueAtMs: retryAtMs(deps, attempts) })
+  if (deps.timeMs() - sinceMs <= deps.timings.doubtMs)
+    return askMembersIfStateIsCurrent(deps, transaction, group, resync)
+  // No member has answered and nothing shows that commits are missing, so our changes wait no longer.
+  finishResync(deps, transaction, key)
+  if (resync.isAfterAbsence) recordUnansweredAbsence(transaction, key, deps.timeMs())
 }
 
 /**
@@ -395,35 +421,6 @@ async function sendRejoinRequests(
 function namesToAsk(names: readonly string[], attempts: number): string[] {
   const from = ((attempts - 1) * membersAskedAtOnceMax) % names.length
   return [...names.slice(from), ...names.slice(0, from)].slice(0, membersAskedAtOnceMax)
-}
-
-/**
- * Probes clients that do not support rejoin requests by resending our last message. They answer a duplicate with
- * another receipt if they can still decrypt it. Only members who already have the message get it.
- */
-async function probeWithLastMessage(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  row: GroupRow,
-): Promise<void> {
-  const newest = await transaction.readHistoryPage(
-    row.conversation,
-    Number.MAX_SAFE_INTEGER,
-    historyPageMax,
-  )
-  const lastMessage = newest.find(({ kind, sender, isDeleted }) => {
-    return kind === 'text' && sender === deps.name && !isDeleted
-  })
-  if (lastMessage === undefined) return
-  const names = Object.entries(lastMessage.deliveries ?? {})
-    .filter(([, { state }]) => state === 'delivered')
-    .map(([name]) => name)
-    .filter((name) => row.members.some((leaf) => leaf.name === name))
-  if (names.length === 0) return
-  await queueHistoryRow(deps, transaction, row, lastMessage, {
-    names: names.slice(0, membersAskedAtOnceMax),
-    isExpendable: true,
-  })
 }
 
 /** Returns the key of the row in `returns` that records a device's last rejoin request in a group. */

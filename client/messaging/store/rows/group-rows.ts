@@ -181,7 +181,7 @@ export interface ResyncRow extends Row {
 export interface RejoinRow extends Row {
   /** Rejoin requests that are not later than this time count as handled. */
   readonly atMs: number
-  /** Only in rows of `../groups/resync/missed-leaf-updates.ts`: a leaf update that is kept for absent members. */
+  /** Only in rows of `../legacy/missed-leaf-updates.ts`: a leaf update that is kept for absent members. */
   readonly commit?: Uint8Array
   /** The key of the device that made that update. */
   readonly committer?: Uint8Array

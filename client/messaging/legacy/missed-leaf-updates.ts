@@ -1,5 +1,6 @@
 /**
- * Repeats leaf updates for members who have missed them. A mailbox drops a commit after 14 days, and its owner could
+ * Repeats leaf updates for members who cannot get them from the sequencer's log, as older clients may not.
+ * A mailbox drops a commit after 14 days, and its owner could
  * then read none of the newer messages that it still holds. So each device keeps the last commits that changed no
  * membership, and sends them again in two cases:
  *
@@ -10,17 +11,17 @@
  * A repeat is the same MLS message in a new envelope, which every released client applies or silently ignores. Commits
  * that add or remove devices are never repeated, because receivers date a removal by the arrival of its commit.
  */
-import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
-import type { RejoinClaim } from '../../content/rejoin-request.js'
-import type { Member } from '../../mls/group.js'
-import { keptUpdatesMax } from '../../runtime/limits.js'
-import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import { missedLeafUpdateRepeatIntervalMs } from '../../runtime/timings.js'
-import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
-import type { GroupRow, RejoinRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
-import type { RowReader, Transaction } from '../../store/transactions.js'
-import { memberDevicesOf } from '../group-states.js'
-import { hasUncommittedRemoval, recipientNamesWithOwn } from '../membership.js'
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import type { RejoinClaim } from '../content/rejoin-request.js'
+import { memberDevicesOf } from '../groups/group-states.js'
+import { hasUncommittedRemoval, recipientNamesWithOwn } from '../groups/membership.js'
+import type { Member } from '../mls/group.js'
+import { keptUpdatesMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { missedLeafUpdateRepeatIntervalMs } from '../runtime/timings.js'
+import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
+import type { GroupRow, RejoinRow, UnprovenCommitRow } from '../store/rows/group-rows.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 
 type KeptUpdate = RejoinRow & Required<Pick<RejoinRow, 'commit' | 'committer'>>
 

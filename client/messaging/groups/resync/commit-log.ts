@@ -1,0 +1,160 @@
+/**
+ * Catches up from the sequencer's log of commits, after a long absence or when messages of a later epoch wait. Only a
+ * member in an epoch knows the id of its slot, so each commit costs one request.
+ */
+import type { CommitOrder } from '../../../../proto/requests/messages.js'
+import type { SlotContent } from '../../mail/mail.js'
+import { decryptAndVerifyMessage } from '../../mls/messages.js'
+import { nextCommitOrder } from '../../mls/order.js'
+import { commitSlotsMax } from '../../runtime/limits.js'
+import {
+  clampDueTime,
+  type MessengerDeps,
+  newRequestDeadline,
+  rethrowIfFault,
+} from '../../runtime/messenger-deps.js'
+import { stepWithLookups } from '../../runtime/step-with-lookups.js'
+import { logReadDelayMs, logReadIntervalMs } from '../../runtime/timings.js'
+import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
+import { type LogVerdict, lastSlots, logReads } from '../../store/group-records.js'
+import type { GroupRow } from '../../store/rows/group-rows.js'
+import type { WaitingRow } from '../../store/rows/queue-rows.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
+import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order.js'
+import { nextSlot } from '../commits/commit-slots.js'
+import { applyCommit } from '../commits/incoming-commits.js'
+import { askSequencer } from '../commits/sequencer-failover.js'
+import { loadMlsState } from '../group-states.js'
+import { isAdminTakeoverCommit, isCommitAllowed } from '../roles/permissions.js'
+import { isUpToDate } from './absence.js'
+import { isMissingCommits } from './missed-commits.js'
+import { resyncStateOf } from './resync-state.js'
+import { seekCommitsWithoutLog } from './stale-groups.js'
+
+export function commitLogDueTimes(deps: MessengerDeps): WorkQueue[] {
+  const { transactions, timings, clock } = deps
+  const resyncs = transactions
+    .list('doubts')
+    .filter(({ key }) => resyncStateOf(transactions, key) === 'reading-log')
+    .map(({ key, sinceMs }) => ({
+      queue: key,
+      dueAtMs: clock.nowMs() - Math.abs(deps.timeMs() - sinceMs),
+    }))
+  const early = transactions.list('waiting').flatMap((row) => readForMessage(deps, row) ?? [])
+  // The mailboxes go first: they may hold the commits, with the times at which removals took effect.
+  const isFetching = deps
+    .homes()
+    .some(({ state, readAtMs }) => state === 'live' && readAtMs === undefined)
+  const soonMs = clock.nowMs() + timings.repeatFromMs
+  return earliestPerQueue([...resyncs, ...early])
+    .filter(({ queue }) => !isBusy(transactions, queue))
+    .map(({ queue, dueAtMs }) => {
+      const mustWait = !isUpToDate(deps) || (isFetching && soonMs < dueAtMs + logReadIntervalMs)
+      return { queue, dueAtMs: mustWait ? Math.max(dueAtMs, soonMs) : dueAtMs }
+    })
+}
+
+/** Returns the read that a waiting message calls for. Its epoch may be forged, so fruitless reads keep a distance. */
+function readForMessage(deps: MessengerDeps, row: WaitingRow): WorkQueue | undefined {
+  const { transactions, timings } = deps
+  const epoch = transactions.find('groups', row.group)?.epoch
+  if (row.why !== 'future-epoch' || epoch === undefined || row.epoch <= epoch) return undefined
+  const read = logReads.find(transactions, row.group)
+  if (read?.epoch !== epoch) {
+    // A message that has waited in the mailbox causes a read at once, so that a short visit shows it.
+    const waitedMs = Math.abs(deps.timeMs() - row.arrivedAtMs)
+    const fetchedAtMs = clampDueTime(deps, row.untilMs - timings.waitingMs, 0)
+    return {
+      queue: row.group,
+      dueAtMs: Math.max(fetchedAtMs, deps.clock.nowMs() + logReadDelayMs - waitedMs),
+    }
+  }
+  if (clampDueTime(deps, row.untilMs - timings.waitingMs, 0) <= read.atMs) return undefined
+  return { queue: row.group, dueAtMs: read.atMs + logReadIntervalMs }
+}
+
+/** Whether other work on the group comes first. A message may justify the next commit, as a leave note does a takeover. */
+function isBusy(reading: RowReader, key: string): boolean {
+  const isReadable = ({ dueAtMs, why, attempts }: WaitingRow): boolean =>
+    dueAtMs === 0 || (why === 'uncertified' && attempts === 0)
+  return (
+    reading.find('pendings', key) !== undefined ||
+    hasUnconfirmedCommit(reading, key) ||
+    resyncStateOf(reading, key) === 'awaiting-welcome' ||
+    reading.list('waiting').some((row) => row.group === key && isReadable(row))
+  )
+}
+
+/** Applies the next commit of a group from the log, or records why there is none. */
+export async function runCommitLogRead(deps: MessengerDeps, key: string): Promise<void> {
+  const group = deps.transactions.find('groups', key)
+  if (group === undefined) return
+  const atMs = deps.clock.nowMs()
+  const verdict = await readNextCommit(deps, group).catch((error: unknown) => {
+    if (!deps.signal.aborted) rethrowIfFault(error)
+    return 'unavailable' as const
+  })
+  if (verdict === undefined || deps.signal.aborted) return
+  await deps.transactions.step(async (transaction) => {
+    if (transaction.find('groups', key)?.epoch !== group.epoch) return
+    logReads.put(transaction, key, { epoch: group.epoch, verdict, atMs })
+    if (isMissingCommits(deps, transaction, key)) seekCommitsWithoutLog(deps, transaction, key)
+  })
+}
+
+/** @returns Undefined if the group has changed, through this read or meanwhile. */
+async function readNextCommit(
+  deps: MessengerDeps,
+  group: GroupRow,
+): Promise<LogVerdict | undefined> {
+  const read = async (slot: CommitOrder, node: Uint8Array): Promise<SlotContent> =>
+    deps.mail.readCommit?.(group.creator, slot, node, newRequestDeadline(deps)) ?? 'unsupported'
+  const first = await deps.transactions.step(
+    async (transaction) =>
+      transaction.find('groups', group.key) &&
+      nextCommitOrder(deps.engine, await loadMlsState(deps, transaction, group.key)),
+  )
+  if (first === undefined) return undefined
+  for (let slot = first, count = 0; count < commitSlotsMax; slot = nextSlot(slot), count++) {
+    const { node, content } = await askSequencer(deps, group, async (asked) => ({
+      node: asked,
+      content: await read(slot, asked),
+    }))
+    if (content === 'unsupported') return 'unavailable'
+    if (content === 'evicted') return 'incomplete'
+    if (content === 'free') {
+      // A slot is also free at a node that has lost or forgotten the group. Such a node lacks our last commit too.
+      const last = lastSlots.find(deps.transactions, group.key)
+      const isKnown = last?.epoch === group.epoch && (await read(last.order, node)) !== 'free'
+      return isKnown ? 'current' : 'incomplete'
+    }
+    const outcome = await stepWithLookups(deps, (transaction) =>
+      applyFromLog(deps, transaction, group, content),
+    )
+    if (outcome !== 'forbidden') return outcome
+  }
+  return 'incomplete'
+}
+
+/** @throws LookupNeeded */
+async function applyFromLog(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { key, epoch }: GroupRow,
+  envelope: Uint8Array,
+): Promise<'forbidden' | 'incomplete' | undefined> {
+  const row = transaction.find('groups', key)
+  if (row?.epoch !== epoch || isBusy(transaction, key)) return undefined
+  const state = await loadMlsState(deps, transaction, key)
+  const message = await openWinningCommit(deps, state, row.creator, envelope)
+  const received = message && (await decryptAndVerifyMessage(deps.engine, state, message))
+  if (received?.kind !== 'commit') return 'incomplete'
+  if (!isCommitAllowed(deps, transaction, row, received.summary)) {
+    // The note that justifies a takeover may have expired, and passing over the commit would then split the group.
+    return row.roles && isAdminTakeoverCommit(row.roles, received.summary)
+      ? 'incomplete'
+      : 'forbidden'
+  }
+  await applyCommit(deps, transaction, row, received, { message })
+  return undefined
+}

@@ -1,0 +1,46 @@
+/**
+ * Names the states in which a device catches up with a group. They are derived from stored rows, so a restart continues
+ * where the device was. See the diagram in docs/protocol/messages.md, "Catching up".
+ */
+import { type LogVerdict, logReads } from '../../store/group-records.js'
+import type { RowReader } from '../../store/transactions.js'
+
+export type ResyncState =
+  /** Nothing suggests that this device has missed a commit. */
+  | 'in-sync'
+  /** This device reads commits from the sequencer's log. */
+  | 'reading-log'
+  /** The log has confirmed our state. Members are still asked for a successor and a join link, but no change waits. */
+  | 'confirmed'
+  /** The log cannot tell whether our state is current, so a member has to. */
+  | 'asking-members'
+  /** Commits are missing that the log lacks. A member has to resend them, or add this device again. */
+  | 'stale'
+  /** A commit has replaced our leaf, and its Welcome is due. */
+  | 'awaiting-welcome'
+
+export function resyncStateOf(reading: RowReader, key: string): ResyncState {
+  const resync = reading.find('doubts', key)
+  if (resync === undefined) return 'in-sync'
+  if (resync.isForgotten) return resync.renewedBy === undefined ? 'stale' : 'awaiting-welcome'
+  const verdict = logVerdictOf(reading, key)
+  if (verdict === undefined) return 'reading-log'
+  return verdict === 'current' ? 'confirmed' : 'asking-members'
+}
+
+/** Whether this device may rely on its state of the group, for a commit or in an answer to another member. */
+export function isStateCurrent(reading: RowReader, key: string): boolean {
+  return ['in-sync', 'confirmed'].includes(resyncStateOf(reading, key))
+}
+
+/** Returns the log's verdict on our present epoch, or undefined if the log has yet to be read. */
+export function logVerdictOf(reading: RowReader, key: string): LogVerdict | undefined {
+  const group = reading.find('groups', key)
+  const unconfirmed = reading.find('unproven', key)
+  // The sequencer has failed to answer a claim, and no read is made while one is open.
+  const isSilent =
+    reading.find('pendings', key)?.attempts || (!unconfirmed?.isOwn && unconfirmed?.attempts)
+  if (group === undefined || isSilent) return 'unavailable'
+  const read = logReads.find(reading, key)
+  return read?.epoch === group.epoch ? read.verdict : undefined
+}

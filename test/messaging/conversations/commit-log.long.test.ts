@@ -1,0 +1,86 @@
+/** Checks that a device catches up from the sequencer's log while no other member is online. */
+import t, { type Test } from 'tap'
+import { keptUpdatesMax } from '../../../client/messaging/runtime/limits.js'
+import { closeAtEnd } from './hostile.js'
+import { createWorld, openUser } from './people.js'
+import { closeAll, createGroupOfThree, epochOf, updateLeaf } from './three-members.js'
+
+const minuteMs = 60_000
+const dayMs = 86_400_000
+
+/** Returns a group that carol has just closed, at nodes that keep commits as long as real ones. */
+async function groupWithoutCarol(t: Test) {
+  const world = createWorld(6602)
+  world.office.placesKnownMs = 400 * dayMs
+  world.office.keepsUnfetchedCommits = true
+  const members = await createGroupOfThree(world)
+  const dave = await openUser(world, 'dave')
+  closeAtEnd(t, members.alice, members.bob, members.carol, dave)
+  await world.clock.pass(60 * minuteMs)
+  await closeAll([members.carol, dave])
+  return { ...world, ...members }
+}
+
+t.test('a returning device reads expired commits, and changes the group at once', async (t) => {
+  const { alice, bob, carol, key, clock, office } = await groupWithoutCarol(t)
+  await alice.messenger.remove(key, 'bob')
+  await clock.pass(minuteMs)
+  await updateLeaf(alice, keptUpdatesMax + 1)
+  await closeAll([alice, bob])
+  t.equal(office.slotReads, 0, 'members who stay online read nothing')
+  await clock.pass(20 * dayMs)
+  await carol.open()
+  await clock.pass(minuteMs)
+  t.equal(await epochOf(carol), await epochOf(alice))
+  t.equal(office.slotReads, keptUpdatesMax + 4, 'each commit costs one read, and the end two')
+  await carol.messenger.invite(key, ['dave'])
+  await clock.pass(minuteMs)
+  t.strictSame(carol.messenger.conversation(key)?.members, ['alice', 'dave'])
+})
+
+t.test('a returning device learns that it was removed', async (t) => {
+  const { alice, bob, carol, key, clock } = await groupWithoutCarol(t)
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(minuteMs)
+  await closeAll([alice, bob])
+  await clock.pass(20 * dayMs)
+  await carol.open()
+  await clock.pass(minuteMs)
+  t.equal(carol.messenger.conversation(key)?.standing, 'removed')
+})
+
+t.test('a free slot at a node that has lost the log allows no commit', async (t) => {
+  const { alice, bob, carol, key, clock, office } = await groupWithoutCarol(t)
+  await updateLeaf(bob)
+  await closeAll([alice, bob])
+  await clock.pass(25 * dayMs)
+  office.placesKnownMs = 0
+  await carol.open()
+  await carol.messenger.invite(key, ['dave'])
+  await clock.pass(60 * minuteMs)
+  t.equal(await epochOf(carol), (await epochOf(alice)) - 1)
+})
+
+for (const [node, withinMinutes] of [
+  ['current', 2],
+  ['older', 11],
+] as const) {
+  t.test(
+    `a message whose commits were lost shows within ${withinMinutes} minutes at ${node} nodes`,
+    async (t) => {
+      const { alice, bob, carol, key, clock, office } = await groupWithoutCarol(t)
+      office.servesCommitLog = node === 'current'
+      office.dropped.add('carol')
+      await updateLeaf(bob, 3)
+      office.dropped.clear()
+      await carol.open()
+      await alice.messenger.sendGroup(key, 'News')
+      await clock.pass(15_000)
+      await closeAll([alice, bob])
+      await clock.pass(withinMinutes * minuteMs)
+      t.strictSame(await carol.texts(key), ['News'])
+      const probes = (await epochOf(carol)) - (await epochOf(alice))
+      t.equal(probes, node === 'current' ? 0 : 1)
+    },
+  )
+}
