@@ -7,10 +7,9 @@ import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { areEpochKeysDeleted } from '../send/outdated-messages.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
+import { sentLeaveNotes } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-
-const keyOf = (group: string) => `${group}/left`
 
 function recordLeaveNoteSent(
   { timeMs }: MessengerDeps,
@@ -18,14 +17,14 @@ function recordLeaveNoteSent(
   group: GroupRow,
 ): void {
   const { key, epoch } = group
-  transaction.put('returns', { key: keyOf(key), shelf: key, atMs: timeMs(), epoch })
+  sentLeaveNotes.put(transaction, key, { atMs: timeMs(), epoch })
 }
 
 /** Returns the groups that we have left after `sinceMs`, and that still contain this device. */
 export function groupsLeftSince(reading: RowReader, sinceMs: number): GroupRow[] {
   return reading.list('groups').filter(({ key, conversation }) => {
     const isLeft = reading.find('conversations', conversation)?.standing === 'left'
-    return isLeft && (reading.find('returns', keyOf(key))?.atMs ?? sinceMs) > sinceMs
+    return isLeft && (sentLeaveNotes.find(reading, key)?.atMs ?? sinceMs) > sinceMs
   })
 }
 
@@ -56,7 +55,7 @@ export async function repeatLeaveNote(
 ): Promise<void> {
   const group = transaction.find('groups', key)
   if (!group || transaction.find('conversations', group.conversation)?.standing !== 'left') return
-  const lastSent = transaction.find('returns', keyOf(key))
+  const lastSent = sentLeaveNotes.find(transaction, key)
   // Another of our devices has sent the leave note.
   if (lastSent === undefined) return recordLeaveNoteSent(deps, transaction, group)
   if (areEpochKeysDeleted(group, lastSent) || arrivedAtMs - lastSent.atMs > deps.timings.awayMs)

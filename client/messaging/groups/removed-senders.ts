@@ -7,6 +7,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { removalRecordLifetimeMs } from '../runtime/timings.js'
+import { removedDevices } from '../store/group-records.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -18,10 +19,7 @@ type Device = Pick<Member, 'deviceKey'>
 
 const longAgo = Number.NEGATIVE_INFINITY
 
-// The records are rows of the table `returns`, which are deleted with their group.
-const prefixOf = (group: string): string => `${group}/removed/`
-const keyOf = (group: string, { deviceKey }: Device): string =>
-  prefixOf(group) + bytesToHex(deviceKey)
+const idOf = ({ deviceKey }: Device): string => bytesToHex(deviceKey)
 
 /** Records that devices were removed from a group, or have left it. An earlier record of the same device stays. */
 export function recordRemovedDevices(
@@ -31,9 +29,8 @@ export function recordRemovedDevices(
   atMs: number,
 ): void {
   for (const device of devices) {
-    const key = keyOf(group, device)
-    const earlierMs = transaction.find('returns', key)?.atMs ?? atMs
-    transaction.put('returns', { key, shelf: group, atMs: Math.min(atMs, earlierMs) })
+    const earlierMs = removedDevices.find(transaction, group, idOf(device))?.atMs ?? atMs
+    removedDevices.put(transaction, group, { atMs: Math.min(atMs, earlierMs) }, idOf(device))
   }
 }
 
@@ -41,7 +38,7 @@ export function recordRemovedDevices(
 export function hasLeftWithoutCommit(reading: RowReader, group: GroupRow, name: string): boolean {
   const leaves = group.members.filter((leaf) => leaf.name === name)
   return (
-    leaves.length > 0 && leaves.every((leaf) => reading.find('returns', keyOf(group.key, leaf)))
+    leaves.length > 0 && leaves.every((leaf) => removedDevices.find(reading, group.key, idOf(leaf)))
   )
 }
 
@@ -64,17 +61,17 @@ export function updateRemovalsAfterCommit(
     const keys = members.map(({ deviceKey }) => deviceKey)
     return ({ deviceKey }: Device): boolean => !hasKey(keys, deviceKey)
   }
-  const current = new Set(after.members.map((member) => keyOf(after.key, member)))
-  for (const { key, atMs } of transaction.list('returns')) {
-    const isExpired = nowMs - atMs > removalRecordLifetimeMs && !current.has(key)
-    if (isExpired && key.startsWith(prefixOf(after.key))) transaction.remove('returns', key)
+  const current = new Set(after.members.map(idOf))
+  for (const { group, id, atMs } of removedDevices.list(transaction)) {
+    const isExpired = nowMs - atMs > removalRecordLifetimeMs && !current.has(id)
+    if (isExpired && group === after.key) removedDevices.remove(transaction, group, id)
   }
   for (const removed of before.members.filter(missingFrom(after))) {
     const announcedMs = before.removals?.find(({ name }) => name === removed.name)?.atMs
     recordRemovedDevices(transaction, after.key, [removed], announcedMs ?? nowMs)
   }
   for (const added of after.members.filter(missingFrom(before))) {
-    transaction.remove('returns', keyOf(after.key, added))
+    removedDevices.remove(transaction, after.key, idOf(added))
   }
 }
 
@@ -84,8 +81,7 @@ export function updateRemovalsAfterCommit(
  */
 export function clearRemovalsOfMembers(transaction: Transaction, { key, members }: GroupRow): void {
   for (const member of members) {
-    if (transaction.find('returns', keyOf(key, member)))
-      transaction.remove('returns', keyOf(key, member))
+    removedDevices.remove(transaction, key, idOf(member))
   }
 }
 
@@ -146,7 +142,7 @@ export function removedAtMs(
   group: GroupRow,
   sender: Member,
 ): number | undefined {
-  const recordedMs = reading.find('returns', keyOf(group.key, sender))?.atMs
+  const recordedMs = removedDevices.find(reading, group.key, idOf(sender))?.atMs
   const announcedMs = group.removals?.find(({ name }) => name === sender.name)?.atMs
   // The earlier time counts, or a removed member could postpone it by saying that it has left.
   const knownMs = [recordedMs, announcedMs].filter((ms) => ms !== undefined)
@@ -161,7 +157,7 @@ export function removedAtMs(
     const isOut =
       memberDevicesOf(reading.find('groups', key) ?? { members: [] }, sender.name).length === 0
     if (isOut && successor?.formerMembers?.includes(sender.name)) {
-      return reading.find('returns', keyOf(key, sender))?.atMs ?? longAgo
+      return removedDevices.find(reading, key, idOf(sender))?.atMs ?? longAgo
     }
     key = successor?.successor
   }

@@ -20,36 +20,21 @@ import { keptUpdatesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { missedLeafUpdateRepeatIntervalMs } from '../runtime/timings.js'
 import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
-import type { GroupRow, RejoinRow, UnprovenCommitRow } from '../store/rows/group-rows.js'
+import { type KeptUpdate, keptUpdates, resentUpdates } from '../store/group-records.js'
+import type { GroupRow, UnprovenCommitRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-
-type KeptUpdate = RejoinRow & Required<Pick<RejoinRow, 'commit' | 'committer'>>
-
-// The commits are rows of the table `returns`, which are deleted with their group.
-const prefixOf = (group: string): string => `${group}/update/`
-
-/** Returns the kept commit that ended `epoch`, if any. */
-function findKeptUpdateEndingEpoch(
-  reading: RowReader,
-  group: string,
-  epoch: number,
-): KeptUpdate | undefined {
-  const row = reading.find('returns', prefixOf(group) + epoch)
-  return row?.commit && row.committer && { ...row, commit: row.commit, committer: row.committer }
-}
 
 /** Whether the commit that ended this epoch of the group changed no membership. */
 export function isKeptLeafUpdate(reading: RowReader, { key, epoch }: UnprovenCommitRow): boolean {
-  return findKeptUpdateEndingEpoch(reading, key, epoch) !== undefined
+  return keptUpdates.find(reading, key, epoch) !== undefined
 }
 
 /** Deletes the kept commits that are too old, and those from `epoch` on, which belong to a branch that this device has left. */
 export function pruneLeafUpdates(transaction: Transaction, group: string, epoch: number): void {
-  const prefix = prefixOf(group)
-  for (const { key } of transaction.list('returns')) {
-    if (!key.startsWith(prefix)) continue
-    const age = epoch - Number(key.slice(prefix.length))
-    if (age <= 0 || age >= keptUpdatesMax) transaction.remove('returns', key)
+  for (const record of keptUpdates.list(transaction)) {
+    const age = epoch - Number(record.id)
+    if (record.group === group && (age <= 0 || age >= keptUpdatesMax))
+      keptUpdates.remove(transaction, group, record.id)
   }
 }
 
@@ -62,21 +47,29 @@ export function keepLeafUpdate(
   { name, deviceKey }: Pick<Member, 'name' | 'deviceKey'>,
 ): void {
   const isOwn = name === deps.name
-  const row = { key: prefixOf(group) + epoch, shelf: group, atMs: deps.timeMs(), commit }
-  transaction.put('returns', { ...row, committer: deviceKey, ...(isOwn && { repeatedAtMs: 0 }) })
+  const update = { atMs: deps.timeMs(), commit, committer: deviceKey }
+  keptUpdates.put(transaction, group, { ...update, ...(isOwn && { repeatedAtMs: 0 }) }, epoch)
 }
 
 /** Returns the updates of our own name that lead to `epoch` and that no other name has confirmed, oldest first. */
-function unconfirmedOwnLeafUpdates(reading: RowReader, group: string, epoch: number): KeptUpdate[] {
-  const update = findKeptUpdateEndingEpoch(reading, group, epoch - 1)
+function unconfirmedOwnLeafUpdates(
+  reading: RowReader,
+  group: string,
+  epoch: number,
+): [ended: number, update: KeptUpdate][] {
+  const update = keptUpdates.find(reading, group, epoch - 1)
   if (update?.repeatedAtMs === undefined) return []
-  return [...unconfirmedOwnLeafUpdates(reading, group, epoch - 1), update]
+  return [...unconfirmedOwnLeafUpdates(reading, group, epoch - 1), [epoch - 1, update]]
 }
 
 /** Stops the repeats of updates before `epoch`, since another name has sent something in that epoch. */
 export function confirmLeafUpdates(transaction: Transaction, group: string, epoch: number): void {
-  for (const { repeatedAtMs: _, ...update } of unconfirmedOwnLeafUpdates(transaction, group, epoch))
-    transaction.put('returns', update)
+  for (const [ended, { repeatedAtMs: _, ...update }] of unconfirmedOwnLeafUpdates(
+    transaction,
+    group,
+    epoch,
+  ))
+    keptUpdates.put(transaction, group, update, ended)
 }
 
 /** Sends the unconfirmed updates of our own name to the other names, along with a message that depends on them. */
@@ -86,9 +79,9 @@ export async function repeatOwnLeafUpdates(
   group: GroupRow,
 ): Promise<void> {
   const nowMs = deps.clock.nowMs()
-  for (const update of unconfirmedOwnLeafUpdates(transaction, group.key, group.epoch)) {
+  for (const [ended, update] of unconfirmedOwnLeafUpdates(transaction, group.key, group.epoch)) {
     if (Math.abs(nowMs - (update.repeatedAtMs ?? 0)) < missedLeafUpdateRepeatIntervalMs) continue
-    transaction.put('returns', { ...update, repeatedAtMs: nowMs })
+    keptUpdates.put(transaction, group.key, { ...update, repeatedAtMs: nowMs }, ended)
     const names = recipientNamesWithOwn(group).filter((name) => name !== deps.name)
     const recipients = new Map(names.map((name) => [name, memberDevicesOf(group, name)]))
     await queueKeptLeafUpdate(deps, transaction, group, update, recipients)
@@ -109,7 +102,7 @@ export async function sendMissedLeafUpdates(
   if (hasUncommittedRemoval(group, name)) return false
   const missed: KeptUpdate[] = []
   for (let epoch = firstEpoch; epoch < group.epoch; epoch++) {
-    const update = findKeptUpdateEndingEpoch(transaction, group.key, epoch)
+    const update = keptUpdates.find(transaction, group.key, epoch)
     if (update === undefined) break
     // A device cannot apply its own commit once it has lost the state that follows it.
     if (equalBytes(update.committer, deviceKey)) return false
@@ -118,13 +111,11 @@ export async function sendMissedLeafUpdates(
     missed.push(update)
   }
   if (missed.length === 0) return false
-  const key = `${group.key}/caught-up/${bytesToHex(deviceKey)}`
-  const last = transaction.find('returns', key)
+  const last = resentUpdates.find(transaction, group.key, bytesToHex(deviceKey))
   // A device gets each commit once. A request that it sent before the commits could reach it needs no answer.
-  if (last?.epoch !== undefined && firstEpoch < last.epoch)
-    return sentAtMs < last.atMs + timings.catchUpMs
+  if (last !== undefined && firstEpoch < last.epoch) return sentAtMs < last.atMs + timings.catchUpMs
   const epoch = firstEpoch + missed.length
-  transaction.put('returns', { key, shelf: group.key, atMs: timeMs(), epoch })
+  resentUpdates.put(transaction, group.key, { atMs: timeMs(), epoch }, bytesToHex(deviceKey))
   for (const update of missed)
     await queueKeptLeafUpdate(deps, transaction, group, update, new Map([[name, [deviceKey]]]))
   return true

@@ -5,10 +5,11 @@
  */
 import { decodeContent } from '../content/content.js'
 import { memberNamesOf } from '../groups/group-states.js'
-import { sentSettingRowsOf } from '../groups/sent-settings.js'
+import { settingKinds } from '../groups/sent-settings.js'
 import { pastEpochsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { outdatedBeforeResyncMs } from '../runtime/timings.js'
+import { sentSettings } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { encryptAndQueueContent, queueHistoryRow } from './outgoing-messages.js'
@@ -29,11 +30,11 @@ export async function resendOutdatedSettings(
   key: string,
   sinceMs: number,
 ): Promise<void> {
-  for (const row of sentSettingRowsOf(transaction, key)) {
+  for (const kind of settingKinds) {
+    const row = sentSettings.find(transaction, key, kind)
     const group = transaction.find('groups', key)
-    if (row.setting === undefined || group === undefined || !areEpochKeysDeleted(group, row))
-      continue
-    transaction.remove('returns', row.key)
+    if (row === undefined || group === undefined || !areEpochKeysDeleted(group, row)) continue
+    sentSettings.remove(transaction, key, kind)
     if (row.atMs < sinceMs) continue
     const names = row.setting.names.filter((name) => memberNamesOf(group).includes(name))
     await encryptAndQueueContent(deps, transaction, group, decodeContent(row.setting.content), {

@@ -36,6 +36,48 @@ function recordsOfKind<Fields>(kind: string): GroupRecords<Fields> {
   }
 }
 
+/** The time up to which a device's rejoin requests count as handled. The id is its key (hex). */
+export const handledRejoins: Omit<GroupRecords, 'list'> = recordsOfKind('')
+
+/** When a device left or was removed, and so lost its rights. The id is its key (hex). */
+export const removedDevices: GroupRecords = recordsOfKind('removed')
+
+/** When a Welcome introduced new admins, who may delete no earlier messages. */
+export const adminsSince: GroupRecords = recordsOfKind('admins-since')
+
+/** When messages of later epochs last turned out to be a false alarm. */
+export const falseAlarms: GroupRecords = recordsOfKind('false-alarm')
+
+/** When this device asked for another Welcome after refusing one. */
+export const refusedWelcomes: GroupRecords = recordsOfKind('refused-welcome')
+
+/** When the resync after an absence ended without a member's answer. */
+export const unansweredAbsences: GroupRecords = recordsOfKind('unconfirmed-absence')
+
+/** When and in which epoch our leave note was last sent. */
+export const sentLeaveNotes: GroupRecords<{ readonly epoch?: number }> = recordsOfKind('left')
+
+/** The last setting that this device has sent, encoded, with its recipients. The id is the kind of setting. */
+export const sentSettings: GroupRecords<{
+  readonly epoch: number
+  readonly setting: { readonly content: Uint8Array; readonly names: readonly string[] }
+}> = recordsOfKind('sent')
+
+export interface KeptUpdate {
+  readonly atMs: number
+  readonly commit: Uint8Array
+  /** The key of the device that made the update. */
+  readonly committer: Uint8Array
+  /** When the update was last repeated, by this device's clock. Absent unless our name made it, and it is unconfirmed. */
+  readonly repeatedAtMs?: number
+}
+
+/** A leaf update that is kept for absent members. The id is the epoch that it ended. */
+export const keptUpdates: GroupRecords<KeptUpdate> = recordsOfKind('update')
+
+/** The epoch to which the leaf updates lead that were resent to a device. The id is its key (hex). */
+export const resentUpdates: GroupRecords<{ readonly epoch: number }> = recordsOfKind('caught-up')
+
 /** Since when the keys of an old epoch are retained. The id is the epoch. */
 export const retainedEpochs: GroupRecords = recordsOfKind('retained-epoch')
 

@@ -10,11 +10,11 @@ import type { ContactRow, ContactTokensRow, PictureRow, ProfileRow } from './row
 import type { ConversationRow, JoiningRow } from './rows/conversation-rows.js'
 import type {
   GroupChangeRow,
+  GroupRecordRow,
   GroupRow,
   GroupStateRow,
   KeyPackageRow,
   PendingCommitRow,
-  RejoinRow,
   ResyncRow,
   UnprovenCommitRow,
 } from './rows/group-rows.js'
@@ -53,7 +53,7 @@ export interface Tables {
   readonly contacts: ContactRow
   readonly homes: HomeNodeRow
   readonly doubts: ResyncRow
-  readonly returns: RejoinRow
+  readonly returns: GroupRecordRow
   readonly streams: StreamsRow
   readonly journal: JournalRow
   readonly history: HistoryRow

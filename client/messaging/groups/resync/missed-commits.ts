@@ -5,10 +5,9 @@
  */
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { falseAlarmPauseMs } from '../../runtime/timings.js'
+import { falseAlarms } from '../../store/group-records.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-
-const falseAlarmKey = (group: string): string => `${group}/false-alarm`
 
 /** Whether a message has waited so long for its keys that we should look for them. */
 export function isKeyOverdue(
@@ -17,7 +16,7 @@ export function isKeyOverdue(
   row: WaitingRow,
 ): boolean {
   if (row.arrivedAtMs + timings.catchUpMs > timeMs()) return false
-  const alarm = reading.find('returns', falseAlarmKey(row.group))
+  const alarm = falseAlarms.find(reading, row.group)
   if (row.why !== 'future-epoch' || alarm === undefined) return true
   // A time in the future was written by a wrong clock.
   if (alarm.atMs > timeMs() + falseAlarmPauseMs) return true
@@ -39,5 +38,5 @@ export function isMissingCommits(deps: MessengerDeps, reading: RowReader, key: s
  */
 export function recordFalseAlarm(deps: MessengerDeps, transaction: Transaction, key: string): void {
   if (!isMissingCommits(deps, transaction, key)) return
-  transaction.put('returns', { key: falseAlarmKey(key), shelf: key, atMs: deps.timeMs() })
+  falseAlarms.put(transaction, key, { atMs: deps.timeMs() })
 }

@@ -10,10 +10,9 @@ import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
 import { refusedWelcomeNamesAskedMax, refusedWelcomesFollowedMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { rejoinRequestAgeMsMax } from '../../runtime/timings.js'
+import { refusedWelcomes } from '../../store/group-records.js'
 import type { Transaction } from '../../store/transactions.js'
 import { queueRequestWithoutState } from './unknown-groups.js'
-
-const recordSuffix = '/refused-welcome'
 
 /**
  * Sends a rejoin request to the members that a refused Welcome lists. The Welcome may be a thief's, so nothing else is
@@ -52,13 +51,12 @@ export async function requestAnotherWelcome(
 function recordRequest(deps: MessengerDeps, transaction: Transaction, group: string): boolean {
   const nowMs = deps.timeMs()
   const recent: string[] = []
-  for (const { key, atMs } of transaction.list('returns')) {
-    if (!key.endsWith(recordSuffix)) continue
-    if (nowMs - atMs > rejoinRequestAgeMsMax) transaction.remove('returns', key)
-    else recent.push(key)
+  for (const record of refusedWelcomes.list(transaction)) {
+    if (nowMs - record.atMs > rejoinRequestAgeMsMax)
+      refusedWelcomes.remove(transaction, record.group)
+    else recent.push(record.group)
   }
-  const key = group + recordSuffix
-  if (recent.includes(key) || recent.length >= refusedWelcomesFollowedMax) return false
-  transaction.put('returns', { key, shelf: group, atMs: nowMs })
+  if (recent.includes(group) || recent.length >= refusedWelcomesFollowedMax) return false
+  refusedWelcomes.put(transaction, group, { atMs: nowMs })
   return true
 }

@@ -16,6 +16,7 @@ import { membersAskedAtOnceMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { rejoinRequestAgeMsMax } from '../../runtime/timings.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
+import { handledRejoins } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasKey, loadMlsState, memberDevicesOf } from '../group-states.js'
@@ -26,7 +27,6 @@ import { joinedUnreplacedGroups, queueGroupChange } from '../pending-changes.js'
 import { readerNamesOf } from '../removed-senders.js'
 import { answerInSuccessor } from './missed-successors.js'
 import { isStateCurrent } from './resync-state.js'
-import { rejoinRecordKey } from './stale-groups.js'
 
 export async function handleRejoinRequest(deps: MessengerDeps, message: Uint8Array): Promise<void> {
   const { transactions, federationId, engine } = deps
@@ -59,24 +59,24 @@ async function answerRejoinRequest(
   const isOut = memberDevicesOf(row, name).length === 0
   // The request of a device that is not in the group is ignored. If its name lists it, it is added without a request.
   if (!isOut && !hasKey(memberDevicesOf(row, name), deviceKey)) return
-  const known = transaction.find('returns', rejoinRecordKey(key, deviceKey))
+  const known = handledRejoins.find(transaction, key, bytesToHex(deviceKey))
   const isHandled = known !== undefined && sentAtMs <= known.atMs
   if (isHandled || Math.abs(deps.timeMs() - sentAtMs) > rejoinRequestAgeMsMax) return
   if (isReplaced) {
     if (isOut) return
-    transaction.put('returns', { key: rejoinRecordKey(key, deviceKey), shelf: key, atMs: sentAtMs })
+    handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
     return answerInSuccessor(deps, transaction, row, request)
   }
   if (isOut) {
     if (transaction.find('doubts', key) !== undefined) return
-    transaction.put('returns', { key: rejoinRecordKey(key, deviceKey), shelf: key, atMs: sentAtMs })
+    handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
     return queueRemovalNotice(deps, transaction, row, request)
   }
   if (left !== undefined) {
     // Each forwarded request costs a commit, and the requester refuses an unknown member's Welcome for the first day.
     if (known !== undefined && deps.timeMs() - known.atMs < deps.timings.doubtMs / 4) return
     const atMs = Math.max(sentAtMs, deps.timeMs())
-    transaction.put('returns', { key: rejoinRecordKey(key, deviceKey), shelf: key, atMs })
+    handledRejoins.put(transaction, key, { atMs }, bytesToHex(deviceKey))
     return forwardToNewestMembers(deps, transaction, left, name, signed)
   }
   const group = await loadMlsState(deps, transaction, key)
@@ -85,7 +85,7 @@ async function answerRejoinRequest(
   // that could have committed.
   const isResyncing = !isStateCurrent(transaction, key)
   if (isResyncing && !(isSame && row.members.length === 2)) return
-  transaction.put('returns', { key: rejoinRecordKey(key, deviceKey), shelf: key, atMs: sentAtMs })
+  handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
   if (isSame) {
     const { conversation } = row
     // The join link may have changed while the device was away, and that message may have expired.
@@ -158,8 +158,7 @@ export function markRejoinRequestsDone(
 ): void {
   for (const { deviceKey } of added) {
     if (!before.some((leaf) => equalBytes(leaf.deviceKey, deviceKey))) continue
-    const key = rejoinRecordKey(group, deviceKey)
-    transaction.put('returns', { key, shelf: group, atMs: deps.timeMs() })
+    handledRejoins.put(transaction, group, { atMs: deps.timeMs() }, bytesToHex(deviceKey))
     for (const change of transaction.list('wishes')) {
       const isDone = change.group === group && change.want === 'renew'
       if (isDone && change.deviceKey && equalBytes(change.deviceKey, deviceKey))

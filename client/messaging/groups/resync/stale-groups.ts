@@ -4,7 +4,7 @@
  * because both sides may no longer share any keys. A direct conversation that nobody repairs is recreated.
  */
 
-import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
+import { equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../../proto/limits.js'
 import { suspensionOf } from '../../contacts/suspended-names.js'
 import type { Content } from '../../content/content.js'
@@ -421,9 +421,4 @@ async function sendRejoinRequests(
 function namesToAsk(names: readonly string[], attempts: number): string[] {
   const from = ((attempts - 1) * membersAskedAtOnceMax) % names.length
   return [...names.slice(from), ...names.slice(0, from)].slice(0, membersAskedAtOnceMax)
-}
-
-/** Returns the key of the row in `returns` that records a device's last rejoin request in a group. */
-export function rejoinRecordKey(group: string, deviceKey: Uint8Array): string {
-  return `${group}/${bytesToHex(deviceKey)}`
 }

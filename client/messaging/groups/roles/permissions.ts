@@ -15,6 +15,7 @@ import {
   type Roles,
 } from '../../mls/roles.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { adminsSince } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasKey } from '../group-states.js'
@@ -77,8 +78,6 @@ export function isUnansweredAfterAbsence(
   )
 }
 
-const adminsSinceKey = (group: string): string => `${group}/admins-since`
-
 /**
  * Records when a Welcome introduced new admins. Its roles are only the inviter's claim, so those admins cannot delete
  * the messages that we already have.
@@ -90,11 +89,11 @@ export function recordNewAdmins(
   atMs: number,
 ): void {
   if (roles === undefined || roles.admins.every((name) => isAdmin(before, name))) return
-  transaction.put('returns', { key: adminsSinceKey(key), shelf: key, atMs })
+  adminsSince.put(transaction, key, { atMs })
 }
 
 export function mayAdminsDelete(reading: RowReader, group: string, arrivedAtMs: number): boolean {
-  return arrivedAtMs >= (reading.find('returns', adminsSinceKey(group))?.atMs ?? 0)
+  return arrivedAtMs >= (adminsSince.find(reading, group)?.atMs ?? 0)
 }
 
 /**

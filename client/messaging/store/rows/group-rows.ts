@@ -154,8 +154,8 @@ export interface KeyPackageRow extends Row {
 }
 
 /**
- * A resync of a group that may have advanced while we were offline. No commit builds on our state until a member has
- * confirmed that it is current. The key is the group, and `doubts` is the table's stored name.
+ * A resync of a group that may have advanced while we were offline. `../../groups/resync/resync-state.ts` names
+ * its states. The key is the group, and `doubts` is the table's stored name.
  */
 export interface ResyncRow extends Row {
   /** When the resync began, by the nodes' clocks. */
@@ -174,24 +174,7 @@ export interface ResyncRow extends Row {
   readonly dueAtMs: number
 }
 
-/**
- * Records that a member's device has asked to rejoin, or was added again. The key is the group and the device (hex).
- * Other modules use this table (`returns`) for the records that the optional fields describe.
- */
-export interface RejoinRow extends Row {
-  /** Rejoin requests that are not later than this time count as handled. */
+/** A small record of a group. `../group-records.ts` lists the kinds and their fields. The partition is the group. */
+export interface GroupRecordRow extends Row {
   readonly atMs: number
-  /** Only in rows of `../legacy/missed-leaf-updates.ts`: a leaf update that is kept for absent members. */
-  readonly commit?: Uint8Array
-  /** The key of the device that made that update. */
-  readonly committer?: Uint8Array
-  /**
-   * When that update was last repeated, by this device's clock. Absent unless our own name made it, and it is
-   * unconfirmed.
-   */
-  readonly repeatedAtMs?: number
-  /** Only in rows of `../groups/sent-settings.ts`: an encoded content that we have sent, and its recipients. */
-  readonly setting?: { readonly content: Uint8Array; readonly names: readonly string[] }
-  /** The epoch of that content or of our leave note, or the epoch that the leaf updates sent to a device lead to. */
-  readonly epoch?: number
 }
