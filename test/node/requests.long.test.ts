@@ -69,7 +69,7 @@ t.test('answers Hello, Presence and Challenge requests', async (t) => {
   const known = await caller.ask({ kind: 'hello', versions: [1], knownEpoch: 0 })
   matches(t, known, { version: 1, manifests: [] }, 'a client of an earlier version')
   t.strictSame(expectKind(known, 'hello').manifests, [])
-  matches(t, refusal(await caller.ask({ kind: 'hello', versions: [13] })), {
+  matches(t, refusal(await caller.ask({ kind: 'hello', versions: [14] })), {
     code: 'unsupported-version',
     retry: false,
   })

@@ -173,5 +173,5 @@ t.test('the bytes signed for a challenge are unambiguous', async (t) => {
     registerSigningBytes(federation, key, labelBytes('c', 47), labelBytes('id')),
   ]
   t.equal(new Set(texts.map(String)).size, texts.length)
-  t.equal(Object.keys(requests).length, 50)
+  t.equal(Object.keys(requests).length, 51)
 })

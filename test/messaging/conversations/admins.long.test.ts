@@ -269,28 +269,37 @@ t.test('forged Welcomes cannot move a member to another group with the same id',
   }
 })
 
-t.test('messages with a forged epoch cost a group one empty commit a day', async (t) => {
-  const place = createWorld(5114)
-  const { clock, random } = place
-  const [alice, bob, carol, eve] = await people(t, place, 'alice', 'bob', 'carol', 'eve')
-  const key = await groupOf(place, alice, bob, carol, eve)
-  await alice.messenger.remove(key, 'eve')
-  await unheard(place, key, [alice, bob, carol])
-  await Promise.all([eve.messenger.close(), alice.messenger.close()])
-  const epoch = async () => (await bob.memory.get('groups', key))?.epoch ?? Number.NaN
-  const before = await epoch()
-  const claim = { admins: ['eve'], rights: [], isFirst: true, requests: [] }
-  const forged = { kind: 'group', groupId: hexToBytes(key), creatorName: 'eve', claim } as const
-  const forger = await forgeGroup(eve, bob, forged)
-  const forge = () => forger(bob, { kind: 'deletion', id: random(16), of: random(16) })
-  for (let hour = 0; hour < 6; hour++) {
-    await forge()
-    t.strictSame(await unheard(place, key, [bob, carol]), [])
-  }
-  t.equal(await epoch(), before + 1)
-  await clock.pass(5 * dayMs)
-  t.equal(await epoch(), before + 2, 'the later messages are checked together, once')
-})
+for (const [nodes, commits] of [
+  ['current', 0],
+  ['older', 1],
+] as const)
+  t.test(`forged epochs cost ${commits} commits a day at ${nodes} nodes`, async (t) => {
+    const place = createWorld(5114)
+    place.office.servesCommitLog = nodes === 'current'
+    const { clock, random } = place
+    const [alice, bob, carol, eve] = await people(t, place, 'alice', 'bob', 'carol', 'eve')
+    const key = await groupOf(place, alice, bob, carol, eve)
+    await alice.messenger.remove(key, 'eve')
+    await unheard(place, key, [alice, bob, carol])
+    await Promise.all([eve.messenger.close(), alice.messenger.close()])
+    const epoch = async () => (await bob.memory.get('groups', key))?.epoch ?? Number.NaN
+    const before = await epoch()
+    const claim = { admins: ['eve'], rights: [], isFirst: true, requests: [] }
+    const forged = { kind: 'group', groupId: hexToBytes(key), creatorName: 'eve', claim } as const
+    const forger = await forgeGroup(eve, bob, forged)
+    const forge = () => forger(bob, { kind: 'deletion', id: random(16), of: random(16) })
+    for (let hour = 0; hour < 6; hour++) {
+      await forge()
+      t.strictSame(await unheard(place, key, [bob, carol]), [])
+    }
+    t.equal(await epoch(), before + commits)
+    await clock.pass(5 * dayMs)
+    t.equal(await epoch(), before + 2 * commits, 'the later messages are checked together, once')
+    const { slotReads } = place.office
+    for (let count = 0; count < 20; count++) await forge()
+    await clock.pass(hourMs)
+    t.ok(place.office.slotReads - slotReads <= 4, 'a burst costs two rounds of two reads')
+  })
 
 t.test('a member whom a non-admin invites learns the link and the timer', async (t) => {
   const place = createWorld(5111)

@@ -61,6 +61,25 @@ t.test('a free slot at a node that has lost the log allows no commit', async (t)
   t.equal(await epochOf(carol), (await epochOf(alice)) - 1)
 })
 
+t.test(
+  'a slot that a returning device fills again does not make a lost log look complete',
+  async (t) => {
+    const { alice, bob, carol, key, clock, office } = await groupWithoutCarol(t)
+    await carol.open()
+    // Carol closes her client before it has checked her commit at the sequencer once more.
+    await updateLeaf(carol)
+    await closeAll([carol])
+    await updateLeaf(bob)
+    await closeAll([alice, bob])
+    await clock.pass(25 * dayMs)
+    office.placesKnownMs = 60 * minuteMs
+    await carol.open()
+    await carol.messenger.invite(key, ['dave'])
+    await clock.pass(10 * minuteMs)
+    t.equal(await epochOf(carol), (await epochOf(alice)) - 1)
+  },
+)
+
 for (const [node, withinMinutes] of [
   ['current', 2],
   ['older', 11],

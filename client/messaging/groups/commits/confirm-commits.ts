@@ -22,6 +22,7 @@ import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { encryptAndQueueMessage } from '../../send/outgoing-messages.js'
+import { lastSlots } from '../../store/group-records.js'
 import type { GroupRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
 import type { OutboxRow } from '../../store/rows/queue-rows.js'
 import type { Transaction } from '../../store/transactions.js'
@@ -51,6 +52,9 @@ export async function runCommitConfirmation(deps: MessengerDeps, key: string): P
   const group = deps.transactions.find('groups', key)
   if (row === undefined || group === undefined) return
   const { signal } = deps
+  // After an absence, this claim could refill the slot at a node that has lost the log, which would then look complete.
+  if (deps.timeMs() - row.takenAtMs > deps.timings.awayMs)
+    await deps.transactions.step(async (transaction) => lastSlots.remove(transaction, key))
   try {
     const ordered = await claimSlot(deps, group, row)
     await stepWithLookups(deps, (transaction) =>
@@ -92,7 +96,11 @@ async function handleSequencerAnswer(
   if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, row.messageId)) {
     // The slot was free, so the committer had not sent the commit to the sequencer, and perhaps not to the other
     // members.
-    if (!row.isOwn) await forwardCommit(deps, transaction, row, group)
+    if (!row.isOwn) {
+      await forwardCommit(deps, transaction, row, group)
+      // The node may also have lost the log. A slot that we have filled ourselves says nothing about later ones.
+      lastSlots.remove(transaction, row.key)
+    }
     return confirmAndApplyCommit(deps, transaction, row)
   }
   const before = decodeGroup(deps.engine, row.before)

@@ -97,8 +97,11 @@ export function seekCommitsWithoutLog(
  */
 export function markStateStale(deps: MessengerDeps, transaction: Transaction, key: string): void {
   const before = transaction.find('doubts', key)
+  const read = logReads.find(transaction, key)
   if (before === undefined) startResync(deps, transaction, key, deps.timeMs())
   else transaction.remove('pendings', key)
+  // Another read of the log would not help.
+  if (read !== undefined) logReads.put(transaction, key, read)
   for (const change of transaction.list('wishes')) {
     if (change.group === key && change.want === 'refresh') transaction.remove('wishes', change.key)
   }
