@@ -21,19 +21,22 @@ const group = { title: 'group-1', members: ['bob', 'user-1'] }
 const patienceMs = 240_000
 
 t.test('a simulated user on the page sends, receives and reports messages', { skip }, async (t) => {
-  const cluster = await startCluster({ users: ['bob'] })
+  const cluster = await startCluster()
   t.teardown(() => cluster.close())
-  const { invite, mixnet, users } = cluster
+  const { invite, mixnet } = cluster
+  // The page shows a message as delivered only after its receipt.
+  const bob = await cluster.open({ receiptDelayMs: 0 })
+  await bob.register('bob')
   const site = await serveSite(loadSiteFiles({ invite, mixnet }), { port: 0 })
   t.teardown(() => site.close())
   const user = { name: 'user-1', homes: [0], texts }
   const resident = await BrowserUser.open({ user, folder: t.testdir() }, site.url)
   t.teardown(() => resident.close())
-  const { key } = await users.bob.groups.create(group.title, ['user-1'])
-  await users.bob.groups.send(key, '3 by bob: la')
+  const { key } = await bob.groups.create(group.title, ['user-1'])
+  await bob.groups.send(key, '3 by bob: la')
   await until(resident, 'She is not in the group', () => resident.seesAllGroupMembers(group))
   resident.startSending()
-  await users.bob.send('user-1', '4 by bob: la')
+  await bob.send('user-1', '4 by bob: la')
   await until(resident, 'Some texts have not arrived', () => {
     return resident.delivered === texts.length && resident.received === 2
   })

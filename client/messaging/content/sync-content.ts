@@ -27,6 +27,9 @@ export interface StreamEntry extends NumberRange {
   /** For the user's own message, its recipients with and without a receipt. */
   readonly confirmedBy?: string[]
   readonly unconfirmedBy?: string[]
+  /** For a message that is passed on, when the sender got it, and when it last got the message or an edit. Otherwise 0. */
+  readonly arrivedAtMs?: number
+  readonly changedAtMs?: number
 }
 
 export interface StreamPart {
@@ -101,6 +104,8 @@ function entryFromWire(entry: wire.StreamEntry.$Properties): StreamEntry {
     previousTag: entry.previousTag ?? 0,
     ...(content && { content }),
     isLost: !!entry.isLost,
+    arrivedAtMs: expectTimestampMs(entry.arrivedAtMs, 'Arrived at'),
+    changedAtMs: expectTimestampMs(entry.changedAtMs, 'Changed at'),
     confirmedBy: (entry.confirmedBy ?? []).map((name) => expectNormalName(name)),
     unconfirmedBy: (entry.unconfirmedBy ?? []).map((name) => expectNormalName(name)),
   }

@@ -143,7 +143,6 @@ async function applyForwardedPart(
       ...context,
       ...overrides,
       conversation,
-      arrivedAtMs: overrides.datedAtMs ?? own.arrivedAtMs,
     }
     if (content.kind === 'reaction') await handleReaction(deps, transaction, scene, content)
     else if (content.kind === 'deletion') await handleDeletion(deps, transaction, scene, content)
@@ -151,7 +150,12 @@ async function applyForwardedPart(
       await handleText(deps, transaction, scene, content)
     return true
   }
-  for (const entry of entries) await applyEntry(deps, transaction, context, entry, apply)
+  for (const entry of entries) {
+    // With the other device's times, this one marks the same messages if their author's device turns out to be lost.
+    const timeOf = (atMs = 0): number => Math.min(atMs || own.arrivedAtMs, own.arrivedAtMs)
+    const times = { datedAtMs: timeOf(entry.arrivedAtMs), arrivedAtMs: timeOf(entry.changedAtMs) }
+    await applyEntry(deps, transaction, context, entry, (bytes, overrides) => apply(bytes, { ...overrides, ...times }))
+  }
 }
 
 async function applyEntry(
@@ -197,7 +201,6 @@ async function applyEntry(
   const { absence } = streamsRowOf(transaction, key)
   const isDated =
     isOwn ||
-    context.isBrought ||
     (absence && sentAtMs >= absence.sinceMs && sentAtMs <= absence.untilMs)
   const isAccepted = await apply(bytes, {
     ...(isDated && { datedAtMs: sentAtMs }),

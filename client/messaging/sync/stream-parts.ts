@@ -21,7 +21,7 @@ import { matchesJournal } from './reports.js'
 import { findByDevice, ownStreamOf, streamsRowOf, withoutDevice } from './streams.js'
 
 /** An upper bound of the bytes that an entry or a part needs apart from its content and recipients. */
-const framingBytes = 48
+const framingBytes = 64
 
 interface Selection {
   readonly deps: MessengerDeps
@@ -118,7 +118,10 @@ async function forwardedPart(
       const message = await findTarget(selection, row)
       // The message would arrive without its mark.
       if (message?.isDoubtful || message?.isAfterRemoval) continue
-      if (!addEntry(selection, entries, await entryOf(selection, stream, row))) break
+      const arrivedAtMs = Math.floor(message?.arrivedAtMs ?? row.atMs)
+      const changedAtMs = Math.ceil(Math.max(arrivedAtMs, ...Object.values(message?.arrivals ?? {})))
+      const entry = { ...(await entryOf(selection, stream, row)), arrivedAtMs, changedAtMs }
+      if (!addEntry(selection, entries, entry)) break
     }
   }
   if (entries.length > 0) selection.bytes += framingBytes + stream.name.length
