@@ -1,5 +1,6 @@
 /** The contents by which a device gets what it has missed. They must be sent only to devices with the capability 0xF534. */
 
+import { expectTimestampMs } from '../../../proto/codec.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import type * as wire from '../../../proto/wire.js'
 import type { NumberRange } from './content-extensions.js'

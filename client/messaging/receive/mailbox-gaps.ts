@@ -3,12 +3,14 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { ReadPositions } from '../mail/mail.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { isDiskFullError, type Transaction } from '../store/transactions.js'
+import { probeAfterSignOfLoss } from '../sync/gaps.js'
 
 const dayMs = 86_400_000
 const sentence =
   'Some messages may be missing: a home node deleted them before this device could fetch them.'
 
-export function createReadPositions({ transactions, timeMs }: MessengerDeps): ReadPositions {
+export function createReadPositions(deps: MessengerDeps): ReadPositions {
+  const { transactions, timeMs } = deps
   return {
     lastAt: (node) => transactions.find('homes', bytesToHex(node))?.last?.position,
     async save(node, position, { hasGap }) {
@@ -25,8 +27,10 @@ export function createReadPositions({ transactions, timeMs }: MessengerDeps): Re
             last: { position, atMs },
             ...(mustWarn && { gapWarnedAtMs: atMs }),
           })
-          if (mustWarn)
-            transaction.emitAfterCommit({ kind: 'warning', code: 'mailbox-gap', sentence })
+          if (!mustWarn) return
+          for (const { key } of transaction.list('streams'))
+            probeAfterSignOfLoss(deps, transaction, key)
+          transaction.emitAfterCommit({ kind: 'warning', code: 'mailbox-gap', sentence })
         })
       } catch (error) {
         // A full disk must not end the session. The position is saved with the next acknowledgement.

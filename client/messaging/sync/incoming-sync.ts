@@ -154,7 +154,9 @@ async function applyForwardedPart(
     // With the other device's times, this one marks the same messages if their author's device turns out to be lost.
     const timeOf = (atMs = 0): number => Math.min(atMs || own.arrivedAtMs, own.arrivedAtMs)
     const times = { datedAtMs: timeOf(entry.arrivedAtMs), arrivedAtMs: timeOf(entry.changedAtMs) }
-    await applyEntry(deps, transaction, context, entry, (bytes, overrides) => apply(bytes, { ...overrides, ...times }))
+    await applyEntry(deps, transaction, context, entry, (bytes, overrides) =>
+      apply(bytes, { ...overrides, ...times }),
+    )
   }
 }
 
@@ -199,9 +201,7 @@ async function applyEntry(
   const isOwn = sender.name === deps.name
   // Another name's date is believed only within our absence. Otherwise it could put a message anywhere in the past.
   const { absence } = streamsRowOf(transaction, key)
-  const isDated =
-    isOwn ||
-    (absence && sentAtMs >= absence.sinceMs && sentAtMs <= absence.untilMs)
+  const isDated = isOwn || (absence && sentAtMs >= absence.sinceMs && sentAtMs <= absence.untilMs)
   const isAccepted = await apply(bytes, {
     ...(isDated && { datedAtMs: sentAtMs }),
     ...(isOwn && { audience: [...confirmedBy, ...unconfirmedBy].sort() }),

@@ -119,7 +119,9 @@ async function forwardedPart(
       // The message would arrive without its mark.
       if (message?.isDoubtful || message?.isAfterRemoval) continue
       const arrivedAtMs = Math.floor(message?.arrivedAtMs ?? row.atMs)
-      const changedAtMs = Math.ceil(Math.max(arrivedAtMs, ...Object.values(message?.arrivals ?? {})))
+      const changedAtMs = Math.ceil(
+        Math.max(arrivedAtMs, ...Object.values(message?.arrivals ?? {})),
+      )
       const entry = { ...(await entryOf(selection, stream, row)), arrivedAtMs, changedAtMs }
       if (!addEntry(selection, entries, entry)) break
     }
