@@ -74,7 +74,8 @@ export async function buildWeb(root) {
   const main = compiled('web/page/main.js')
   // Code that few users need, such as the QR code reader, is split off and loaded on demand.
   const splitOptions = { ...common, entryPoints: { app: main }, format: 'esm', splitting: true }
-  const plugins = [...common.plugins, await oneFirstLoad(main, splitOptions)]
+  const messenger = compiled('library/messenger/messaging.js')
+  const plugins = [...common.plugins, await oneFirstLoad(main, messenger, splitOptions)]
   const built = await Promise.all([
     build({ ...splitOptions, plugins }),
     bundle({ worker: compiled('mixnet/browser-worker.js') }, 'iife'),

@@ -1,6 +1,6 @@
 // Keeps everything that the page needs at startup in one file. esbuild moves code that several lazy chunks share into
 // separate files. For the chat page that gives sixty small files, which must all load before it opens, and which are
-// larger in total than a single one.
+// larger in total than a single one. The messenger, which every user with a name loads next, is kept in one file too.
 import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { build } from 'esbuild'
@@ -11,9 +11,10 @@ const firstLoad = 'first load'
  * Creates the esbuild plugin. It makes every lazy chunk import all startup modules. These then have the same importers,
  * so esbuild does not split them.
  * @param main the page's entry file
+ * @param messenger the entry file of the messenger, which every chunk that shares code with it imports in the same way
  * @param options the options with which the page is bundled
  */
-export async function oneFirstLoad(main, options) {
+export async function oneFirstLoad(main, messenger, options) {
   const { metafile } = await build({ ...options, write: false, metafile: true })
   const parts = Object.values(metafile.outputs).flatMap(({ entryPoint }) => entryPoint ?? [])
   const isModule = (file) => metafile.inputs[file]?.format === 'esm'
@@ -28,6 +29,7 @@ export async function oneFirstLoad(main, options) {
   const contents = staticImports
     .map(({ path }) => `import ${JSON.stringify(resolve(path))}`)
     .join('\n')
+  const sharing = entriesSharingCodeWith(metafile, messenger, main)
   return {
     name: firstLoad,
     setup({ onResolve, onLoad }) {
@@ -35,8 +37,22 @@ export async function oneFirstLoad(main, options) {
       onLoad({ filter: /./, namespace: firstLoad }, () => ({ contents, resolveDir: dirname(main) }))
       onLoad({ filter: /\.m?js$/, namespace: 'file' }, ({ path }) => {
         if (!lazyChunks.has(path)) return undefined
-        return { contents: `${readFileSync(path, 'utf8')}\nimport '${firstLoad}'` }
+        const more = sharing.has(path) ? `import ${JSON.stringify(messenger)}` : ''
+        return { contents: `${readFileSync(path, 'utf8')}\nimport '${firstLoad}'\n${more}` }
       })
     },
   }
+}
+
+/** Returns the other entry files that need a chunk of `entry` which is not part of the startup. */
+function entriesSharingCodeWith({ outputs }, entry, main) {
+  const chunksByEntry = new Map()
+  for (const { entryPoint, imports } of Object.values(outputs)) {
+    const chunks = imports.filter(({ kind }) => kind === 'import-statement').map(({ path }) => path)
+    if (entryPoint) chunksByEntry.set(resolve(entryPoint), chunks)
+  }
+  const own = chunksByEntry.get(entry).filter((chunk) => !chunksByEntry.get(main).includes(chunk))
+  const isSharing = (other) =>
+    other !== entry && chunksByEntry.get(other).some((chunk) => own.includes(chunk))
+  return new Set([...chunksByEntry.keys()].filter(isSharing))
 }
