@@ -59,7 +59,7 @@ export {
 } from './page/client-secrets.js'
 export type { CopiedHome, CopyHomeOptions } from './page/copy-home.js'
 export { copyHomeUnderNewKey } from './page/lazy-copy-home.js'
-export { canReadCanvas, shrinkPicture, withoutMetadata } from './page/pictures.js'
+export { canReadCanvas, shrinkPicture, smallPicture, withoutMetadata } from './page/pictures.js'
 export {
   type PushRegistration,
   registerPush,
@@ -69,7 +69,6 @@ export {
 } from './page/push.js'
 export { type RestorePageOptions, restoreHome } from './page/restore-home.js'
 export type { ShrunkPicture } from './page/shrink-picture.js'
-export { smallPicture } from './page/small-picture.js'
 export { type PageMixnet, pageTrafficMode } from './page/transports.js'
 export type { VideoDescription } from './page/video-poster.js'
 export { describeVideo } from './page/videos.js'

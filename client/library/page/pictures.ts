@@ -30,3 +30,13 @@ export async function withoutMetadata(content: Uint8Array): Promise<Uint8Array> 
   const { stripMetadata } = await import('../../messaging/files/picture-details/strip-metadata.js')
   return stripMetadata(content)
 }
+
+/**
+ * Makes a profile picture for `profiles.set`: crops a square from the centre of a picture, and scales it down. The
+ * result has no metadata, such as the location or the camera. Where `canReadCanvas` is false, the file must already be a
+ * square, upright JPEG of at most 512 pixels a side and 10 KB.
+ * @throws ClientError `invalid-input` if the browser cannot read the file as a picture, or cannot scale it
+ */
+export async function smallPicture(file: Blob): Promise<Uint8Array> {
+  return (await import('./small-picture.js')).makeProfilePicture(file)
+}

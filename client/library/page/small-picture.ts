@@ -1,21 +1,16 @@
 /** Implements `smallPicture` for web pages. */
+
 import { profilePictureBytesMax } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
 import { stripProfilePicture } from '../../messaging/content/profile-picture.js'
+import { stripMetadata } from '../../messaging/files/picture-details/strip-metadata.js'
 import { fitProfilePicture, unreadablePictureError } from '../chats/fit-profile-picture.js'
 import { backgroundFor } from '../chats/transparency.js'
 import { measuredPictureBytesMax } from '../limits.js'
 import { decodePicture } from './decode-picture.js'
-import { withoutMetadata } from './pictures.js'
 import { createCanvas, encodeCanvas } from './read-canvas.js'
 
-/**
- * Makes a profile picture for `profiles.set`: crops a square from the centre of a picture, and scales it down. The
- * result has no metadata, such as the location or the camera. Where `canReadCanvas` is false, the file must already be a
- * square, upright JPEG of at most 512 pixels a side and 10 KB.
- * @throws ClientError `invalid-input` if the browser cannot read the file as a picture, or cannot scale it
- */
-export async function smallPicture(file: Blob): Promise<Uint8Array> {
+export async function makeProfilePicture(file: Blob): Promise<Uint8Array> {
   const bitmap = await decodePicture(file).catch((cause: unknown) => {
     throw unreadablePictureError(cause)
   })
@@ -51,7 +46,7 @@ async function drawSquare(bitmap: ImageBitmap, side: number, quality: number): P
 /** Returns the file without its metadata, or undefined if it would have to be scaled or turned. */
 async function asProfilePicture(file: Blob): Promise<Uint8Array | undefined> {
   if (file.size > measuredPictureBytesMax) return undefined
-  const plain = await withoutMetadata(new Uint8Array(await file.arrayBuffer()))
+  const plain = stripMetadata(new Uint8Array(await file.arrayBuffer()))
   // An Exif segment remains only to turn the picture, and a profile picture cannot have one.
   const isTurned = new TextDecoder('latin1').decode(plain).includes('Exif\0\0')
   return isTurned ? undefined : stripProfilePicture(plain)
