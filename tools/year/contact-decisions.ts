@@ -16,6 +16,7 @@ export interface SimulationContext {
   readonly ledger: DeliveryLedger
   readonly here: readonly SimulatedUser[]
   readonly people: readonly SimulatedUser[]
+  readonly judge?: { check(): Promise<void> } | undefined
   reportFault(fault: SimulationFault): void
   runAndReportErrorAsFault(what: string, work: () => Promise<unknown>): Promise<unknown>
 }
@@ -164,6 +165,8 @@ export class ContactDecisions {
     device = this.#simulation.chance.pick(person.open),
   ): Promise<void> {
     if (device === undefined) return
+    // The judge has to see which messages were held back until now.
+    if (isDirect(conversation)) await this.#simulation.judge?.check()
     if (answer === 'block') await this.#excuseMessagesOfRequest(person, device, conversation)
     try {
       await applyDecision(device, conversation, answer)

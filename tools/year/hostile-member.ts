@@ -115,6 +115,7 @@ async function sendForgeriesAsMember(
       ledger.rights.trackForgery({ description, traces, sentAtMs: Date.now() })
     } else if (needs === 'timer') lifetimes.markLifetimeUncertain(device.name, group.key)
   }
+  ledger.recordForgingMember(group.key, device.name)
   await postToMailboxes(device, group.members, messages)
   await simulation.town.time.pass(minuteMs)
   return `${device.name} sends ${messages.length} messages in ${group.title}`

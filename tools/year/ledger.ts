@@ -75,6 +75,7 @@ export class DeliveryLedger {
   readonly #ownDeletions = new Set<string>()
   readonly #everShown = new Set<string>()
   readonly #doubtfulMemberships = new Set<RevocableRight>()
+  readonly #forgingMembers = new Set<RevocableRight>()
   readonly rights: RightsLedger
   readonly changes: GroupChanges
   written = 0
@@ -226,6 +227,15 @@ export class DeliveryLedger {
 
   isMembershipInDoubt(group: string, name: string): boolean {
     return this.#doubtfulMemberships.has(this.rights.membershipRightOf(group, name))
+  }
+
+  /** Records that a member has sent content to a group past its own clients, which therefore do not know of it. */
+  recordForgingMember(group: string, name: string): void {
+    this.#forgingMembers.add(this.rights.membershipRightOf(group, name))
+  }
+
+  isForgingMember(group: string, name: string): boolean {
+    return this.#forgingMembers.has(this.rights.membershipRightOf(group, name))
   }
 
   /** Returns why a name need not get a message, judging by what the users have done since it was written. */

@@ -59,19 +59,19 @@ export class AgreementChecks {
       const devices = [...views.keys()]
       const admins = [...views.values()].flatMap(({ roles }) => roles?.admins ?? [])
       const sources = admins.length > 0 ? admins : undefined
-      const compare = (
-        property: string,
-        of: (chat: Conversation, name: string) => string | number,
-        from?: readonly string[],
-      ): void => {
-        const valueOn = (device: Device) => of(views.get(device) as Conversation, device.name)
-        this.#compare({ property, subject, devices, valueOn, sources: from })
-      }
-      compare('timer', ({ lifetimeMs }) => lifetimeMs, sources)
-      if ([...views.values()].some(({ kind }) => kind === 'pair')) continue
-      compare('title', ({ title }) => title, sources)
-      compare('members', ({ members }, name) => [name, ...members].sort().join())
-      compare('admins', ({ roles }) => [...(roles?.admins ?? [])].sort().join())
+      const chatOn = (device: Device): Conversation => views.get(device) as Conversation
+      const honest = devices.filter(
+        (one) => !facts.simulation.ledger.isForgingMember(chatOn(one).key, one.name),
+      )
+      if (honest.length < devices.length) this.verdicts.excuse('forger', subject)
+      const setting = { subject, devices: honest, sources }
+      this.#compare({ ...setting, property: 'timer', valueOn: (one) => chatOn(one).lifetimeMs })
+      if (devices.some((one) => chatOn(one).kind === 'pair')) continue
+      this.#compare({ ...setting, property: 'title', valueOn: (one) => chatOn(one).title })
+      const membersOn = (one: Device): string => [one.name, ...chatOn(one).members].sort().join()
+      const adminsOn = (one: Device): string => [...(chatOn(one).roles?.admins ?? [])].sort().join()
+      this.#compare({ subject, devices, property: 'members', valueOn: membersOn })
+      this.#compare({ subject, devices, property: 'admins', valueOn: adminsOn })
     }
   }
 

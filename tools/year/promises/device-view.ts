@@ -4,7 +4,7 @@ import type { Contact, Conversation, Message } from '../../../client/messaging/e
 import type { RowChange } from '../../../client/messaging/store/message-store.js'
 import type { GroupRow } from '../../../client/messaging/store/rows/group-rows.js'
 import type { HistoryRow } from '../../../client/messaging/store/rows/history-rows.js'
-import { firstLineOf } from '../traces.js'
+import { firstLineOf, forgedPrefix } from '../traces.js'
 
 /** One message on one device. */
 export interface Copy {
@@ -62,7 +62,9 @@ export class DeviceView {
   }
 
   #put(row: HistoryRow, nowMs: number): void {
-    if (row.note === 'messages-lost') this.gapNotes.set(row.key, row.conversation)
+    // Any member may send such a note about itself, so that of a hostile member need not stand for a gap.
+    if (row.note === 'messages-lost' && !row.text.startsWith(forgedPrefix))
+      this.gapNotes.set(row.key, row.conversation)
     if (row.kind !== 'text' || row.amends !== undefined) return
     const head = this.heads.get(row.key) ?? firstLineOf(row.text)
     if (head === '') return

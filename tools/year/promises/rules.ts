@@ -42,6 +42,7 @@ const waivers = {
   'device gone': "the reader's device, or the writer's with the only copy, was lost or removed",
   'no copy': 'every device that could supply the message has lost it',
   declined: "a block or a refused change has made the reader's membership uncertain",
+  forger: 'a hostile member has sent a title or timer that its own devices do not know',
   '0.3.0': 'a client of 0.3.0 takes part, and is held to its own promises',
 } as const
 
