@@ -17,11 +17,7 @@ t.test('each promise has a planted fault', async (t) => {
 
 for (const { title, expected, withoutFault, withFault } of results) {
   t.test(`the judge notices that ${title}`, async (t) => {
-    t.strictSame(
-      expected.filter((one) => withoutFault.includes(one)),
-      [],
-      'without the fault',
-    )
+    t.strictSame(withoutFault, [], 'without the fault')
     t.strictSame(
       expected.filter((one) => withFault.includes(one)),
       expected,

@@ -30,8 +30,10 @@ interface Fault {
   /** Changes the chats that a device lists. */
   readonly lists?: {
     readonly device: Device
-    readonly change: (chat: Conversation) => Conversation
+    readonly change: (chat: Conversation) => Conversation | Conversation[]
   }
+  /** This device lists all its contacts as blocked. */
+  readonly blocksOn?: Device
   /** Nodes confirm the envelopes for this name, but do not store them. */
   readonly losesMailOf?: string
 }
@@ -76,10 +78,13 @@ function makeClientsFaulty({ build }: Device): void {
 
 function makeListsFaulty(device: Device): Promise<void> {
   return device.runInSimulatedTime(async (rookery) => {
+    const { list } = rookery.contacts
+    rookery.contacts.list = async () =>
+      (await list()).map((one) => (planted.blocksOn === device ? { ...one, isBlocked: true } : one))
     const { conversations } = rookery
     rookery.conversations = async () => {
       const all = await conversations()
-      return planted.lists?.device === device ? all.map(planted.lists.change) : all
+      return planted.lists?.device === device ? all.flatMap(planted.lists.change) : all
     }
   })
 }
@@ -90,6 +95,7 @@ function listStories(simulation: Simulation, laptop: Device): readonly Story[] {
   const write = () => simulation.sendFromDevice(alice, alice.first, 'bob')
   const writeTwo = async () => [await write(), await write()]
   let dropped = ''
+  let secret = ''
   return [
     {
       title: 'a client stores messages twice and in reverse order',
@@ -128,10 +134,11 @@ function listStories(simulation: Simulation, laptop: Device): readonly Story[] {
     },
     {
       title: 'a device has other settings than the rest',
-      expected: ['title', 'members', 'admins', 'timer', 'mute', 'pin', 'archive'].map(
+      expected: ['title', 'members', 'admins', 'timer', 'mute', 'pin', 'archive', 'blocks'].map(
         (one) => `3 different ${one}`,
       ),
       fault: {
+        blocksOn: laptop,
         lists: {
           device: laptop,
           change: ({ roles: _, ...chat }) => ({
@@ -146,6 +153,21 @@ function listStories(simulation: Simulation, laptop: Device): readonly Story[] {
         },
       },
       play: () => createGroup(simulation, alice.first, ['bob'], { hasAdmins: true }),
+    },
+    {
+      title: 'a device lists a group twice',
+      expected: ['5 group split'],
+      fault: { lists: { device: laptop, change: (chat) => [chat, chat] } },
+      play: write,
+    },
+    {
+      title: 'a device shows a message of a chat that its user is not in',
+      expected: ['2 from a time without membership'],
+      fault: { saves: (row, name) => [name === 'bob' ? { ...row, text: secret } : row] },
+      play: async () => {
+        secret = (await simulation.sendAndTrackMessage(alice, 'carol')) ?? ''
+        await write()
+      },
     },
     {
       title: 'a sender invents a receipt',
@@ -214,7 +236,7 @@ export async function playStories(directory: string, time: SimulatedTime): Promi
     days: 1,
     seed: 1,
     store: 'sqlite',
-    people: 2,
+    people: 3,
     messagesPerDay: 0,
     often: 1,
     events: [],
@@ -223,6 +245,7 @@ export async function playStories(directory: string, time: SimulatedTime): Promi
   })
   const alice = (await simulation.addRegisteredUser()) as SimulatedUser
   const bob = (await simulation.addRegisteredUser()) as SimulatedUser
+  await simulation.addRegisteredUser()
   const laptop = await addDevice(simulation, alice)
   await makeListsFaulty(laptop)
   await simulation.sendAndTrackMessage(bob, 'alice')

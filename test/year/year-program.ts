@@ -6,11 +6,14 @@ import type { Test } from 'tap'
 
 const program = fileURLToPath(new URL('../../tools/year/main.js', import.meta.url))
 
-export function year(options: string): Promise<{ status: number | null; said: string }> {
+export function year(
+  options: string,
+  ...more: readonly string[]
+): Promise<{ status: number | null; said: string }> {
   return new Promise((resolve) => {
     const child = execFile(
       process.execPath,
-      [program, ...options.split(' ')],
+      [program, ...options.split(' '), ...more],
       (_, stdout, stderr) => resolve({ status: child.exitCode, said: `${stderr}${stdout}` }),
     )
   })

@@ -13,7 +13,7 @@ const transientTables = [
 const boundedTables = [
   ...(['conversations', 'groups', 'states', 'packages', 'contacts', 'homes', 'returns'] as const),
 ] satisfies readonly Table[]
-const growingTables = ['history', 'seen', 'news'] as const
+const growingTables = ['history', 'seen', 'news', 'streams'] as const
 
 export type RowCounts = Readonly<Record<string, number>>
 
@@ -22,7 +22,10 @@ export async function countDeviceRows({ memory }: Device): Promise<RowCounts> {
   for (const table of [...transientTables, ...boundedTables, ...growingTables]) {
     rows[table] = (await memory?.all(table))?.length ?? 0
   }
-  return rows
+  // The keys of old epochs share the table of the MLS states.
+  const retainedEpochs =
+    (await memory?.all('states'))?.filter(({ key }) => key.includes('/retained-epoch/')).length ?? 0
+  return { ...rows, states: (rows.states ?? 0) - retainedEpochs, retainedEpochs }
 }
 
 /** Returns the highest row count of each table among the given devices or nodes. */

@@ -225,6 +225,10 @@ export class DeliveryLedger {
     this.#doubtfulMemberships.add(this.rights.membershipRightOf(group, name))
   }
 
+  confirmMembership(group: string, name: string): void {
+    this.#doubtfulMemberships.delete(this.rights.membershipRightOf(group, name))
+  }
+
   isMembershipInDoubt(group: string, name: string): boolean {
     return this.#doubtfulMemberships.has(this.rights.membershipRightOf(group, name))
   }

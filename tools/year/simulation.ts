@@ -24,7 +24,6 @@ import { DeliveryLedger, type SimulationFault } from './ledger.js'
 import { MessageUpdates } from './message-updates.js'
 import { Judge } from './promises/judge.js'
 import type { MailboxWatch } from './promises/mailbox-watch.js'
-import { isConfirmed } from './promises/receipt-checks.js'
 import { showMs } from './promises/rules.js'
 import { deliveryDeadlineMs, ReleasedAllowances, shortAbsenceMs } from './released-promises.js'
 import { type DeviceMoment, deviceSubject } from './rights.js'
@@ -198,7 +197,9 @@ export class Simulation {
           this.ledger.tell(firstLineOf(text), to, id, {
             state,
             reason,
-            isConfirmed: this.#isHeldToRelease(name) ? undefined : isConfirmed(deliveries[to]),
+            isConfirmed: this.#isHeldToRelease(name)
+              ? undefined
+              : deliveries[to]?.isConfirmed === true,
             atMs: this.town.time.elapsedMs,
           })
         }
@@ -412,7 +413,13 @@ export class Simulation {
     for (const device of this.here.flatMap(({ open }) => open)) {
       const { id } = device
       const inFlight = isQuiet ? 0 : this.ledger.countInFlight(id) + this.updates.countInFlight(id)
-      const excess = describeExcessRows(await countDeviceRows(device), inFlight)
+      const rows = await countDeviceRows(device)
+      // The keys of old epochs may stay only until every home node has been read.
+      const keepsOldKeys =
+        isQuiet && rows.retainedEpochs !== 0 && this.town.nodes.every(({ isOn }) => isOn)
+      const excess = keepsOldKeys
+        ? `the keys of ${rows.retainedEpochs} old epochs`
+        : describeExcessRows(rows, inFlight)
       if (excess === undefined) continue
       const sentence = `${device.id} keeps ${excess}, when ${inFlight} texts of it are on their way`
       this.reportFault({ kind: 'rows left', sentence, about: `rows ${device.id}` })

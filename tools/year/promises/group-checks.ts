@@ -83,6 +83,9 @@ export class GroupChecks {
     const subject = `${group.slice(0, 8)} on ${device.id}`
     const [chat, other] = facts.chatsOn(device).filter(({ key }) => facts.originOf(key) === group)
     if (chat === undefined) return
+    // A device that joins shows that its user's invitation was not declined.
+    if (!this.#lastSeen.has(`${device.id} ${group}`))
+      facts.simulation.ledger.confirmMembership(group, device.name)
     const before = this.#lastSeen.get(`${device.id} ${group}`) ?? chat
     const faults = other === undefined ? [] : ['is listed twice']
     if (before.key !== chat.key) {

@@ -1,5 +1,4 @@
 /** Checks the delivery states that a sender sees against what the readers' devices show (promise 4). */
-import type { Delivery } from '../../../client/messaging/store/rows/history-rows.js'
 import type { Device } from '../device.js'
 import type { WrittenMessage } from './delivery-checks.js'
 import { type Facts, isDirect } from './facts.js'
@@ -9,10 +8,6 @@ import { describeMessage, type Expectation, type Verdicts } from './verdicts.js'
 interface ExpectedReceipt extends Expectation {
   readonly message: WrittenMessage
   readonly name: string
-}
-
-export function isConfirmed(delivery: Delivery | undefined): boolean {
-  return delivery !== undefined && 'isConfirmed' in delivery && delivery.isConfirmed === true
 }
 
 export class ReceiptChecks {
@@ -46,12 +41,12 @@ export class ReceiptChecks {
     const details = `${describeMessage(message)} for ${name}`
     const delivery = facts.viewOf(writer).shown(text)?.deliveries?.[name]
     const wasShown = facts.simulation.ledger.wasShown(text, name)
-    if (isConfirmed(delivery) && wasShown) return true
+    if (delivery?.isConfirmed && wasShown) return true
     const waiver = this.#waiverOf(expected)
     if (waiver !== undefined) verdicts.excuse(waiver, subject)
     // A sender that does not list a reader claims nothing about it.
     if (waiver !== undefined || delivery === undefined) return true
-    if (isConfirmed(delivery)) {
+    if (delivery.isConfirmed) {
       verdicts.report(4, 'confirmed but never shown', writer.id, details)
       return true
     }
