@@ -11,13 +11,14 @@ import {
 } from './groups/commits/confirm-commits.js'
 import { leafUpdateDueTimes, runLeafUpdate } from './groups/commits/leaf-updates.js'
 import { groupChangeDueTimes, runGroupChanges } from './groups/commits/own-commits.js'
-import { acceptJoinedSuccessors, successorOfferDueTimes } from './groups/commits/successors.js'
+import { moveRecordDueTimes, recordMoveAtOldSequencer } from './groups/commits/sequencer-moves.js'
 import { joinRequestDueTimes, runJoinRequest } from './groups/join-links/incoming-join-requests.js'
 import { joinTimeoutDueTimes, runJoinTimeout } from './groups/join-links/outgoing-join-requests.js'
 import { draftDueTimes, ensureGroupAndEncryptDrafts } from './groups/new-direct-conversation.js'
 import { commitLogDueTimes, runCommitLogRead } from './groups/resync/commit-log.js'
 import { resyncDueTimes, runResync } from './groups/resync/stale-groups.js'
 import { adminSuccessionDueTimes, runAdminSuccession } from './groups/roles/role-changes.js'
+import { acceptJoinedSuccessors, successorOfferDueTimes } from './legacy/successors.js'
 import { runWaitingMessages, waitingMessageDueTimes } from './receive/inbox.js'
 import { receiptDueTimes, sendDueReceipt } from './receive/receipts.js'
 import {
@@ -47,6 +48,7 @@ const workKinds: readonly WorkKind[] = [
   { runningMax: 4, due: groupChangeDueTimes, run: runGroupChanges },
   { runningMax: 1, due: removalTakeoverDueTimes, run: queueOverdueRemovals },
   { runningMax: 1, due: successorOfferDueTimes, run: acceptJoinedSuccessors },
+  { runningMax: 1, due: moveRecordDueTimes, run: recordMoveAtOldSequencer },
   { runningMax: 1, due: leafUpdateDueTimes, run: runLeafUpdate },
   { runningMax: 1, due: resyncDueTimes, run: runResync },
   { runningMax: 1, due: syncDueTimes, run: runSync },

@@ -3,7 +3,7 @@ import t from 'tap'
 import { startMemoryFederation } from '../support/memory-federation.js'
 import { until } from '../support/until.js'
 
-t.test('calls with the old group key reach the successor group', async (t) => {
+t.test('a group keeps its key after its creator has retired', async (t) => {
   const federation = await startMemoryFederation(t)
   const [alice, bob] = [await federation.register('alice'), await federation.register('bob')]
   const carol = await federation.register('carol')
@@ -14,7 +14,7 @@ t.test('calls with the old group key reach the successor group', async (t) => {
   await alice.client?.retire('alice')
 
   const next = await bob.groups.invite(key, ['carol'])
-  t.not(next.key, key)
+  t.equal(next.key, key)
   t.strictSame(next.members, ['carol'])
   t.equal((await bob.groups.send(key, 'It goes on')).conversation, next.key)
   await carol.login()

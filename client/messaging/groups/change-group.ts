@@ -8,6 +8,12 @@ import { formerNamesMax } from '../content/group-link-content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { sendLifetimeToNewDevices } from '../conversations/set-lifetime.js'
+import {
+  acceptSuccessor,
+  gatherSuccessorMembers,
+  namesForSuccessorGroup,
+  sequencerGoneReason,
+} from '../legacy/successors.js'
 import { flushReceipts } from '../receive/receipts.js'
 import { isFromFuture, type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
@@ -20,12 +26,6 @@ import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { announceAndQueueRemoval, notifyNameOfRemoval } from './announced-removals.js'
-import {
-  acceptSuccessor,
-  gatherSuccessorMembers,
-  namesForSuccessorGroup,
-  sequencerGoneReason,
-} from './commits/successors.js'
 import { keepAsMemberWithoutDevice } from './departures.js'
 import { activeGroupOf, memberNamesOf, requireGroupConversation } from './group-states.js'
 import { sendLinkState } from './join-links/group-link.js'

@@ -2,6 +2,8 @@
  * Answers questions about a group's membership where it differs from the MLS tree. See docs/protocol/messages.md,
  * "Removals".
  */
+
+import { hasMoved } from '../mls/sequencer-move.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
@@ -47,4 +49,9 @@ export function latestSuccessorKeyOf(reading: RowReader, key: string): string {
     visited.add(next)
     current = next
   }
+}
+
+/** Returns the name that has created a group, and may turn admins on. */
+export function founderOf(reading: RowReader, { conversation, creator, epoch }: GroupRow): string {
+  return (hasMoved(epoch) && reading.find('conversations', conversation)?.creator) || creator
 }

@@ -178,7 +178,7 @@ function throwInvalidInput(cause: unknown): never {
  * Picks the sequencer of a new group: the first of our home nodes that is online, or else the first one listed.
  * @throws LookupNeeded
  */
-function pickSequencer({ nameCache, name, homes }: MessengerDeps): Uint8Array | undefined {
+export function pickSequencer({ nameCache, name, homes }: MessengerDeps): Uint8Array | undefined {
   const listed = nameCache.cachedRegistrationOf(name)?.homeNodes ?? []
   const live = homes().flatMap(({ node, state }) => (state === 'live' ? [node] : []))
   return listed.find((node) => hasKey(live, node)) ?? listed[0]

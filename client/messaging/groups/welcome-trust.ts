@@ -2,8 +2,11 @@
  * Decides whether a Welcome may replace the state of a group that this device is already in. Nothing in a Welcome proves that it
  * continues that group: anybody who knows the group's id can create another group with the same id, members and higher epoch.
  */
+
+import { hasKeyChanged } from '../contacts/contacts.js'
 import type { GroupDescription } from '../mls/group.js'
 import { areSameSettings } from '../mls/roles.js'
+import { isOnLaterBranch } from '../mls/sequencer-move.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
@@ -32,6 +35,10 @@ export function trustInWelcome(
   // Rejoining an epoch that we already had would reuse its encryption keys.
   if (welcome.epoch <= known.epoch || !countsWelcomeSenderAsMember(deps, reading, known, sender))
     return 'none'
+  // Members on our own branch may have confirmed our state meanwhile. The sender could have moved the group anyway.
+  const isOpen = reading.find('conversations', known.conversation)?.standing === 'open'
+  const isMove = known.upkeep && isOpen && isOnLaterBranch(welcome.epoch, known.epoch)
+  if (isMove && hasPermission(known, sender, 'manage')) return 'full'
   const resync = reading.find('doubts', known.key)
   // An admin adds a device again to give it the roles that it has missed.
   const bringsRoles = known.roles === undefined && isAdmin(welcome, sender)
@@ -70,6 +77,9 @@ function countsWelcomeSenderAsMember(
   known: GroupRow,
   name: string,
 ): boolean {
+  // The new holder of a retired name has none of the rights of its leaves.
+  const contact = reading.find('contacts', name)
+  if (contact?.keyChange === 'claimed-again' && hasKeyChanged(contact)) return false
   const leaves = known.members.filter((leaf) => leaf.name === name)
   if (leaves.some((leaf) => removedAtMs(reading, known, leaf) === undefined)) return true
   return name === deps.name || isUnansweredAfterAbsence(deps, reading, known.key)

@@ -10,6 +10,7 @@ import { addSystemMessage } from '../conversations/history.js'
 import { pruneLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { describeGroup, type GroupDescription, type Member } from '../mls/group.js'
 import { type JoinResult, joinGroup } from '../mls/joining.js'
+import { isOnLaterBranch } from '../mls/sequencer-move.js'
 import { requestResendOfWithheld } from '../receive/receipts.js'
 import {
   conversationsMax,
@@ -27,6 +28,7 @@ import { probeAllMembers } from '../sync/gaps.js'
 import { refreshReaders } from '../sync/readers.js'
 import { retryWaitingMessages } from './commits/incoming-commits.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
+import { repeatChangesOfLostBranch } from './commits/sequencer-moves.js'
 import { declineInvitation } from './decline-invitation.js'
 import { forgetDepartedNames } from './departures.js'
 import {
@@ -48,6 +50,7 @@ import { clearRemovalsOfMembers } from './removed-senders.js'
 import { resendInNewDirectGroup } from './resend-to-new-devices.js'
 import { requestAnotherWelcome } from './resync/refused-welcomes.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
+import { isUnconfirmedAfterAbsence } from './resync/unconfirmed-absence.js'
 import { hasPermission, recordNewAdmins } from './roles/permissions.js'
 import { trustInWelcome } from './welcome-trust.js'
 
@@ -92,6 +95,7 @@ async function acceptWelcome(
   const key = bytesToHex(description.groupId)
   const known = transaction.find('groups', key)
   const isResyncing = transaction.find('doubts', key) !== undefined
+  const wasAbsent = isUnconfirmedAfterAbsence(transaction, key)
   const trust = known
     ? trustInWelcome(deps, transaction, known, description, joined.inviter.name)
     : 'full'
@@ -163,7 +167,7 @@ async function acceptWelcome(
   const conversation = conversationRowAfterJoin(
     deps,
     transaction,
-    description,
+    { ...description, creatorName: joined.founder ?? description.creatorName },
     inviter,
     isTrustedInvitation,
   )
@@ -196,7 +200,8 @@ async function acceptWelcome(
   }
   const isBrought =
     before?.groups.length === 0 && (await hasTransferredHistory(transaction, before.key))
-  if (isResyncing) await completeRejoin(deps, transaction, group)
+  if (isResyncing || (known && isOnLaterBranch(group.epoch, known.epoch)))
+    await completeRejoin(deps, transaction, group)
   else if (isLateJoin ? !isBrought : conversation.kind === 'group') {
     addSystemMessage(deps, transaction, {
       conversation: conversation.key,
@@ -207,6 +212,8 @@ async function acceptWelcome(
       atMs: arrivedAtMs,
     })
   }
+  // After a long absence, the other branch is newer than all that this device knows.
+  if (known && !wasAbsent) await repeatChangesOfLostBranch(deps, transaction, known, group)
   if (hasOnlyStrangers) {
     const noted = { conversation: conversation.key, sender: deps.name, atMs: arrivedAtMs }
     addSystemMessage(deps, transaction, { ...noted, note: 'unknown-members' })

@@ -1,6 +1,7 @@
 /** The authenticated data of a commit. MLS signs it, and older clients ignore it and leave it empty. */
-import { decodeCanonical, encode } from '../../../proto/codec.js'
+import { decodeCanonical, encode, expectLength } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
+import { nodeKeyBytes } from '../../../proto/limits.js'
 import * as wire from '../../../proto/wire.js'
 import { decodeRoleClaim, encodeRoles, type RoleClaim, rolesBytesMax } from './roles.js'
 
@@ -8,31 +9,40 @@ export interface CommitData {
   /** The roles that the commit states. Undefined if the committer knows of no roles. */
   readonly claim: RoleClaim | 'malformed' | undefined
   readonly unlistedLeaves: readonly number[]
+  /** The key of the new sequencer, if the commit is a move. */
+  readonly sequencer?: Uint8Array | undefined
 }
 
 export function encodeCommitData({
   claim,
   unlisted = [],
+  sequencer,
 }: {
   readonly claim?: RoleClaim | undefined
   readonly unlisted?: readonly number[]
+  readonly sequencer?: Uint8Array
 }): Uint8Array {
   return encode(wire.CommitData, {
     ...(unlisted.length > 0 && { unlisted: Uint8Array.from(unlisted) }),
     ...(claim && { roles: encodeRoles(claim) }),
+    ...(sequencer && { sequencerNodeKey: sequencer }),
   })
 }
 
-export function decodeCommitData(bytes: Uint8Array): CommitData {
+/** @param options Without `mayMove`, a move is malformed, as it is for older clients. */
+export function decodeCommitData(bytes: Uint8Array, { mayMove = false } = {}): CommitData {
   try {
-    const { unlisted, roles } = decodeCanonical(
+    const { unlisted, roles, sequencerNodeKey } = decodeCanonical(
       wire.CommitData,
       bytes,
       rolesBytesMax,
       'Commit data',
     )
     const claim = roles?.length ? decodeRoleClaim(roles) : undefined
-    return { claim, unlistedLeaves: [...(unlisted ?? [])] }
+    const data = { claim, unlistedLeaves: [...(unlisted ?? [])] }
+    if (!sequencerNodeKey?.length) return data
+    if (!mayMove) throw new RefusedError('malformed', 'This commit cannot move its group.')
+    return { ...data, sequencer: expectLength(sequencerNodeKey, nodeKeyBytes, 'Sequencer') }
   } catch (error) {
     if (error instanceof RefusedError) return { claim: 'malformed', unlistedLeaves: [] }
     throw error

@@ -24,6 +24,7 @@ import {
 import { capabilities, decodeKeyPackage } from './key-packages.js'
 import { rolesAfterCommit } from './role-transition.js'
 import { type CommitSummary, encodeRoles, type RoleClaim, rolesType } from './roles.js'
+import { founderExtension, hasMoved, withMovedSequencer } from './sequencer-move.js'
 import { countLeaves, expectStillSound, expectUniqueKeys } from './tree-checks.js'
 
 const beyond64Bits = 1n << 64n
@@ -43,6 +44,10 @@ export interface MembershipChange {
    * authenticated data.
    */
   readonly unlisted?: readonly number[]
+  /** Our home node that orders the commits from now on. The group must be movable, and the commit otherwise empty. */
+  readonly sequencer?: Uint8Array
+  /** The name that has created the group. The Welcome states it if the group has moved. */
+  readonly founder?: string
 }
 
 export interface CommitResult {
@@ -90,9 +95,12 @@ async function createCommitFromState(
     extraProposals,
     ratchetTreeExtension: true,
     authenticatedData: encodeCommitData(change),
-    groupInfoExtensions: roles
-      ? [{ extensionType: rolesType, extensionData: encodeRoles(roles) }]
-      : [],
+    groupInfoExtensions: [
+      ...(roles ? [{ extensionType: rolesType, extensionData: encodeRoles(roles) }] : []),
+      ...(change.founder && hasMoved(Number(state.groupContext.epoch))
+        ? [founderExtension(change.founder)]
+        : []),
+    ],
   }
   let result: CreateCommitResult
   try {
@@ -102,7 +110,10 @@ async function createCommitFromState(
     if (error instanceof CertificationUnknown) throw error.cause
     throw new RefusedError('malformed', `Could not change the group: ${String(error)}`)
   }
-  const { newState, welcome } = result
+  const { welcome } = result
+  const newState = change.sequencer
+    ? withMovedSequencer(result.newState, state.privatePath.leafIndex, change.sequencer)
+    : result.newState
   if (countLeaves(newState.ratchetTree) > groupDevicesMax) {
     throw new RefusedError(
       'oversized',

@@ -1,6 +1,6 @@
 /**
- * The immutable metadata of a group (`GroupFacts` on the wire). It is a GroupContext extension of our own, which every
- * member must support and no commit may change. Its bytes enter every epoch's key schedule, so two members cannot have
+ * The metadata of a group (`GroupFacts` on the wire). It is a GroupContext extension of our own, which every
+ * member must support and only a move (`sequencer-move.ts`) changes. Its bytes enter every epoch's key schedule, so two members cannot have
  * been given different metadata.
  */
 import type { GroupContext } from 'ts-mls'
@@ -17,7 +17,7 @@ export interface GroupMetadata {
   readonly kind: 'pair' | 'group'
   /** The title, in one line. Empty for a direct conversation. */
   readonly title: string
-  /** The creator's name, to which commits are addressed when they go to the sequencer. */
+  /** The name to which commits are addressed at the sequencer: the creator, or the member who has last moved the group. */
   readonly creatorName: string
   /** The key of the sequencer, the home node of the creator that orders commits: Ed25519, 32 bytes. */
   readonly sequencerNodeKey: Uint8Array

@@ -36,12 +36,15 @@ import { type Member, type MlsGroupHandle, memberAt } from './group.js'
 import { groupMetadataOf } from './group-metadata.js'
 import { decodeKeyPackage, decodePrivateKeyPackage, type OwnKeyPackage } from './key-packages.js'
 import { rolesIn } from './roles.js'
+import { founderIn, hasMoved } from './sequencer-move.js'
 import { expectValidTree, type IsCheckDeferred } from './tree-checks.js'
 
 export interface JoinResult {
   readonly group: MlsGroupHandle
   /** The member who added this device, and signed the Welcome. */
   readonly inviter: Member
+  /** The name that has created the group, according to the inviter. Undefined unless the group has moved. */
+  readonly founder: string | undefined
 }
 
 /**
@@ -129,8 +132,9 @@ async function joinFromDecodedWelcome(
     groupActiveState: { kind: 'active' },
     clientConfig: config,
   }
+  const founder = hasMoved(Number(groupContext.epoch)) ? founderIn(groupInfo.extensions) : undefined
   const roles = rolesIn(groupInfo.extensions)
-  return { group: { mls: roles ? { ...mls, roles } : mls }, inviter }
+  return { group: { mls: roles ? { ...mls, roles } : mls }, inviter, founder }
 }
 
 function expectOurContext(context: GroupContext): void {

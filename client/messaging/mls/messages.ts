@@ -35,6 +35,7 @@ import {
 } from './group.js'
 import { rolesAfterCommit } from './role-transition.js'
 import type { CommitSummary } from './roles.js'
+import { isMovable, withMovedSequencer } from './sequencer-move.js'
 import { countLeaves, expectStillSound } from './tree-checks.js'
 
 /** The unencrypted part of an MLS message, which is visible to anyone who has opened its envelope. */
@@ -323,8 +324,17 @@ async function receiveCommit(
   const proposed = proposals.flatMap(({ proposal }) =>
     proposal.proposalType === 'add' ? [memberFromLeaf(0, proposal.add.keyPackage.leafNode)] : [],
   )
-  const { claim, unlistedLeaves } = decodeCommitData(message.authenticatedData)
-  const summary: CommitSummary = { sender: committer.name, added: proposed, removed, claim }
+  const mayMove = proposals.length === 0 && isMovable(state)
+  const { claim, unlistedLeaves, sequencer } = decodeCommitData(message.authenticatedData, {
+    mayMove,
+  })
+  const summary: CommitSummary = {
+    sender: committer.name,
+    added: proposed,
+    removed,
+    claim,
+    ...(sequencer && { isMove: true }),
+  }
   if (isSelfRemoved) {
     // A removed device cannot decrypt the commit's secrets. ts-mls would not notice the removal if the same commit
     // gives our leaf to a new member.
@@ -351,9 +361,12 @@ async function receiveCommit(
   const added = membersAddedBy(proposals, ratchetTree)
   const roles = rolesAfterCommit(state, summary)
   wipeAfterCommit(state, result)
+  const next = sequencer
+    ? withMovedSequencer(result.newState, committer.leafIndex, sequencer)
+    : result.newState
   return {
     kind: 'commit',
-    group: { mls: { ...result.newState, clientConfig: state.clientConfig, roles } },
+    group: { mls: { ...next, clientConfig: state.clientConfig, roles } },
     summary,
     committer,
     added,
@@ -367,7 +380,7 @@ async function receiveCommit(
 type Tree = MlsGroupHandle['mls']['ratchetTree']
 
 /**
- * Whether a commit may contain this proposal. Only Add and Remove are allowed: a group's metadata is immutable, members
+ * Whether a commit may contain this proposal. Only Add and Remove are allowed: only a move changes the metadata, members
  * join by Welcome, and there are no external keys.
  */
 function isAllowedProposal({ proposalType }: Proposal): boolean {

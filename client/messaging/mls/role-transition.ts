@@ -3,6 +3,7 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { type GroupState, membersOf } from './group.js'
 import { groupMetadataOf } from './group-metadata.js'
 import type { CommitSummary, Roles } from './roles.js'
+import { hasMoved } from './sequencer-move.js'
 
 /** Returns the roles after a commit on `state`. It does not check that the committer was allowed to change them. */
 export function rolesAfterCommit(
@@ -10,7 +11,10 @@ export function rolesAfterCommit(
   { sender, added, removed, claim }: CommitSummary,
 ): Roles | undefined {
   const claimed = claim === 'malformed' ? undefined : claim
-  const isFirst = claimed?.isFirst && sender === groupMetadataOf(groupContext).creatorName
+  // After a move the metadata no longer names the creator, so the receiver of the commit checks that.
+  const mayBeCreator =
+    hasMoved(Number(groupContext.epoch)) || sender === groupMetadataOf(groupContext).creatorName
+  const isFirst = claimed?.isFirst && mayBeCreator
   const settings = before === undefined && !isFirst ? undefined : (claimed ?? before)
   if (settings === undefined) return undefined
   const staying = membersOf(ratchetTree).filter(

@@ -50,6 +50,8 @@ export interface CommitSummary {
   readonly added: readonly Device[]
   readonly removed: readonly Device[]
   readonly claim: RoleClaim | 'malformed' | undefined
+  /** True if the commit moves the group to another sequencer. */
+  readonly isMove?: boolean
 }
 
 export interface Device {

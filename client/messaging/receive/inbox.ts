@@ -245,7 +245,7 @@ async function handleUnconfirmedCommit(
   const earlier = transaction.find('unproven', row.key)
   const unproven = appendUnconfirmedCommit(
     earlier,
-    await unconfirmedCommitOf(deps, transaction, row, message, isHeld),
+    await unconfirmedCommitOf(deps, transaction, row, message, received),
   )
   if (!isHeld) await applyCommit(deps, transaction, row, received, { message, arrivedAtMs })
   if (transaction.find('groups', row.key) !== undefined) transaction.put('unproven', unproven)

@@ -36,7 +36,6 @@ import { handleUnreadList } from '../conversations/read-state.js'
 import { handleLifetime } from '../conversations/set-lifetime.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
-import { recordSuccessorOffer, sequencerGoneReason } from '../groups/commits/successors.js'
 import { memberDevicesOf, memberNamesOf, saveGroupAfterMessage } from '../groups/group-states.js'
 import { handleTitle } from '../groups/group-title.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
@@ -45,10 +44,11 @@ import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-r
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
 import { dropPendingAdditions, ownTurnIndex, queueGroupChange } from '../groups/pending-changes.js'
 import { recordRemovedDevices, removedAtMs } from '../groups/removed-senders.js'
-import { takeSuccessorAnswer } from '../groups/resync/missed-successors.js'
 import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
 import { isSenderVerified } from '../groups/unchecked-members.js'
 import { confirmLeafUpdates } from '../legacy/missed-leaf-updates.js'
+import { takeSuccessorAnswer } from '../legacy/missed-successors.js'
+import { recordSuccessorOffer, sequencerGoneReason } from '../legacy/successors.js'
 import {
   announcesMessageUpdates,
   isEarlyClient,

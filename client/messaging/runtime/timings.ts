@@ -284,6 +284,13 @@ export const leafUpdateIntervalMsMax = 28 * 86_400_000
  */
 export const recreateTurnMs = 1_800_000
 
+/** How often, and for how long, a move is offered to the sequencer that the group has left. Few nodes return later. */
+export const moveRecordIntervalMs = 3 * 3_600_000
+export const moveRecordMsMax = 60 * 86_400_000
+
+/** The age up to which our own change is repeated if a move has undone it. A device may wait a day for its new Welcome. */
+export const lostChangeAgeMsMax = 3 * 86_400_000
+
 /**
  * The time for which secrets outlive their key package. A Welcome made at the last moment may wait in its sender's
  * outbox and then in a mailbox, for 14 days each.

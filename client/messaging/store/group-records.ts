@@ -3,6 +3,7 @@
  * deleted with their group. A key is `group/kind/id`, without the parts that are empty. The kinds are stored names too.
  */
 import type { CommitOrder } from '../../../proto/requests/messages.js'
+import type { StoredEnvelope } from './rows/queue-rows.js'
 import type { RowReader, Transaction } from './transactions.js'
 
 /** The fields of a record. Every record has a time, by the nodes' clocks unless its kind says otherwise. */
@@ -96,3 +97,13 @@ export type LogVerdict = 'current' | 'incomplete' | 'unavailable'
 /** The last read of the sequencer's log. `atMs` is its start, by this device's clock. */
 export const logReads: GroupRecords<{ readonly epoch: number; readonly verdict: LogVerdict }> =
   recordsOfKind('log-read')
+
+/** Our last move, until the old sequencer `node` has answered its offer. `dueAtMs` is by this device's clock. */
+export const unrecordedMoves: GroupRecords<
+  StoredEnvelope & {
+    readonly order: CommitOrder
+    readonly recipient: string
+    readonly node: Uint8Array
+    readonly dueAtMs: number
+  }
+> = recordsOfKind('unrecorded-move')

@@ -91,6 +91,7 @@ export async function forgeGroup(
   sender: Device,
   victim: Device,
   { claim, ...facts }: Omit<NewGroup, 'sequencerNodeKey' | 'title'> & { readonly claim: RoleClaim },
+  change: MembershipChange = {},
 ): Promise<Forger> {
   const engine = await engineOf(sender)
   const sequencerNodeKey = new Uint8Array(32)
@@ -100,7 +101,7 @@ export async function forgeGroup(
     sender.world.clock.nowMs(),
   )
   for (let epoch = 0; epoch < 30; epoch++)
-    group = (await createPendingMlsCommit(engine, group, {})).next
+    group = (await createPendingMlsCommit(engine, group, change)).next
   const packages = await victim.memory.all('packages')
   const add = packages
     .filter(({ isLastResort }) => isLastResort)

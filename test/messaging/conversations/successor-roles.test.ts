@@ -1,7 +1,8 @@
 /** Tests a change of roles that waits for an unresponsive sequencer. */
 import t from 'tap'
 import { closeAtEnd } from './hostile.js'
-import { createWorld, openUser } from './people.js'
+import { createWorld, type Device, openUser } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 
 const hourMs = 3_600_000
 
@@ -9,7 +10,11 @@ t.test('a waiting change of roles is made in the successor', async (t) => {
   const place = createWorld(5151)
   const { clock } = place
   const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
-  const carol = await openUser(place, 'carol')
+  const [carol] = (await openReleasedDevices(
+    place,
+    'carol',
+    await loadReleasedMessenger('cc07c4f'),
+  )) as [Device]
   closeAtEnd(t, alice, bob, carol)
   const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'], { hasAdmins: true })
   await alice.messenger.changeRoles(key, { promote: ['bob'] })

@@ -1,17 +1,23 @@
-/** Tests that a group continues in a successor when its commits can no longer be ordered. */
+/** Tests that a group with a released client continues in a successor when its commits can no longer be ordered. */
 import t, { type Test } from 'tap'
-import { sequencerGoneReason } from '../../../client/messaging/groups/commits/successors.js'
-import { groupReplacedReceiptIdOf } from '../../../client/messaging/groups/resync/missed-successors.js'
+import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/missed-successors.js'
+import { sequencerGoneReason } from '../../../client/messaging/legacy/successors.js'
 import { takeOver } from './hostile.js'
 import { createWorld, Device, openUser, register } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { closeAll, createGroupOfThree, notesOf } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 
-/** Returns a group that alice created with bob and carol. Dave is not in it. */
+/** Returns a group that alice, who runs 0.3.0, created with bob and carol. Dave is not in it. */
 async function walks(t: Test, seed: number) {
   const place = createWorld(seed)
-  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  const [released] = await openReleasedDevices(
+    place,
+    'alice',
+    await loadReleasedMessenger('cc07c4f'),
+  )
+  const { alice, bob, carol, key } = await createGroupOfThree(place, released)
   const dave = await openUser(place, 'dave')
   t.teardown(() => closeAll([alice, bob, carol, dave].filter(({ isAlive }) => isAlive)))
   for (const each of [alice, bob, carol]) await each.messenger.sendGroup(key, 'Hello')

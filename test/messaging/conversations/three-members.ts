@@ -6,8 +6,8 @@ export const joined = (messenger: Messenger, key: string, members: readonly stri
   messenger.conversation(key)?.members.join() === members.join()
 
 /** Creates a group of alice, bob and carol, and waits until all have joined and accepted it. */
-export async function createGroupOfThree(place: World) {
-  const alice = await openUser(place, 'alice')
+export async function createGroupOfThree(place: World, creator?: Device) {
+  const alice = creator ?? (await openUser(place, 'alice'))
   const bob = await openUser(place, 'bob')
   const carol = await openUser(place, 'carol')
   const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'])

@@ -11,6 +11,7 @@ import { decodeInner } from '../../content/inner-message.js'
 import { openEnvelope } from '../../envelope/envelope.js'
 import { deriveEpochKeyPair } from '../../mls/epoch-key.js'
 import { decodeGroup, type MlsGroupHandle } from '../../mls/group.js'
+import type { ReceivedCommit } from '../../mls/messages.js'
 import { nextCommitOrder } from '../../mls/order.js'
 import { unprovenCommitsMax } from '../../runtime/limits.js'
 import { type MessengerDeps, queueTimeMs } from '../../runtime/messenger-deps.js'
@@ -81,14 +82,13 @@ export async function openWinningCommit(
  * Returns the record of a commit that came directly from its committer. Only the sequencer can confirm that it won its
  * slot.
  * @param row The group before the commit. The stored MLS state must still be that of this epoch.
- * @param isHeld True if the commit is not applied until it is confirmed.
  */
 export async function unconfirmedCommitOf(
   deps: MessengerDeps,
   transaction: Transaction,
   row: GroupRow,
   message: Uint8Array,
-  isHeld: boolean,
+  { isSelfRemoved: isHeld, summary }: ReceivedCommit,
 ): Promise<UnprovenCommitRow> {
   const { key, epoch } = row
   const before = await readGroupState(transaction, key)
@@ -108,6 +108,7 @@ export async function unconfirmedCommitOf(
     before,
     isHeld,
     isOwn: false,
+    ...(summary.isMove && { movedFrom: { creator: row.creator, sequencer: row.sequencer } }),
     takenAtMs: queueTimeMs(deps),
     attempts: 0,
     dueAtMs: nowMs,
@@ -191,6 +192,7 @@ export function appendUnconfirmedCommit(
   earlier: UnprovenCommitRow | undefined,
   next: UnprovenCommitRow,
 ): UnprovenCommitRow {
-  if (earlier === undefined || earlier.isOwn) return next
+  // A move settles the commits before it, which its committer has applied too.
+  if (earlier === undefined || earlier.isOwn || next.movedFrom) return next
   return { ...earlier, later: [...(earlier.later ?? []), next] }
 }

@@ -16,6 +16,7 @@ import {
   isRetryable,
   longestRetryDelayMs,
   type MessengerDeps,
+  rethrowIfFault,
   retryAtMs,
 } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
@@ -36,7 +37,7 @@ import { claimSlot } from './commit-slots.js'
 import { applyCommit, retryWaitingMessages } from './incoming-commits.js'
 import {
   needsCommitsFromMembers,
-  recreateIfSequencerGone,
+  replaceSequencerIfGone,
   silentSinceMs,
 } from './sequencer-failover.js'
 
@@ -56,13 +57,15 @@ export async function runCommitConfirmation(deps: MessengerDeps, key: string): P
   if (deps.timeMs() - row.takenAtMs > deps.timings.awayMs)
     await deps.transactions.step(async (transaction) => lastSlots.remove(transaction, key))
   try {
-    const ordered = await claimSlot(deps, group, row)
+    const ordered = await claimSlot(deps, { ...group, ...row.movedFrom }, row)
     await stepWithLookups(deps, (transaction) =>
       handleSequencerAnswer(deps, transaction, row, ordered),
     )
   } catch (error) {
     if (signal.aborted) return
-    if (isSlotForgotten(error))
+    // A move stands unless the old sequencer shows a commit that came first.
+    if (row.movedFrom) rethrowIfFault(error)
+    if (row.movedFrom || isSlotForgotten(error))
       return deps.transactions.step((transaction) => confirmAndApplyCommit(deps, transaction, row))
     const sinceMs = silentSinceMs(deps, error, row.silentSinceMs)
     // Our own changes wait for this confirmation, so they would never find out by themselves that the sequencer is
@@ -70,7 +73,7 @@ export async function runCommitConfirmation(deps: MessengerDeps, key: string): P
     const isBlocking =
       !row.isOwn && deps.transactions.list('wishes').some((one) => one.group === key)
     if (
-      (isBlocking && (await recreateIfSequencerGone(deps, group, error, sinceMs))) ||
+      (isBlocking && (await replaceSequencerIfGone(deps, group, error, sinceMs))) ||
       signal.aborted
     )
       return
@@ -97,14 +100,19 @@ async function handleSequencerAnswer(
     // The slot was free, so the committer had not sent the commit to the sequencer, and perhaps not to the other
     // members.
     if (!row.isOwn) {
-      await forwardCommit(deps, transaction, row, group)
+      await forwardCommit(deps, transaction, row, { ...group, ...row.movedFrom })
       // The node may also have lost the log. A slot that we have filled ourselves says nothing about later ones.
       lastSlots.remove(transaction, row.key)
     }
     return confirmAndApplyCommit(deps, transaction, row)
   }
   const before = decodeGroup(deps.engine, row.before)
-  const winner = await openWinningCommit(deps, before, group.creator, ordered.envelope)
+  const winner = await openWinningCommit(
+    deps,
+    before,
+    (row.movedFrom ?? group).creator,
+    ordered.envelope,
+  )
   if (winner !== undefined && equalBytes(winner, row.commit))
     return confirmAndApplyCommit(deps, transaction, row)
   const received = winner && (await decryptAndVerifyMessage(deps.engine, before, winner))

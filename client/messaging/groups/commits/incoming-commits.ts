@@ -9,6 +9,7 @@ import { conversationOf } from '../../conversations/conversation-view.js'
 import { addSystemMessage } from '../../conversations/history.js'
 import { sendLifetimeToNewDevices } from '../../conversations/set-lifetime.js'
 import { keepLeafUpdate, pruneLeafUpdates } from '../../legacy/missed-leaf-updates.js'
+import { announceSuccessorToNewDevices } from '../../legacy/successors.js'
 import type { MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
@@ -22,7 +23,7 @@ import {
 import { syncNewOwnDevices } from '../../send/own-devices.js'
 import { resendToRejoined } from '../../send/resend.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
-import type { Transaction } from '../../store/transactions.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
 import { refreshReaders } from '../../sync/readers.js'
 import { endUnauthorizedRemovals, repeatAnnouncements } from '../announced-removals.js'
 import { deviceRemovalReasonOf, handleNamesWithoutDevices } from '../departures.js'
@@ -40,6 +41,7 @@ import type { Admission } from '../join-links/admissions.js'
 import { sendLinkState } from '../join-links/group-link.js'
 import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
+import { founderOf } from '../membership.js'
 import { applyOwnRemoval } from '../own-removal.js'
 import { giveUpChange, syncGroupsWithRegistration } from '../pending-changes.js'
 import { recordRemovedDevices, updateRemovalsAfterCommit } from '../removed-senders.js'
@@ -51,7 +53,6 @@ import { hasPermission, isAdmin } from '../roles/permissions.js'
 import { applyRoleEffects, sendMissedRoles } from '../roles/role-effects.js'
 import { closeEpoch } from './after-commit.js'
 import { openWinningCommit } from './commit-order.js'
-import { announceSuccessorToNewDevices } from './successors.js'
 
 interface CommitContext {
   /** The commit's bytes, which are kept for absent members if it changes no membership. */
@@ -92,12 +93,16 @@ export async function applyCommit(
   )
   const unchecked = [...(before.unchecked ?? []), ...unlisted.map(({ deviceKey }) => deviceKey)]
   await closeEpoch(deps, transaction, before.key, received.group)
-  const after = saveMlsStateAndRow(transaction, withVerifiedRoles(deps, before, received), {
-    ...before,
-    isConfirmed,
-    unchecked,
-    planted: plantedDevicesAfter(before, received, unlisted),
-  })
+  const after = saveMlsStateAndRow(
+    transaction,
+    withVerifiedRoles(deps, transaction, before, received),
+    {
+      ...before,
+      isConfirmed,
+      unchecked,
+      planted: plantedDevicesAfter(before, received, unlisted),
+    },
+  )
   if (conversation?.kind === 'pair' && memberNamesOf(after).length > 2) {
     // A direct conversation must not have a third name, so this MLS group is no longer read or written.
     removeMlsGroupRows(transaction, after.key)
@@ -177,12 +182,16 @@ function isDisplaced(
  */
 function withVerifiedRoles(
   deps: MessengerDeps,
+  reading: RowReader,
   before: GroupRow,
   { group, committer }: ReceivedCommit,
 ): MlsGroupHandle {
   if (before.roles !== undefined || group.mls.roles === undefined) return group
   const isPair = before.conversation.startsWith('@')
-  const isValid = !isPair && deps.nameCache.isDeviceListed(committer.name, committer.deviceKey)
+  const isValid =
+    !isPair &&
+    committer.name === founderOf(reading, before) &&
+    deps.nameCache.isDeviceListed(committer.name, committer.deviceKey)
   return isValid ? group : { mls: { ...group.mls, roles: undefined } }
 }
 

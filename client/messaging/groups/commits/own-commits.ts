@@ -18,6 +18,7 @@ import {
   type MembershipChange,
 } from '../../mls/committing.js'
 import { decodeGroup, describeGroup, encodeGroup, wipeGroupSecrets } from '../../mls/group.js'
+import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
@@ -47,7 +48,7 @@ import { hasKey, loadMlsState, saveMlsStateAndRow } from '../group-states.js'
 import { sendTitleToNewDevices } from '../group-title.js'
 import { announceAdmissions, fulfilledJoinRequestsOf } from '../join-links/admissions.js'
 import { sendLinkState } from '../join-links/group-link.js'
-import { hasUncommittedRemoval } from '../membership.js'
+import { founderOf, hasUncommittedRemoval } from '../membership.js'
 import { type AddableDevice, deviceKeysByName, fetchKeyPackagesOf } from '../new-group.js'
 import { giveUpChange, isOnlyLeafUpdatePending } from '../pending-changes.js'
 import { resendToNewDevices } from '../resend-to-new-devices.js'
@@ -76,7 +77,7 @@ import { nextLeafUpdate } from './leaf-updates.js'
 import {
   isSequencerGone,
   needsCommitsFromMembers,
-  recreateIfSequencerGone,
+  replaceSequencerIfGone,
   silentSinceMs,
 } from './sequencer-failover.js'
 
@@ -278,6 +279,7 @@ async function createPendingCommit(
     ...(added.length > 0 && { add: added.map((one) => one.package) }),
     ...(remove.length > 0 && { remove: removed, unlisted }),
     claim,
+    founder: founderOf(transaction, row),
   }
   const made = await createPendingMlsCommit(deps.engine, group, contents)
   for (const { name } of added) pinOwnerKeyIfNewContact(deps, transaction, name)
@@ -338,7 +340,7 @@ async function postPendingCommit(deps: MessengerDeps, pending: PendingCommitRow)
   } catch (error) {
     if (deps.signal.aborted) return
     const sinceMs = silentSinceMs(deps, error, pending.silentSinceMs)
-    if ((await recreateIfSequencerGone(deps, row, error, sinceMs)) || deps.signal.aborted) return
+    if ((await replaceSequencerIfGone(deps, row, error, sinceMs)) || deps.signal.aborted) return
     if (isSlotForgotten(error) || needsCommitsFromMembers(deps, row, error, sinceMs))
       return deps.transactions.step(markStale)
     const silent = { ...pending, silentSinceMs: sinceMs }
@@ -364,7 +366,7 @@ async function postPendingCommit(deps: MessengerDeps, pending: PendingCommitRow)
 }
 
 /** Applies our commit after it has won its slot, and sends it to the other members. */
-async function applyOwnCommit(
+export async function applyOwnCommit(
   deps: MessengerDeps,
   transaction: Transaction,
   pending: PendingCommitRow,
@@ -391,7 +393,7 @@ async function applyOwnCommit(
   for (const change of transaction.list('wishes')) {
     if (change.group !== after.key) continue
     const isDone = isRoleChange(change)
-      ? (after.roles === undefined && after.creator !== deps.name) ||
+      ? (after.roles === undefined && founderOf(transaction, after) !== deps.name) ||
         isRoleChangeDone(after, deps.name, change)
       : isChangeFulfilled(change, after, pending.added)
     if (isDone) transaction.remove('wishes', change.key)
@@ -442,7 +444,9 @@ async function queueCommitAndWelcome(
   const isForCreator = recipients
     .get(creator)
     ?.some((key) => !equalBytes(key, deps.engine.deviceKey))
-  if (isForCreator && !conversation.startsWith('@')) {
+  // No sequencer has stored a move.
+  const isMove = isOnLaterBranch(transaction.find('groups', group)?.epoch ?? 0, before.epoch)
+  if (isForCreator && !isMove && !conversation.startsWith('@')) {
     queueRedundantCopy(
       deps,
       transaction,
@@ -450,7 +454,7 @@ async function queueCommitAndWelcome(
       before.sequencer,
     )
   }
-  recipients.delete(creator)
+  if (!isMove) recipients.delete(creator)
   const change = { conversation, group, isChange: true }
   await sealAndQueueEnvelopes(deps, transaction, { ...change, message, recipients })
   if (welcome === undefined) return

@@ -29,9 +29,12 @@ export function retainDroppedEpochs(
   for (const { epoch, keys } of epochsDroppedBetween(stored, next)) {
     transaction.put('states', { key: keyOf(group, epoch), shelf: group, state: keys })
     retainedEpochs.put(transaction, group, { atMs: deps.timeMs() }, epoch)
-    const oldest = epoch - retainedEpochsMax
-    if (retainedEpochs.find(transaction, group, oldest)) deleteEpoch(transaction, group, oldest)
   }
+  const epochs = retainedEpochs
+    .list(transaction)
+    .flatMap((one) => (one.group === group ? Number(one.id) : []))
+  for (const epoch of epochs.sort((a, b) => b - a).slice(retainedEpochsMax))
+    deleteEpoch(transaction, group, epoch)
 }
 
 /** Decrypts a message of `epoch` with the group's state, or else with the retained keys of that epoch. */

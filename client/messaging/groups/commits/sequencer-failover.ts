@@ -1,21 +1,24 @@
 /**
  * Handles a sequencer that is no longer available. A home node orders a group's commits for as long as the creator
  * lists it. If the creator has left that node, all members switch to the same one of the creator's other home nodes. If
- * the node is gone but still listed, or the creator's name is retired, the conversation moves to a new group with all
- * current devices. Older clients know only the first node, so a conversation that includes one moves in both cases.
+ * the node is gone but still listed, or the creator's name is retired, a member moves the group to one of its own home nodes
+ * (`sequencer-moves.ts`). A direct conversation, or a group with an older client, continues in a new MLS group instead.
  */
 
 import { bytesToHex, concatBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { sha256 } from '../../../../proto/signatures/sha256.js'
 import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
+import { sequencerGoneReason } from '../../legacy/successors.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
+import { hasMovesLeft } from '../../mls/sequencer-move.js'
 import {
   isAnyHomeNodeOnline,
   type MessengerDeps,
   newRequestDeadline,
 } from '../../runtime/messenger-deps.js'
+import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { recreateTurnMs } from '../../runtime/timings.js'
 import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
@@ -24,7 +27,7 @@ import { hasKey, loadMlsState } from '../group-states.js'
 import { ownTurnIndex } from '../pending-changes.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { commitSlotOf, dropPendingChangesAndCommits } from './commit-order.js'
-import { sequencerGoneReason } from './successors.js'
+import { moveSequencer } from './sequencer-moves.js'
 
 /**
  * Returns since when the sequencer has not answered, by the nodes' clocks. Silence counts only while one of our own
@@ -121,14 +124,14 @@ export function isSequencerGone(
 }
 
 /**
- * Moves the conversation to a new group if its sequencer is gone for good. The creator's registration decides whether
+ * Gives the conversation a new sequencer if its own is gone for good. The creator's registration decides whether
  * the node is still a home node, not the node's own refusal.
  * @param error The error with which posting a commit failed.
  * @param sinceMs Since when the sequencer has been silent.
- * @returns Whether the conversation continues in a new group. If that cannot be created now, the caller retries the
+ * @returns Whether the conversation has a new sequencer. If that is not possible now, the caller retries the
  *   change later.
  */
-export async function recreateIfSequencerGone(
+export async function replaceSequencerIfGone(
   deps: MessengerDeps,
   group: GroupRow,
   error: unknown,
@@ -143,6 +146,8 @@ export async function recreateIfSequencerGone(
     const mustRecreate = isPair ? mustRecreateDirect : mustRecreateGroup
     const isReplaced = row?.continuedIn !== undefined
     if (!isReplaced && !(await mustRecreate(deps, group, error, sinceMs))) return false
+    if (!isPair && !isReplaced && !hasSuccessor && group.upkeep && hasMovesLeft(group.epoch))
+      return await stepWithLookups(deps, (transaction) => moveSequencer(deps, transaction, group))
     // Another device may have recreated the group already. Then only the old group's pending changes remain to be
     // dropped.
     if (transactions.find('groups', key)?.isSuperseded === false && !hasSuccessor && !isReplaced)
@@ -234,7 +239,7 @@ function isUnknownName(error: unknown): boolean {
 }
 
 /**
- * Whether this device knows the membership well enough to create a successor. One that has missed a commit would bring
+ * Whether this device knows the membership well enough to replace the sequencer. One that has missed a commit would bring
  * removed members back, and one that is being removed must not decide.
  */
 function hasCurrentMemberList(

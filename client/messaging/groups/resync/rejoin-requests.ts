@@ -9,8 +9,10 @@ import { RefusedError } from '../../../../proto/errors.js'
 import { hasKeyChanged } from '../../contacts/contacts.js'
 import { decodeRejoinRequest, type RejoinRequest } from '../../content/rejoin-request.js'
 import { sendMissedLeafUpdates } from '../../legacy/missed-leaf-updates.js'
+import { answerInSuccessor } from '../../legacy/missed-successors.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
+import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { scheduleReceipt } from '../../receive/receipts.js'
 import { membersAskedAtOnceMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
@@ -25,7 +27,7 @@ import { latestSuccessorKeyOf } from '../membership.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { joinedUnreplacedGroups, queueGroupChange } from '../pending-changes.js'
 import { readerNamesOf } from '../removed-senders.js'
-import { answerInSuccessor } from './missed-successors.js'
+import { hasPermission } from '../roles/permissions.js'
 import { isStateCurrent } from './resync-state.js'
 
 export async function handleRejoinRequest(deps: MessengerDeps, message: Uint8Array): Promise<void> {
@@ -98,7 +100,10 @@ async function answerRejoinRequest(
   if (contact !== undefined && hasKeyChanged(contact)) return
   if (await sendMissedLeafUpdates(deps, transaction, row, request)) return
   // If the requester's epoch is later than ours, the commits that lead there get time to arrive first.
-  const aheadMs = request.epoch > row.epoch ? deps.timings.catchUpMs : 0
+  // A requester on a lost branch trusts an admin's Welcome soonest, so the admins go first.
+  const yieldsToAdmins =
+    isOnLaterBranch(row.epoch, request.epoch) && !hasPermission(row, deps.name, 'manage')
+  const aheadMs = request.epoch > row.epoch || yieldsToAdmins ? deps.timings.catchUpMs : 0
   const delayMs = request.turn * deps.timings.turnMs + aheadMs
   queueGroupChange(deps, transaction, key, {
     want: 'renew',

@@ -14,6 +14,7 @@ import { probeWithEmptyCommit, probeWithLastMessage } from '../../legacy/probes.
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
+import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { decryptTriesMax, historyPageMax, membersAskedAtOnceMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
@@ -87,7 +88,12 @@ export function seekCommitsWithoutLog(
   const verdict = logVerdictOf(transaction, key)
   if (verdict === undefined || transaction.find('groups', key)?.isSuperseded) return
   if (['stale', 'awaiting-welcome'].includes(resyncStateOf(transaction, key))) return
-  if (verdict === 'unavailable') probeWithEmptyCommit(deps, transaction, key)
+  // A sequencer that the group has left would not answer a probe either.
+  const epoch = transaction.find('groups', key)?.epoch ?? 0
+  const hasMissedMove = transaction
+    .list('waiting')
+    .some((row) => row.group === key && isOnLaterBranch(row.epoch, epoch))
+  if (verdict === 'unavailable' && !hasMissedMove) probeWithEmptyCommit(deps, transaction, key)
   else markStateStale(deps, transaction, key)
 }
 

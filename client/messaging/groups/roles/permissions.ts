@@ -115,7 +115,9 @@ export function isCommitAllowed(
   const admins = claim?.admins ?? roles.admins
   if (!staying.some(({ name }) => admins.includes(name))) return false
   if (isAdmin(group, sender)) return true
-  if (claim !== undefined && !areSameSettings(claim, roles)) {
+  // A successor who moves the group does not wait until the other members have noticed that the admins are gone.
+  if (commit.isMove) for (const admin of roles.admins) deps.nameCache.requireRecentLookup(admin)
+  if (commit.isMove || (claim !== undefined && !areSameSettings(claim, roles))) {
     return isAdminTakeoverCommit(roles, commit) && isAdminSuccessor(deps, reading, group, sender)
   }
   // Re-adding a device needs its signed rejoin request. Otherwise a member could lock the device out by withholding the

@@ -26,6 +26,7 @@ import {
   memberNamesOf,
   requireGroupConversation,
 } from '../group-states.js'
+import { founderOf } from '../membership.js'
 import {
   type GroupChange,
   giveUpChange,
@@ -88,8 +89,9 @@ export async function queueRoleChange(
   await stepWithLookups(deps, async (transaction) => {
     const group = requireWritableGroup(transaction, requireGroupConversation(transaction, key))
     assertPermission(group, deps.name, 'manage', 'change roles')
-    if (group.roles === undefined && group.creator !== deps.name) {
-      throw new ClientError('refused', { code: 'creator-only', name: group.creator })
+    const founder = founderOf(transaction, group)
+    if (group.roles === undefined && founder !== deps.name) {
+      throw new ClientError('refused', { code: 'creator-only', name: founder })
     }
     assertValidRoleChange(group, { promote, demote, allow, restrict })
     assertKeysTrusted(transaction, promote)

@@ -31,7 +31,7 @@ export interface ConversationRow extends Row {
   readonly groups: readonly string[]
   /** The key of the conversation that has replaced this one. */
   readonly successor?: string
-  /** The key of the successor, if it took over automatically (`../groups/commits/successors.ts`). */
+  /** The key of the successor, if it took over automatically (`../../legacy/successors.ts`). */
   readonly continuedIn?: string
   readonly successorOffers?: readonly SuccessorOffer[]
   /** The number of messages that arrived while the conversation was a request, and of their characters. */

@@ -27,8 +27,9 @@ export interface AnnouncedRemoval {
 export interface GroupRow extends Row {
   readonly conversation: string
   readonly epoch: number
+  /** The name whose home node is the sequencer: the creator, or the member who has last moved the group. */
   readonly creator: string
-  /** The key of the sequencer: the creator's home node that orders the commits. */
+  /** The key of the sequencer: the home node that orders the commits. */
   readonly sequencer: Uint8Array
   readonly members: readonly LeafRow[]
   readonly ownLeaf: number
@@ -102,6 +103,8 @@ export interface UnprovenCommitRow extends Row, StoredCommitEnvelope {
   /** Whether the commit is not applied yet, because it removes this device. */
   readonly isHeld: boolean
   readonly isOwn: boolean
+  /** For a move, the sequencer that the group has left. That node decides the slot if it still answers. */
+  readonly movedFrom?: Pick<GroupRow, 'creator' | 'sequencer'>
   readonly takenAtMs: number
   readonly attempts: number
   readonly dueAtMs: number

@@ -3,20 +3,20 @@
  * and no commit can add it again. So the successor's creator answers its `RejoinRequest` in the successor, with a receipt whose id
  * is derived from the request's. Older clients find no message with that id.
  */
-import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
-import { messageIdBytes } from '../../../../proto/limits.js'
-import { sha256 } from '../../../../proto/signatures/sha256.js'
-import type { RejoinClaim } from '../../content/rejoin-request.js'
-import { sendMissedLeafUpdates } from '../../legacy/missed-leaf-updates.js'
-import { scheduleReceipt } from '../../receive/receipts.js'
-import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import type { GroupRow } from '../../store/rows/group-rows.js'
-import type { Transaction } from '../../store/transactions.js'
-import { recordSuccessorOffer } from '../commits/successors.js'
-import { hasKey, memberDevicesOf } from '../group-states.js'
-import { latestSuccessorKeyOf } from '../membership.js'
-import { queueRemovalNotice } from '../own-removal.js'
-import { hasPermission } from '../roles/permissions.js'
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { messageIdBytes } from '../../../proto/limits.js'
+import { sha256 } from '../../../proto/signatures/sha256.js'
+import type { RejoinClaim } from '../content/rejoin-request.js'
+import { hasKey, memberDevicesOf } from '../groups/group-states.js'
+import { latestSuccessorKeyOf } from '../groups/membership.js'
+import { queueRemovalNotice } from '../groups/own-removal.js'
+import { hasPermission } from '../groups/roles/permissions.js'
+import { scheduleReceipt } from '../receive/receipts.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
+import type { Transaction } from '../store/transactions.js'
+import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
+import { recordSuccessorOffer } from './successors.js'
 
 export function groupReplacedReceiptIdOf(request: Uint8Array): Uint8Array {
   const label = new TextEncoder().encode(`replaced ${bytesToHex(request)}`)

@@ -1,43 +1,42 @@
 /**
- * A group whose sequencer is gone for good continues in a new group, its successor. The first member who needs a change creates
+ * Clients up to 0.3.0 cannot follow a move (`../groups/commits/sequencer-moves.ts`). So if a group includes one and its sequencer
+ * is gone for good, it continues in a new group, its successor.
+ *
+ * The first member who needs a change creates
  * it, and names it in the old group. Two members may do so at once: then all members choose the successor with the lower id.
  */
 
-import { hexToBytes } from '../../../../proto/basics/bytes.js'
-import { groupDevicesMax } from '../../../../proto/limits.js'
-import { ClientError } from '../../../core/errors.js'
-import { hasKeyChanged } from '../../contacts/contacts.js'
-import { conversationOf } from '../../conversations/conversation-view.js'
-import { addSystemMessage } from '../../conversations/history.js'
-import type { Member } from '../../mls/group.js'
-import { changesPerGroupMax } from '../../runtime/limits.js'
-import {
-  isRetryable,
-  type MessengerDeps,
-  newRequestDeadline,
-} from '../../runtime/messenger-deps.js'
-import type { WorkQueue } from '../../runtime/work-queues.js'
-import { type ContentSendOptions, encryptAndQueueContent } from '../../send/outgoing-messages.js'
-import type { SuccessorOffer } from '../../store/rows/conversation-rows.js'
-import type { GroupRow } from '../../store/rows/group-rows.js'
-import type { RowReader, Transaction } from '../../store/transactions.js'
+import { hexToBytes } from '../../../proto/basics/bytes.js'
+import { groupDevicesMax } from '../../../proto/limits.js'
+import { ClientError } from '../../core/errors.js'
+import { hasKeyChanged } from '../contacts/contacts.js'
+import { conversationOf } from '../conversations/conversation-view.js'
+import { addSystemMessage } from '../conversations/history.js'
 import {
   announceAndQueueRemoval,
   notifyNameOfRemoval,
   recordAnnouncedRemoval,
-} from '../announced-removals.js'
+} from '../groups/announced-removals.js'
+import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
 import {
   hasUncommittedRemoval,
   latestSuccessorKeyOf,
   recipientNamesWithOwn,
-} from '../membership.js'
-import { type AddableDevice, fetchKeyPackagesOf, gatherKeyPackages } from '../new-group.js'
+} from '../groups/membership.js'
+import { type AddableDevice, fetchKeyPackagesOf, gatherKeyPackages } from '../groups/new-group.js'
 import {
   isRemovalQueued,
   queueGroupChange,
   syncGroupsWithRegistration,
-} from '../pending-changes.js'
-import { dropPendingChangesAndCommits } from './commit-order.js'
+} from '../groups/pending-changes.js'
+import type { Member } from '../mls/group.js'
+import { changesPerGroupMax } from '../runtime/limits.js'
+import { isRetryable, type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'
+import type { WorkQueue } from '../runtime/work-queues.js'
+import { type ContentSendOptions, encryptAndQueueContent } from '../send/outgoing-messages.js'
+import type { SuccessorOffer } from '../store/rows/conversation-rows.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 
 /** The text of a `RECREATED` note that no user asked for. It is part of the protocol, and older clients show it as the reason. */
 export const sequencerGoneReason = 'its changes could no longer be confirmed'

@@ -1,0 +1,160 @@
+/**
+ * Moves a group whose sequencer is gone to one of our home nodes. The MLS group continues, so the conversation keeps its key,
+ * members, roles and join link. `../../mls/sequencer-move.ts` explains how rival moves end.
+ */
+import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { createPendingMlsCommit } from '../../mls/committing.js'
+import { encodeGroup } from '../../mls/group.js'
+import { isOnLaterBranch } from '../../mls/sequencer-move.js'
+import { changesPerGroupMax, historyPageMax } from '../../runtime/limits.js'
+import {
+  clampDueTime,
+  isRetryable,
+  type MessengerDeps,
+  newRequestDeadline,
+} from '../../runtime/messenger-deps.js'
+import { lostChangeAgeMsMax, moveRecordIntervalMs, moveRecordMsMax } from '../../runtime/timings.js'
+import type { WorkQueue } from '../../runtime/work-queues.js'
+import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
+import { unrecordedMoves } from '../../store/group-records.js'
+import type { GroupRow } from '../../store/rows/group-rows.js'
+import type { Transaction } from '../../store/transactions.js'
+import { announceAndQueueRemoval } from '../announced-removals.js'
+import { loadMlsState, memberNamesOf } from '../group-states.js'
+import { pickSequencer } from '../new-group.js'
+import { queueGroupChange } from '../pending-changes.js'
+import { hasPermission, isAdmin, isCommitAllowed } from '../roles/permissions.js'
+import { commitSlotOf, sealForSequencer } from './commit-order.js'
+import { applyOwnCommit } from './own-commits.js'
+
+/**
+ * Makes and applies a move. Our pending changes then go to the new sequencer.
+ * @returns False if our role forbids it, or we have no other node to offer.
+ * @throws LookupNeeded
+ */
+export async function moveSequencer(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { key, epoch }: GroupRow,
+): Promise<boolean> {
+  const { name, engine, nameCache } = deps
+  const row = transaction.find('groups', key)
+  const sequencer = pickSequencer(deps)
+  if (row?.epoch !== epoch || sequencer === undefined) return false
+  if (row.creator === name && equalBytes(sequencer, row.sequencer)) return false
+  // The successor of the admins takes over in the same commit.
+  const claim = row.roles && {
+    admins: isAdmin(row, name) ? row.roles.admins : [name],
+    rights: row.roles.rights,
+    isFirst: false,
+    requests: [],
+  }
+  const summary = { sender: name, added: [], removed: [], claim, isMove: true }
+  if (!isCommitAllowed(deps, transaction, row, summary)) return false
+  const isRetired =
+    nameCache.cachedRegistrationOf(row.creator) === undefined &&
+    !nameCache.isUnconfirmed(row.creator)
+  const state = await loadMlsState(deps, transaction, key)
+  const { commit, current, next } = await createPendingMlsCommit(engine, state, {
+    claim,
+    sequencer,
+  })
+  const sealed = await sealForSequencer(deps, transaction, row, current, commit)
+  const pending = {
+    key,
+    epoch,
+    commit,
+    next: encodeGroup(next),
+    ...sealed,
+    added: [],
+    attempts: 0,
+    dueAtMs: 0,
+  }
+  transaction.put('pendings', pending)
+  await applyOwnCommit(deps, transaction, pending)
+  transaction.remove('unproven', key)
+  unrecordedMoves.put(transaction, key, {
+    ...sealed,
+    order: commitSlotOf(pending),
+    recipient: row.creator,
+    node: row.sequencer,
+    atMs: deps.timeMs(),
+    dueAtMs: deps.clock.nowMs() + moveRecordIntervalMs,
+  })
+  if (isRetired && hasRoomForChange(transaction, key))
+    queueGroupChange(deps, transaction, key, { want: 'remove', name: row.creator })
+  return true
+}
+
+function hasRoomForChange(transaction: Transaction, key: string): boolean {
+  return transaction.list('wishes').filter(({ group }) => group === key).length < changesPerGroupMax
+}
+
+export function moveRecordDueTimes(deps: MessengerDeps): WorkQueue[] {
+  return unrecordedMoves.list(deps.transactions).map(({ group }) => {
+    const { dueAtMs = 0 } = unrecordedMoves.find(deps.transactions, group) ?? {}
+    return { queue: group, dueAtMs: clampDueTime(deps, dueAtMs, moveRecordIntervalMs) }
+  })
+}
+
+/** Offers our move to the old sequencer. If that node returns, its log must not tell absent members that nothing has changed. */
+export async function recordMoveAtOldSequencer(deps: MessengerDeps, key: string): Promise<void> {
+  const move = unrecordedMoves.find(deps.transactions, key)
+  if (move === undefined) return
+  let shouldRetry = false
+  try {
+    await deps.mail.postInOrder(
+      outgoingEnvelopeOf(move.recipient, move),
+      move.order,
+      move.node,
+      newRequestDeadline(deps),
+    )
+  } catch (error) {
+    if (deps.signal.aborted) return
+    shouldRetry = isRetryable(error) && deps.timeMs() - move.atMs < moveRecordMsMax
+  }
+  await deps.transactions.step(async (transaction) => {
+    if (unrecordedMoves.find(transaction, key)?.atMs !== move.atMs) return
+    if (!shouldRetry) return unrecordedMoves.remove(transaction, key)
+    unrecordedMoves.put(transaction, key, {
+      ...move,
+      dueAtMs: deps.clock.nowMs() + moveRecordIntervalMs,
+    })
+  })
+}
+
+/**
+ * Repeats the changes of a branch that has lost, after a Welcome to the winning one. Those are our own recent changes, and all
+ * removals and demotions, which a move must not undo.
+ */
+export async function repeatChangesOfLostBranch(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  lost: GroupRow,
+  group: GroupRow,
+): Promise<void> {
+  if (!isOnLaterBranch(group.epoch, lost.epoch)) return
+  const isIn = (one: GroupRow, name: string): boolean => memberNamesOf(one).includes(name)
+  const mayManage = hasPermission(group, deps.name, 'manage')
+  const notes = await transaction.readHistoryPage(
+    group.conversation,
+    Number.MAX_SAFE_INTEGER,
+    historyPageMax,
+  )
+  for (const { note, sender, names = [], text, arrivedAtMs } of notes) {
+    const isOwn = sender === deps.name && deps.timeMs() - arrivedAtMs < lostChangeAgeMsMax
+    const isDeparture = note === 'removed' || (note === 'left' && text === '')
+    for (const name of names) {
+      if (!hasRoomForChange(transaction, group.key)) return
+      const queue = (want: 'add' | 'promote' | 'demote'): void =>
+        queueGroupChange(deps, transaction, group.key, { want, name })
+      if (isDeparture && mayManage && !isIn(lost, name) && isIn(group, name))
+        await announceAndQueueRemoval(deps, transaction, group, name)
+      if (note === 'demoted' && mayManage && !isAdmin(lost, name) && isAdmin(group, name))
+        queue('demote')
+      if (note === 'added' && isOwn && isIn(lost, name) && !isIn(group, name)) queue('add')
+      if (note === 'promoted' && isOwn && isAdmin(lost, name) && !isAdmin(group, name))
+        queue('promote')
+    }
+  }
+}
