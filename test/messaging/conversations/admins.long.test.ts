@@ -488,3 +488,20 @@ t.test('an older client (f24a687) in a group with admins', async (t) => {
     })
   })
 })
+
+t.test(
+  'a late reader learns the admins although the creator has replaced her device since',
+  async (t) => {
+    const place = createWorld(5131)
+    const { alice, bob, carol, key } = await createGroupOfThree(place)
+    closeAtEnd(t, alice, bob, carol)
+    await bob.messenger.close()
+    await alice.messenger.changeRoles(key, { promote: ['bob'] })
+    await place.clock.pass(hourMs)
+    await alice.messenger.close()
+    register(place, 'alice', [new Device(place, 'alice')], 2)
+    await bob.open()
+    await place.clock.pass(hourMs)
+    for (const each of [bob, carol]) t.strictSame(adminsAt(each, key), ['bob'], each.name)
+  },
+)

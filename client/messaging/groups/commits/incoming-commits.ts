@@ -3,6 +3,7 @@
  * won against ours.
  */
 
+import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { describeReason } from '../../../../proto/reasons.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
@@ -95,7 +96,7 @@ export async function applyCommit(
   await closeEpoch(deps, transaction, before.key, received.group)
   const after = saveMlsStateAndRow(
     transaction,
-    withVerifiedRoles(deps, transaction, before, received),
+    withVerifiedRoles(deps, transaction, before, received, arrivedAtMs),
     {
       ...before,
       isConfirmed,
@@ -176,8 +177,8 @@ function isDisplaced(
 
 /**
  * Returns the state after the commit, without roles that it was not entitled to introduce. Any member can add a device
- * under the creator's name, so a commit turns admins on only if the creator lists its device. Members who disagree
- * about that still follow the same commit, and those without roles get them from an admin later.
+ * under the creator's name, so a commit turns admins on only if the creator listed its device on arrival. Members who
+ * disagree about that still follow the same commit, and those without roles get them from an admin later.
  * @throws LookupNeeded
  */
 function withVerifiedRoles(
@@ -185,13 +186,19 @@ function withVerifiedRoles(
   reading: RowReader,
   before: GroupRow,
   { group, committer }: ReceivedCommit,
+  arrivedAtMs: number,
 ): MlsGroupHandle {
   if (before.roles !== undefined || group.mls.roles === undefined) return group
   const isPair = before.conversation.startsWith('@')
+  const listedUntilMs =
+    reading.find('contacts', committer.name)?.earliestRemovalMs?.[
+      bytesToHex(committer.deviceKey)
+    ] ?? 0
   const isValid =
     !isPair &&
     committer.name === founderOf(reading, before) &&
-    deps.nameCache.isDeviceListed(committer.name, committer.deviceKey)
+    (deps.nameCache.isDeviceListed(committer.name, committer.deviceKey) ||
+      arrivedAtMs < listedUntilMs)
   return isValid ? group : { mls: { ...group.mls, roles: undefined } }
 }
 
