@@ -57,7 +57,7 @@ import { trustInWelcome } from './welcome-trust.js'
 /**
  * Handles a Welcome. The secrets of its key package are deleted in the same transaction, unless it is a last-resort
  * package.
- * @returns False if the limit of conversations is reached. Nothing has changed then.
+ * @returns False if the limit of conversations is reached, or the Welcome is early. Nothing has changed then.
  * @throws LookupNeeded
  */
 export async function handleWelcome(
@@ -78,11 +78,32 @@ export async function handleWelcome(
     description && transaction.find('conversations', conversationKey(deps, description))
   if (description && !before && transaction.list('conversations').length >= conversationsMax)
     return false
+  if (typeof joined !== 'string' && mayHaveOvertakenRemoval(deps, transaction, joined, arrivedAtMs))
+    return false
   consumeKeyPackage(transaction, own)
   if (typeof joined === 'string' || description === undefined)
     warnNotJoined(transaction, String(joined))
   else await acceptWelcome(deps, transaction, joined, description, arrivedAtMs)
   return true
+}
+
+/**
+ * Whether a Welcome that we would refuse now may follow a removal of this device that has yet to arrive or be confirmed. After
+ * that removal, the device could not ask for another Welcome.
+ */
+function mayHaveOvertakenRemoval(
+  deps: MessengerDeps,
+  reading: RowReader,
+  { group, inviter }: JoinResult,
+  arrivedAtMs: number,
+): boolean {
+  const description = describeGroup(group)
+  const known = reading.find('groups', bytesToHex(description.groupId))
+  // Removing a name and inviting it again takes two commits.
+  if (known === undefined || description.epoch < known.epoch + 2) return false
+  if (trustInWelcome(deps, reading, known, description, inviter.name) !== 'none') return false
+  const isRecent = Math.abs(deps.timeMs() - arrivedAtMs) < deps.timings.catchUpMs / 2
+  return isRecent || reading.find('unproven', known.key)?.isHeld === true
 }
 
 async function acceptWelcome(
