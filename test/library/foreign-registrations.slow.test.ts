@@ -82,7 +82,6 @@ for (const [i, [title, wishesOf]] of Object.entries(registrations).entries()) {
         await time.leap(25 * 3_600_000)
         await time.pass(600_000)
       }
-      // A creator who leaves the sequencer makes the members continue in a new group.
       const [joined] = await run(dave.groups.list())
       t.equal(joined?.title, 'Walks', 'dave is invited')
       await run(bob.groups.send(joined?.key ?? key, 'Welcome', { wait: 'written' }))

@@ -18,7 +18,6 @@ import {
   type MembershipChange,
 } from '../../mls/committing.js'
 import { decodeGroup, describeGroup, encodeGroup, wipeGroupSecrets } from '../../mls/group.js'
-import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
@@ -80,6 +79,7 @@ import {
   replaceSequencerIfGone,
   silentSinceMs,
 } from './sequencer-failover.js'
+import { scheduleMoveRecord } from './sequencer-moves.js'
 
 export function groupChangeDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { transactions, timings } = deps
@@ -333,6 +333,8 @@ function needsNoCommit(
 async function postPendingCommit(deps: MessengerDeps, pending: PendingCommitRow): Promise<void> {
   const row = deps.transactions.find('groups', pending.key)
   if (row === undefined) return
+  if (pending.isMove)
+    return deps.transactions.step((transaction) => applyOwnCommit(deps, transaction, pending))
   const markStale = async (transaction: Transaction) => markStateStale(deps, transaction, row.key)
   let ordered: Slot
   try {
@@ -366,17 +368,19 @@ async function postPendingCommit(deps: MessengerDeps, pending: PendingCommitRow)
 }
 
 /** Applies our commit after it has won its slot, and sends it to the other members. */
-export async function applyOwnCommit(
+async function applyOwnCommit(
   deps: MessengerDeps,
   transaction: Transaction,
   pending: PendingCommitRow,
 ): Promise<void> {
   const before = transaction.find('groups', pending.key)
-  if (before === undefined || transaction.find('pendings', pending.key) === undefined) return
+  const stored = transaction.find('pendings', pending.key)
+  if (before === undefined || !stored || !equalBytes(stored.messageId, pending.messageId)) return
   const current = await loadMlsState(deps, transaction, pending.key)
   const next = decodeGroup(deps.engine, pending.next)
   transaction.remove('pendings', pending.key)
   transaction.put('unproven', await ownUnconfirmedCommitOf(deps, transaction, before, pending))
+  if (pending.isMove) scheduleMoveRecord(deps, transaction, before, pending)
   const { added } = pending
   const isRemoving = describeGroup(next).members.length < before.members.length + added.length
   // A commit that only adds members keeps our leaf.
@@ -445,7 +449,7 @@ async function queueCommitAndWelcome(
     .get(creator)
     ?.some((key) => !equalBytes(key, deps.engine.deviceKey))
   // No sequencer has stored a move.
-  const isMove = isOnLaterBranch(transaction.find('groups', group)?.epoch ?? 0, before.epoch)
+  const { isMove } = pending
   if (isForCreator && !isMove && !conversation.startsWith('@')) {
     queueRedundantCopy(
       deps,

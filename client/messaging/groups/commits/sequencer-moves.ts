@@ -17,18 +17,17 @@ import { lostChangeAgeMsMax, moveRecordIntervalMs, moveRecordMsMax } from '../..
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import { unrecordedMoves } from '../../store/group-records.js'
-import type { GroupRow } from '../../store/rows/group-rows.js'
+import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { announceAndQueueRemoval } from '../announced-removals.js'
-import { loadMlsState, memberNamesOf } from '../group-states.js'
+import { loadMlsState, memberNamesOf, saveMlsStateAndRow } from '../group-states.js'
 import { pickSequencer } from '../new-group.js'
 import { queueGroupChange } from '../pending-changes.js'
 import { hasPermission, isAdmin, isCommitAllowed } from '../roles/permissions.js'
 import { commitSlotOf, sealForSequencer } from './commit-order.js'
-import { applyOwnCommit } from './own-commits.js'
 
 /**
- * Makes and applies a move. Our pending changes then go to the new sequencer.
+ * Makes a move our pending commit. `own-commits.ts` applies it without a slot, and then commits the changes that have waited.
  * @returns False if our role forbids it, or we have no other node to offer.
  * @throws LookupNeeded
  */
@@ -60,6 +59,7 @@ export async function moveSequencer(
     sequencer,
   })
   const sealed = await sealForSequencer(deps, transaction, row, current, commit)
+  saveMlsStateAndRow(transaction, current, row)
   const pending = {
     key,
     epoch,
@@ -67,20 +67,12 @@ export async function moveSequencer(
     next: encodeGroup(next),
     ...sealed,
     added: [],
+    isMove: true,
     attempts: 0,
     dueAtMs: 0,
   }
   transaction.put('pendings', pending)
-  await applyOwnCommit(deps, transaction, pending)
   transaction.remove('unproven', key)
-  unrecordedMoves.put(transaction, key, {
-    ...sealed,
-    order: commitSlotOf(pending),
-    recipient: row.creator,
-    node: row.sequencer,
-    atMs: deps.timeMs(),
-    dueAtMs: deps.clock.nowMs() + moveRecordIntervalMs,
-  })
   if (isRetired && hasRoomForChange(transaction, key))
     queueGroupChange(deps, transaction, key, { want: 'remove', name: row.creator })
   return true
@@ -88,6 +80,27 @@ export async function moveSequencer(
 
 function hasRoomForChange(transaction: Transaction, key: string): boolean {
   return transaction.list('wishes').filter(({ group }) => group === key).length < changesPerGroupMax
+}
+
+/** Replaces the usual confirmation of a commit that we have just applied, because it has left the sequencer of `before`. */
+export function scheduleMoveRecord(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  before: GroupRow,
+  move: PendingCommitRow,
+): void {
+  const { key, messageId, envelope, receiptKey } = move
+  transaction.remove('unproven', key)
+  unrecordedMoves.put(transaction, key, {
+    messageId,
+    envelope,
+    receiptKey,
+    order: commitSlotOf(move),
+    recipient: before.creator,
+    node: before.sequencer,
+    atMs: deps.timeMs(),
+    dueAtMs: deps.clock.nowMs() + moveRecordIntervalMs,
+  })
 }
 
 export function moveRecordDueTimes(deps: MessengerDeps): WorkQueue[] {

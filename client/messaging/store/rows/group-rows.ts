@@ -82,6 +82,8 @@ export interface PendingCommitRow extends Row, StoredCommitEnvelope {
   readonly epoch: number
   readonly commit: Uint8Array
   readonly welcome?: Uint8Array
+  /** True if the commit moves the group to another sequencer, and so waits for no slot. */
+  readonly isMove?: boolean
   /** The secret state of the group after the commit, which is used if the commit wins. */
   readonly next: Uint8Array
   readonly added: readonly { readonly name: string; readonly deviceKey: Uint8Array }[]
