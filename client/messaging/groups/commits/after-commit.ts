@@ -1,10 +1,32 @@
 /** The steps that every commit causes, whether it is ours or another member's, and however it has arrived. */
-import { describeGroup, type MlsGroupHandle } from '../../mls/group.js'
+
+import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { conversationOf } from '../../conversations/conversation-view.js'
+import { addSystemMessage } from '../../conversations/history.js'
+import { sendLifetimeToNewDevices } from '../../conversations/set-lifetime.js'
+import { keepLeafUpdate, pruneLeafUpdates } from '../../legacy/missed-leaf-updates.js'
+import { describeGroup, type Member, type MlsGroupHandle } from '../../mls/group.js'
 import { nextCommitOrder } from '../../mls/order.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { syncNewOwnDevices } from '../../send/own-devices.js'
+import { resendToRejoined } from '../../send/resend.js'
 import { lastSlots } from '../../store/group-records.js'
+import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { loadMlsState } from '../group-states.js'
+import { refreshReaders } from '../../sync/readers.js'
+import { endUnauthorizedRemovals, repeatAnnouncements } from '../announced-removals.js'
+import { type DeviceRemovalReason, handleNamesWithoutDevices } from '../departures.js'
+import { loadMlsState, memberNamesOf } from '../group-states.js'
+import { sendTitleToNewDevices } from '../group-title.js'
+import type { Admission } from '../join-links/admissions.js'
+import { announceAdmissions, fulfilledJoinRequestsOf } from '../join-links/admissions.js'
+import { sendLinkState } from '../join-links/group-link.js'
+import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
+import { updateRemovalsAfterCommit } from '../removed-senders.js'
+import { resendToNewDevices } from '../resend-to-new-devices.js'
+import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
+import { type Action, hasPermission, isAdmin } from '../roles/permissions.js'
+import { applyRoleEffects } from '../roles/role-effects.js'
 import { retainDroppedEpochs } from './retained-epochs.js'
 
 /** Keeps the keys and the slot that the group's stored state has and `next` lacks. Call it before saving `next`. */
@@ -21,4 +43,128 @@ export async function closeEpoch(
   if (describeGroup(stored).epoch !== epoch - 1) return lastSlots.remove(transaction, key)
   const order = await nextCommitOrder(deps.engine, stored)
   lastSlots.put(transaction, key, { epoch, order, atMs: deps.timeMs() })
+}
+
+type Device = Pick<Member, 'name' | 'deviceKey'>
+
+export interface AppliedCommit {
+  readonly before: GroupRow
+  readonly after: GroupRow
+  /** The group that the commit was made for. It differs from `before` if the commit has undone another one. */
+  readonly origin: GroupRow
+  readonly committer: Device
+  readonly added: readonly Device[]
+  readonly departure: DeviceRemovalReason
+  /** The commit's bytes, if it adds and removes no device. */
+  readonly leafUpdate: Uint8Array | undefined
+}
+
+/** Updates the conversation and informs the added devices, once the state after a commit is saved. */
+export async function runStepsAfterCommit(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  commit: AppliedCommit,
+): Promise<void> {
+  const { before, after, origin, committer, added, departure, leafUpdate } = commit
+  const { key } = after
+  const isOwn = equalBytes(committer.deviceKey, deps.engine.deviceKey)
+  pruneLeafUpdates(transaction, key, after.epoch - 1)
+  if (leafUpdate !== undefined) keepLeafUpdate(deps, transaction, before, leafUpdate, committer)
+  const explained = handleNamesWithoutDevices(deps, transaction, before, after, departure)
+  const admissions = isOwn ? fulfilledJoinRequestsOf(transaction, after) : []
+  recordMembershipChanges(deps, transaction, committer.name, before, after, explained, {
+    admissions,
+    origin,
+  })
+  if (isOwn) await announceAdmissions(deps, transaction, key, admissions)
+  await refreshReaders(deps, transaction, after)
+  // New devices accept a setting only from a member who may change it, so admins step in for other committers.
+  const mustSend = (action: Action): boolean =>
+    isOwn ||
+    (isAdmin(after, deps.name) &&
+      !isAdmin(before, committer.name) &&
+      !hasPermission(after, committer.name, action))
+  if (mustSend('rename')) await sendTitleToNewDevices(deps, transaction, key, added)
+  await resendToNewDevices(deps, transaction, before, after, added)
+  await syncNewOwnDevices(deps, transaction, key, added)
+  if (mustSend('timer')) await sendLifetimeToNewDevices(deps, transaction, key, added)
+  if (mustSend('manage')) await sendLinkState(deps, transaction, after, added)
+  await resendToRejoined(deps, transaction, before, added)
+  markRejoinRequestsDone(deps, transaction, before, added)
+  await repeatAnnouncements(deps, transaction, key)
+  retryWaitingMessages(transaction, key)
+}
+
+/** Makes the undecrypted messages of a group due at once, because the state that they waited for may have arrived. */
+export function retryWaitingMessages(transaction: Transaction, group: string): void {
+  const epoch = transaction.find('groups', group)?.epoch ?? 0
+  for (const row of transaction.list('waiting')) {
+    if (row.why === 'future-epoch' && row.epoch > epoch) continue
+    if (row.group === group && row.dueAtMs > 0) transaction.put('waiting', { ...row, dueAtMs: 0 })
+  }
+}
+
+/**
+ * Tells which names came and went; devices of a name that stays are not told one by one.
+ * @param explained names whose departure has another cause than `sender`
+ * @param origin the notes state the changes since this state, because `sender` has not undone another member's commit
+ */
+function recordMembershipChanges(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  sender: string,
+  before: GroupRow,
+  after: GroupRow,
+  explained: readonly string[],
+  { admissions = [], origin = before }: { admissions?: readonly Admission[]; origin?: GroupRow },
+): void {
+  endUnauthorizedRemovals(deps, transaction, before, sender)
+  updateRemovalsAfterCommit(deps, transaction, before, after)
+  const known = transaction.find('conversations', after.conversation)
+  if (known === undefined) return
+  const conversation = settleJoinRequests(
+    transaction,
+    known,
+    after.key,
+    addedAndRemovedNames(before, after),
+  )
+  const { added, removed } = addedAndRemovedNames(origin, after)
+  applyRoleEffects(
+    deps,
+    transaction,
+    sender,
+    origin,
+    transaction.find('groups', after.key) ?? after,
+  )
+  const { key } = conversation
+  const adding = { conversation: key, note: 'added', sender } as const
+  const invited = added.filter((name) => !admissions.some((one) => one.name === name))
+  if (invited.length > 0) addSystemMessage(deps, transaction, { ...adding, names: invited })
+  for (const { name, admitted } of admissions) {
+    addSystemMessage(deps, transaction, { ...adding, names: [name], text: admitted })
+  }
+  const unexplained = removed.filter((name) => !explained.includes(name))
+  if (unexplained.length > 0) {
+    addSystemMessage(deps, transaction, {
+      conversation: key,
+      note: 'removed',
+      sender,
+      names: unexplained,
+    })
+  }
+  transaction.emitAfterCommit({
+    kind: 'group-changed',
+    conversation: conversationOf(transaction, conversation, deps.name),
+  })
+}
+
+function addedAndRemovedNames(
+  before: GroupRow,
+  after: GroupRow,
+): { added: string[]; removed: string[] } {
+  const [had, has] = [memberNamesOf(before), memberNamesOf(after)]
+  return {
+    added: has.filter((name) => !had.includes(name)),
+    removed: had.filter((name) => !has.includes(name)),
+  }
 }

@@ -32,9 +32,10 @@ import { loadMlsState, memberDevicesOf } from '../group-states.js'
 import { deviceKeysByName } from '../new-group.js'
 import { isOnlyLeafUpdatePending, queueGroupChange } from '../pending-changes.js'
 import { markStateStale } from '../resync/stale-groups.js'
+import { retryWaitingMessages } from './after-commit.js'
 import { isSlotForgotten, openWinningCommit } from './commit-order.js'
 import { claimSlot } from './commit-slots.js'
-import { applyCommit, retryWaitingMessages } from './incoming-commits.js'
+import { applyCommit } from './incoming-commits.js'
 import {
   needsCommitsFromMembers,
   replaceSequencerIfGone,

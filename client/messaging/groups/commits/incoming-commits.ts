@@ -6,10 +6,6 @@
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { describeReason } from '../../../../proto/reasons.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
-import { conversationOf } from '../../conversations/conversation-view.js'
-import { addSystemMessage } from '../../conversations/history.js'
-import { sendLifetimeToNewDevices } from '../../conversations/set-lifetime.js'
-import { keepLeafUpdate, pruneLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { announceSuccessorToNewDevices } from '../../legacy/successors.js'
 import type { MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
@@ -21,13 +17,9 @@ import {
   resendOutdatedMessages,
   resendOutdatedSettings,
 } from '../../send/outdated-messages.js'
-import { syncNewOwnDevices } from '../../send/own-devices.js'
-import { resendToRejoined } from '../../send/resend.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-import { refreshReaders } from '../../sync/readers.js'
-import { endUnauthorizedRemovals, repeatAnnouncements } from '../announced-removals.js'
-import { deviceRemovalReasonOf, handleNamesWithoutDevices } from '../departures.js'
+import { deviceRemovalReasonOf } from '../departures.js'
 import {
   dropUnsettledCommitRows,
   hasKey,
@@ -37,22 +29,16 @@ import {
   removeMlsGroupRows,
   saveMlsStateAndRow,
 } from '../group-states.js'
-import { sendTitleToNewDevices } from '../group-title.js'
-import type { Admission } from '../join-links/admissions.js'
-import { sendLinkState } from '../join-links/group-link.js'
-import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
 import { founderOf } from '../membership.js'
 import { applyOwnRemoval } from '../own-removal.js'
 import { giveUpChange, syncGroupsWithRegistration } from '../pending-changes.js'
-import { recordRemovedDevices, updateRemovalsAfterCommit } from '../removed-senders.js'
-import { resendToNewDevices } from '../resend-to-new-devices.js'
-import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
+import { recordRemovedDevices } from '../removed-senders.js'
 import { markStateStale, postponeResync } from '../resync/stale-groups.js'
 import { plantedDevicesAfter } from '../roles/device-upkeep.js'
-import { hasPermission, isAdmin } from '../roles/permissions.js'
-import { applyRoleEffects, sendMissedRoles } from '../roles/role-effects.js'
-import { closeEpoch } from './after-commit.js'
+import { hasPermission } from '../roles/permissions.js'
+import { sendMissedRoles } from '../roles/role-effects.js'
+import { closeEpoch, runStepsAfterCommit } from './after-commit.js'
 import { openWinningCommit } from './commit-order.js'
 
 interface CommitContext {
@@ -116,31 +102,18 @@ export async function applyCommit(
     })
     return
   }
-  pruneLeafUpdates(transaction, after.key, after.epoch - 1)
-  if (message !== undefined && received.added.length + received.removed.length === 0)
-    keepLeafUpdate(deps, transaction, before, message, received.committer)
   postponeResync(deps, transaction, after.key)
-  const departure = deviceRemovalReasonOf(deps, transaction, before, after, received)
-  const explained = handleNamesWithoutDevices(deps, transaction, before, after, departure)
-  recordMembershipChanges(deps, transaction, received.committer.name, before, after, explained, {
+  dropObsoleteWelcomes(transaction, before.key, received.added)
+  await runStepsAfterCommit(deps, transaction, {
+    before,
+    after,
     origin,
+    committer: received.committer,
+    added: received.added,
+    departure: deviceRemovalReasonOf(deps, transaction, before, after, received),
+    leafUpdate: received.added.length + received.removed.length === 0 ? message : undefined,
   })
   sendMissedRoles(deps, transaction, after, received)
-  dropObsoleteWelcomes(transaction, before.key, received.added)
-  await refreshReaders(deps, transaction, after)
-  await resendToNewDevices(deps, transaction, before, after, received.added)
-  await syncNewOwnDevices(deps, transaction, after.key, received.added)
-  if (isAdmin(after, deps.name) && !isAdmin(before, received.committer.name)) {
-    // The new devices accept these settings only from a member who may change them.
-    await sendLinkState(deps, transaction, after, received.added)
-    if (!hasPermission(after, received.committer.name, 'rename'))
-      await sendTitleToNewDevices(deps, transaction, after.key, received.added)
-    if (!hasPermission(after, received.committer.name, 'timer'))
-      await sendLifetimeToNewDevices(deps, transaction, after.key, received.added)
-  }
-  await resendToRejoined(deps, transaction, before, received.added)
-  markRejoinRequestsDone(deps, transaction, before, received.added)
-  await repeatAnnouncements(deps, transaction, after.key)
   await announceSuccessorToNewDevices(deps, transaction, after.key, received.added)
   // A member who is no admin may have removed a device that its name still lists.
   const displaced = hasPermission(before, received.committer.name, 'manage') ? [] : received.removed
@@ -159,7 +132,6 @@ export async function applyCommit(
   if (received.added.length > 0)
     await sendLeaveNoteToNewDevices(deps, transaction, after.key, received.added)
   await repeatLeaveNote(deps, transaction, after.key, arrivedAtMs)
-  retryWaitingMessages(transaction, after.key)
 }
 
 /**
@@ -215,80 +187,6 @@ function markWaitingForWelcome(
   const doubt = transaction.find('doubts', key)
   const dueAtMs = deps.clock.nowMs() + deps.timings.catchUpMs
   if (doubt !== undefined) transaction.put('doubts', { ...doubt, dueAtMs, renewedBy })
-}
-
-/** Makes the undecrypted messages of a group due at once, because the state that they waited for may have arrived. */
-export function retryWaitingMessages(transaction: Transaction, group: string): void {
-  const epoch = transaction.find('groups', group)?.epoch ?? 0
-  for (const row of transaction.list('waiting')) {
-    if (row.why === 'future-epoch' && row.epoch > epoch) continue
-    if (row.group === group && row.dueAtMs > 0) transaction.put('waiting', { ...row, dueAtMs: 0 })
-  }
-}
-
-/**
- * Tells which names came and went; devices of a name that stays are not told one by one.
- * @param explained names whose departure has another cause than `sender`
- * @param origin the notes state the changes since this state, because `sender` has not undone another member's commit
- */
-export function recordMembershipChanges(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  sender: string,
-  before: GroupRow,
-  after: GroupRow,
-  explained: readonly string[],
-  { admissions = [], origin = before }: { admissions?: readonly Admission[]; origin?: GroupRow },
-): void {
-  endUnauthorizedRemovals(deps, transaction, before, sender)
-  updateRemovalsAfterCommit(deps, transaction, before, after)
-  const known = transaction.find('conversations', after.conversation)
-  if (known === undefined) return
-  const conversation = settleJoinRequests(
-    transaction,
-    known,
-    after.key,
-    addedAndRemovedNames(before, after),
-  )
-  const { added, removed } = addedAndRemovedNames(origin, after)
-  applyRoleEffects(
-    deps,
-    transaction,
-    sender,
-    origin,
-    transaction.find('groups', after.key) ?? after,
-  )
-  const { key } = conversation
-  const adding = { conversation: key, note: 'added', sender } as const
-  const invited = added.filter((name) => !admissions.some((one) => one.name === name))
-  if (invited.length > 0) addSystemMessage(deps, transaction, { ...adding, names: invited })
-  for (const { name, admitted } of admissions) {
-    addSystemMessage(deps, transaction, { ...adding, names: [name], text: admitted })
-  }
-  const unexplained = removed.filter((name) => !explained.includes(name))
-  if (unexplained.length > 0) {
-    addSystemMessage(deps, transaction, {
-      conversation: key,
-      note: 'removed',
-      sender,
-      names: unexplained,
-    })
-  }
-  transaction.emitAfterCommit({
-    kind: 'group-changed',
-    conversation: conversationOf(transaction, conversation, deps.name),
-  })
-}
-
-function addedAndRemovedNames(
-  before: GroupRow,
-  after: GroupRow,
-): { added: string[]; removed: string[] } {
-  const [had, has] = [memberNamesOf(before), memberNamesOf(after)]
-  return {
-    added: has.filter((name) => !had.includes(name)),
-    removed: had.filter((name) => !has.includes(name)),
-  }
 }
 
 /**

@@ -9,8 +9,6 @@ import { RefusedError } from '../../../../proto/errors.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
-import { sendLifetimeToNewDevices } from '../../conversations/set-lifetime.js'
-import { keepLeafUpdate, pruneLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { isSafeToApply } from '../../legacy/probes.js'
 import {
   createPendingMlsCommit,
@@ -31,8 +29,6 @@ import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
 import { dropObsoleteWelcomes } from '../../send/invitations.js'
 import { queueRedundantCopy, sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
-import { syncNewOwnDevices } from '../../send/own-devices.js'
-import { resendToRejoined } from '../../send/resend.js'
 import type {
   GroupChangeRow,
   GroupRow,
@@ -40,20 +36,13 @@ import type {
   PendingCommitRow,
 } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { refreshReaders } from '../../sync/readers.js'
-import { repeatAnnouncements } from '../announced-removals.js'
-import { handleNamesWithoutDevices, isOnlyUnlisted } from '../departures.js'
+import { isOnlyUnlisted } from '../departures.js'
 import { hasKey, loadMlsState, saveMlsStateAndRow } from '../group-states.js'
-import { sendTitleToNewDevices } from '../group-title.js'
-import { announceAdmissions, fulfilledJoinRequestsOf } from '../join-links/admissions.js'
-import { sendLinkState } from '../join-links/group-link.js'
 import { founderOf, hasUncommittedRemoval } from '../membership.js'
 import { type AddableDevice, deviceKeysByName, fetchKeyPackagesOf } from '../new-group.js'
 import { giveUpChange, isOnlyLeafUpdatePending } from '../pending-changes.js'
-import { resendToNewDevices } from '../resend-to-new-devices.js'
 import { isUpToDate } from '../resync/absence.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
-import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
 import { askAboutAbsence, markStateStale, mayCommit } from '../resync/stale-groups.js'
 import { removeAbsenceRecord } from '../resync/unconfirmed-absence.js'
 import { isCommitAllowed } from '../roles/permissions.js'
@@ -63,7 +52,7 @@ import {
   isRoleChangeDone,
   roleClaimForNextCommit,
 } from '../roles/role-changes.js'
-import { closeEpoch } from './after-commit.js'
+import { closeEpoch, runStepsAfterCommit } from './after-commit.js'
 import {
   hasUnconfirmedCommit,
   isSlotForgotten,
@@ -71,7 +60,7 @@ import {
   sealForSequencer,
 } from './commit-order.js'
 import { claimSlot, type Slot } from './commit-slots.js'
-import { handleCommitConflict, recordMembershipChanges } from './incoming-commits.js'
+import { handleCommitConflict } from './incoming-commits.js'
 import { nextLeafUpdate } from './leaf-updates.js'
 import {
   isSequencerGone,
@@ -387,13 +376,8 @@ async function applyOwnCommit(
   const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(deps) }
   await closeEpoch(deps, transaction, before.key, next)
   const after = saveMlsStateAndRow(transaction, next, { ...before, encrypted: 0, ...schedule })
-  pruneLeafUpdates(transaction, before.key, before.epoch)
   removeAbsenceRecord(transaction, before.key)
-  if (!isRemoving && added.length === 0)
-    keepLeafUpdate(deps, transaction, before, pending.commit, deps.engine)
   wipeGroupSecrets(current)
-  const departure = { unlisted: pending.unlisted ?? [], mayReturn: true }
-  const explained = handleNamesWithoutDevices(deps, transaction, before, after, departure)
   for (const change of transaction.list('wishes')) {
     if (change.group !== after.key) continue
     const isDone = isRoleChange(change)
@@ -403,18 +387,15 @@ async function applyOwnCommit(
     if (isDone) transaction.remove('wishes', change.key)
   }
   await queueCommitAndWelcome(deps, transaction, before, pending)
-  const admissions = fulfilledJoinRequestsOf(transaction, after)
-  recordMembershipChanges(deps, transaction, deps.name, before, after, explained, { admissions })
-  await announceAdmissions(deps, transaction, after.key, admissions)
-  await refreshReaders(deps, transaction, after)
-  await sendTitleToNewDevices(deps, transaction, after.key, pending.added)
-  await resendToNewDevices(deps, transaction, before, after, pending.added)
-  await syncNewOwnDevices(deps, transaction, after.key, pending.added)
-  await sendLifetimeToNewDevices(deps, transaction, after.key, pending.added)
-  await sendLinkState(deps, transaction, after, pending.added)
-  await resendToRejoined(deps, transaction, before, pending.added)
-  markRejoinRequestsDone(deps, transaction, before, pending.added)
-  await repeatAnnouncements(deps, transaction, after.key)
+  await runStepsAfterCommit(deps, transaction, {
+    before,
+    after,
+    origin: before,
+    committer: deps.engine,
+    added,
+    departure: { unlisted: pending.unlisted ?? [], mayReturn: true },
+    leafUpdate: !isRemoving && added.length === 0 ? pending.commit : undefined,
+  })
 }
 
 function isChangeFulfilled(
