@@ -10,6 +10,7 @@ import type {
   Mail,
   Mailbox,
   OutgoingEnvelope,
+  ReadPositions,
   ReceivedEnvelope,
 } from '../../client/messaging/mail/mail.js'
 import { openMailbox } from '../../client/messaging/mail/mailbox.js'
@@ -40,6 +41,7 @@ export interface OpenedMailbox {
 }
 
 export interface OpenMailboxOptions {
+  readonly positions?: ReadPositions
   readonly take?: (received: ReceivedEnvelope) => Promise<void>
   readonly timings?: Partial<MailboxTimings>
 }
@@ -139,7 +141,7 @@ export async function postOffice(
       const within = (timeoutMs = 60_000) => deadlineIn(clock, timeoutMs)
       return { client, context, mail: createMail(context), within }
     },
-    async open({ context, within }, name, device, { take, timings } = {}) {
+    async open({ context, within }, name, device, { take, timings, positions } = {}) {
       const taken: ReceivedEnvelope[] = []
       const made = { packages: 0, lastResorts: 0 }
       const mailbox = await openMailbox(
@@ -152,6 +154,7 @@ export async function postOffice(
             taken.push(received)
           },
           keyPackages: supply(made),
+          ...(positions && { positions }),
         },
         within(),
         { ...mailboxTimings, ...timings },

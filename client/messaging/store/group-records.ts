@@ -95,8 +95,12 @@ export const lastSlots: GroupRecords<{ readonly epoch: number; readonly order: C
 export type LogVerdict = 'current' | 'incomplete' | 'unavailable'
 
 /** The last read of the sequencer's log. `atMs` is its start, by this device's clock. */
-export const logReads: GroupRecords<{ readonly epoch: number; readonly verdict: LogVerdict }> =
-  recordsOfKind('log-read')
+export const logReads: GroupRecords<{
+  readonly epoch: number
+  readonly verdict: LogVerdict
+  /** The number of reads in a row that have failed. */
+  readonly failures: number
+}> = recordsOfKind('log-read')
 
 /** Our last move, until the old sequencer `node` has answered its offer. `dueAtMs` is by this device's clock. */
 export const unrecordedMoves: GroupRecords<

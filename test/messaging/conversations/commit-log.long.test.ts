@@ -38,13 +38,16 @@ t.test('a returning device reads expired commits, and changes the group at once'
   t.strictSame(carol.messenger.conversation(key)?.members, ['alice', 'dave'])
 })
 
-t.test('a returning device learns that it was removed', async (t) => {
-  const { alice, bob, carol, key, clock } = await groupWithoutCarol(t)
+t.test('a returning device learns that it was removed, also if its first read fails', async (t) => {
+  const { alice, bob, carol, key, clock, office } = await groupWithoutCarol(t)
   await alice.messenger.remove(key, 'carol')
   await clock.pass(minuteMs)
   await closeAll([alice, bob])
   await clock.pass(20 * dayMs)
+  office.silent.add('alice')
   await carol.open()
+  await clock.pass(minuteMs / 2)
+  office.silent.clear()
   await clock.pass(minuteMs)
   t.equal(carol.messenger.conversation(key)?.standing, 'removed')
 })

@@ -510,3 +510,32 @@ t.test('two devices of a name each have their own queue', async (t) => {
   const keys = [...office.at(2).sessions.values()].map(({ device }) => device)
   t.ok([first, second].every(({ publicKey }) => keys.some((key) => equalBytes(key, publicKey))))
 })
+
+t.test('reports a gap for an expired envelope, but not for a lost push', async (t) => {
+  const office = await postOffice(t)
+  const device = office.name('bob', [2])
+  const gaps: boolean[] = []
+  const box = await office.open(await office.enter(), 'bob', device, {
+    positions: {
+      lastAt: () => undefined,
+      save: async (_node, _position, { hasGap }) => void gaps.push(hasGap),
+    },
+  })
+  await office.clock.settle()
+  const node = office.at(2)
+  const arrive = async (number: number, pushes: typeof node.pushes) => {
+    node.pushes = pushes
+    node.store(send('bob', number))
+    await office.clock.run(5_000)
+  }
+  await arrive(1, 'envelope')
+  await arrive(2, 'nothing')
+  await arrive(3, 'envelope')
+  t.notOk(gaps.includes(true))
+  await arrive(4, 'nothing')
+  const queue = node.waiting(device.publicKey) as unknown[]
+  queue.length = 0
+  await arrive(5, 'envelope')
+  t.strictSame(numbersOf(box), [1, 3, 2, 5])
+  t.equal(gaps.filter(Boolean).length, 1)
+})

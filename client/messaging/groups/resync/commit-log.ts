@@ -2,6 +2,8 @@
  * Catches up from the sequencer's log of commits, after a long absence or when messages of a later epoch wait. Only a
  * member in an epoch knows the id of its slot, so each commit costs one request.
  */
+
+import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import type { SlotContent } from '../../mail/mail.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
@@ -40,13 +42,16 @@ export function commitLogDueTimes(deps: MessengerDeps): WorkQueue[] {
       queue: key,
       dueAtMs: clock.nowMs() - Math.abs(deps.timeMs() - sinceMs),
     }))
+  const retries = transactions
+    .list('doubts')
+    .flatMap(({ key }) => retryOfFailedRead(deps, key) ?? [])
   const early = transactions.list('waiting').flatMap((row) => readForMessage(deps, row) ?? [])
   // The mailboxes go first: they may hold the commits, with the times at which removals took effect.
   const isFetching = deps
     .homes()
     .some(({ state, readAtMs }) => state === 'live' && readAtMs === undefined)
   const soonMs = clock.nowMs() + timings.repeatFromMs
-  return earliestPerQueue([...resyncs, ...early])
+  return earliestPerQueue([...resyncs, ...retries, ...early])
     .filter(({ queue }) => !isBusy(transactions, queue))
     .map(({ queue, dueAtMs }) => {
       const mustWait = !isUpToDate(deps) || (isFetching && soonMs < dueAtMs + logReadIntervalMs)
@@ -69,8 +74,19 @@ function readForMessage(deps: MessengerDeps, row: WaitingRow): WorkQueue | undef
       dueAtMs: Math.max(fetchedAtMs, deps.clock.nowMs() + logReadDelayMs - waitedMs),
     }
   }
-  if (clampDueTime(deps, row.untilMs - timings.waitingMs, 0) <= read.atMs) return undefined
+  if (clampDueTime(deps, row.untilMs - timings.waitingMs, 0) <= read.atMs)
+    return retryOfFailedRead(deps, row.group)
   return { queue: row.group, dueAtMs: read.atMs + logReadIntervalMs }
+}
+
+function retryOfFailedRead(
+  { transactions, timings }: MessengerDeps,
+  key: string,
+): WorkQueue | undefined {
+  const read = logReads.find(transactions, key)
+  if (!read?.failures || read.epoch !== transactions.find('groups', key)?.epoch) return undefined
+  const delays = { firstMs: logReadDelayMs, longestMs: timings.checkMaxMs }
+  return { queue: key, dueAtMs: read.atMs + retryDelayMs(read.failures - 1, delays) }
 }
 
 /** Whether other work on the group comes first. A message may justify the next commit, as a leave note does a takeover. */
@@ -90,14 +106,17 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
   const group = deps.transactions.find('groups', key)
   if (group === undefined) return
   const atMs = deps.clock.nowMs()
+  let failures = 0
   const verdict = await readNextCommit(deps, group).catch((error: unknown) => {
     if (!deps.signal.aborted) rethrowIfFault(error)
+    const earlier = logReads.find(deps.transactions, key)
+    failures = 1 + (earlier?.epoch === group.epoch ? earlier.failures : 0)
     return 'unavailable' as const
   })
   if (verdict === undefined || deps.signal.aborted) return
   await deps.transactions.step(async (transaction) => {
     if (transaction.find('groups', key)?.epoch !== group.epoch) return
-    logReads.put(transaction, key, { epoch: group.epoch, verdict, atMs })
+    logReads.put(transaction, key, { epoch: group.epoch, verdict, failures, atMs })
     if (isMissingCommits(deps, transaction, key)) seekCommitsWithoutLog(deps, transaction, key)
   })
 }
