@@ -15,6 +15,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { sendDecisionToOwnDevices } from '../send/own-devices.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { endStreams } from '../sync/streams.js'
 import { rememberDeletedMessages } from './early-message-updates.js'
 import { requireConversation } from './hidden-conversations.js'
 import { clearHistory } from './message-removal.js'
@@ -119,5 +120,6 @@ async function clearHistoryAndDeleteIfEmpty(
   // Without an MLS group, no message can ever reopen the conversation.
   else if (row.kind === 'group' && row.groups.length === 0) transaction.remove('conversations', key)
   else transaction.put('conversations', { ...after, isDeleted: true })
+  if (clearsAll && row.groups.length === 0) endStreams(transaction, key)
   transaction.emitAfterCommit({ kind: 'conversation-deleted', conversation: key })
 }

@@ -5,8 +5,8 @@ import { sha256 } from '../../../proto/signatures/sha256.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs } from '../runtime/timings.js'
 import type { Transaction } from '../store/transactions.js'
-import { hasGap, probeAfterSignOfLoss } from '../sync/gaps.js'
-import { streamsRowOf, updateStreamsRow } from '../sync/streams.js'
+import { hasExpectedGap, probeAfterSignOfLoss } from '../sync/gaps.js'
+import { findByDevice, streamsRowOf, updateStreamsRow } from '../sync/streams.js'
 import { addSystemMessage, positionFromTimestamps } from './history.js'
 import { removeMessages } from './message-removal.js'
 
@@ -21,14 +21,15 @@ export async function reviewGaps(
   transaction: Transaction,
   key: string,
 ): Promise<void> {
-  const { streams, note, noteDueAtMs, unreadable } = streamsRowOf(transaction, key)
+  const { streams, readers, note, noteDueAtMs, unreadable } = streamsRowOf(transaction, key)
   const isNoted = note !== undefined || noteDueAtMs !== undefined
-  if (streams.some((one) => one.expectedFrom !== undefined && hasGap(one, one.expectedFrom))) {
+  if (streams.some(hasExpectedGap)) {
     if (!isNoted)
       updateStreamsRow(transaction, key, { noteDueAtMs: deps.clock.nowMs() + gapNoteDelayMs })
     return
   }
-  const isAnswered = unreadable?.devices.length === 0
+  const isAnswered =
+    unreadable !== undefined && !unreadable.devices.some((device) => findByDevice(readers, device))
   if (!isNoted && !isAnswered) return
   const obsolete = new Set(isAnswered ? unreadable.notes : [])
   if (note !== undefined && !unreadable?.notes.includes(note)) obsolete.add(note)
@@ -89,6 +90,32 @@ export async function noteUnreadableMessage(
   return isNew
 }
 
+/** Notes that this device was restored, and has lost contents of its own. No other device supplies those again. */
+export async function noteOwnContentsLost(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  conversation: string,
+): Promise<void> {
+  const { name: sender, engine } = deps
+  const isBlocked = transaction.find('contacts', conversation.slice(1))?.isBlocked
+  if (transaction.find('conversations', conversation)?.standing !== 'open' || isBlocked) return
+  // Any member can claim such a loss, so a week has at most one note.
+  const id = noteIdOf(engine.deviceKey, `restored ${Math.floor(deps.timeMs() / dayMs / 7)}`)
+  if ((await transaction.get('history', messageKeyOf(conversation, sender, id))) === undefined)
+    addSystemMessage(deps, transaction, {
+      conversation,
+      note: 'messages-lost',
+      sender,
+      names: [sender],
+      id,
+    })
+}
+
+/** The id includes the device, because each device has its own gaps. */
+function noteIdOf(device: Uint8Array, label: string): Uint8Array {
+  return sha256(concatBytes(device, new TextEncoder().encode(label))).slice(0, messageIdBytes)
+}
+
 async function findOrAddNote(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -101,11 +128,9 @@ async function findOrAddNote(
     positionFromTimestamps(atMs + 1, atMs + 1, 0),
     1,
   )
-  if (previous?.note === 'messages-lost' && previous.sender === sender)
+  if (previous?.note === 'messages-lost' && previous.names === undefined)
     return { key: previous.key, isNew: false }
-  // The id includes the device, because each device has its own gaps.
-  const day = new TextEncoder().encode(`${Math.floor(timeMs() / dayMs)}`)
-  const id = sha256(concatBytes(engine.deviceKey, day)).slice(0, messageIdBytes)
+  const id = noteIdOf(engine.deviceKey, `${Math.floor(timeMs() / dayMs)}`)
   const key = messageKeyOf(conversation, sender, id)
   const isNew = (await transaction.get('history', key)) === undefined
   if (isNew)

@@ -162,6 +162,8 @@ export interface NewMessage extends Presentation {
   readonly lifetime?: MessageLifetime | undefined
   /** True if the user has just written the message on this device. */
   readonly isWrittenHere?: boolean
+  /** True if the message was supplied later. It may then precede the Welcome by which this device has joined. */
+  readonly fillsGap?: boolean | undefined
 }
 
 export async function addMessageToHistory(
@@ -180,6 +182,7 @@ export async function addMessageToHistory(
     isDoubtful,
     lifetime,
     isWrittenHere,
+    fillsGap,
     ...others
   } = input
   const { sentAtMs, arrivedAtMs } = input
@@ -189,8 +192,7 @@ export async function addMessageToHistory(
   // position from a wrong clock, and also precedes this message.
   const wasSeenByAuthor = (row: HistoryRow) =>
     isWrittenHere ||
-    row.note === 'joined' ||
-    row.note === 'unknown-members' ||
+    (!fillsGap && (row.note === 'joined' || row.note === 'unknown-members')) ||
     row.sentAtMs < sentAtMs ||
     (row.place ?? 0) >= (nowMs + 1) * 1_000
   const wanted = isWrittenHere

@@ -51,16 +51,16 @@ export function flushReadReceipts(transaction: Transaction): void {
 }
 
 /**
- * Remembers a read receipt that has overtaken its message.
+ * Remembers a read receipt, which may have overtaken its message or may have to be repeated.
  * @param readId The result of `readReceiptIdOf`, in hex.
  */
-export function storeEarlyRead(transaction: Transaction, readId: string, readAtMs: number): void {
+export function storeReadReceipt(transaction: Transaction, readId: string, readAtMs: number): void {
   const place = transaction.nextNumber()
   transaction.put('seen', { key: `read ${readId}`, shelf: seenPartition, place, readAtMs })
 }
 
-/** Returns when another device read a message that arrives only now, if one did. */
-export async function earlyReadAtMs(
+/** Returns when one of our devices read a message, if a read receipt says so. */
+export async function findReadAtMs(
   transaction: Transaction,
   messageKey: string,
 ): Promise<number | undefined> {

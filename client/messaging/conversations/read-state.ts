@@ -1,25 +1,27 @@
 /** Keeps the user's devices in agreement on which messages have been read. `read-receipts.ts` has the receipts' format. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
+import type { DeletedMessage } from '../content/own-device-content.js'
 import { locallyDeletedMax } from '../content/own-device-content.js'
 import type { UnreadListContent } from '../content/sync-content.js'
 import { historyPageMax, syncedUnreadMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
-import { nextCopyDueAtMs } from '../send/own-copies.js'
-import { otherOwnDevices } from '../send/sync-own-devices.js'
+import { makeOwnCopiesDueWithin, nextCopyDueAtMs } from '../send/own-copies.js'
+import { otherOwnDevices, sendToOwnDevices } from '../send/sync-own-devices.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow, UnreadRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { conversationOf } from './conversation-view.js'
 import { messageFromKey } from './deleted-for-me.js'
+import { findEarlyUpdates } from './early-message-updates.js'
 import { startExpiryFromReadReceipt, startExpiryTimer } from './message-expiry.js'
 import {
-  earlyReadAtMs,
+  findReadAtMs,
   readIdOfRow,
   readReceiptIdOf,
   scheduleReadReceipt,
-  storeEarlyRead,
+  storeReadReceipt,
 } from './read-receipts.js'
 
 /** Records that the user has read messages on this device: starts their timers, and tells our other devices. */
@@ -36,8 +38,9 @@ export async function recordRead(deps: MessengerDeps, keys: readonly string[]): 
       if (row === undefined) continue
       const isNewlyRead =
         startExpiryTimer(transaction, row, timeMs()) || (await transaction.get('news', key))
-      if (isNewlyRead && row.direction === 'in')
-        scheduleReadReceipt(deps, transaction, row, nextCopyDueAtMs(deps, transaction))
+      if (!isNewlyRead || row.direction === 'out' || !hasOtherDevices) continue
+      storeReadReceipt(transaction, bytesToHex(readIdOfRow(row)), timeMs())
+      scheduleReadReceipt(deps, transaction, row, nextCopyDueAtMs(deps, transaction))
     }
   })
 }
@@ -76,7 +79,7 @@ export async function handleReadReceipt(
     transaction.remove('news', row.key)
     startExpiryTimer(transaction, (await transaction.get('history', row.key)) ?? row, readAtMs)
   }
-  for (const id of missing) storeEarlyRead(transaction, id, readAtMs)
+  for (const id of ids) storeReadReceipt(transaction, bytesToHex(id), readAtMs)
   if (read.length > 0) emitUnreadChanged(deps, transaction, conversation.key)
 }
 
@@ -86,7 +89,7 @@ export async function applyEarlyRead(
   transaction: Transaction,
   key: string,
 ): Promise<void> {
-  const readAtMs = await earlyReadAtMs(transaction, key)
+  const readAtMs = await findReadAtMs(transaction, key)
   const row = readAtMs !== undefined && (await transaction.get('history', key))
   if (!row) return
   startExpiryTimer(transaction, row, readAtMs)
@@ -125,16 +128,35 @@ export async function unreadListsOf(
   return lists
 }
 
-/** Repeats the read receipts for those of another device's unread messages that were read here. */
+/** Repeats the read receipts for those of another device's unread messages that were read here, and deletes those that are gone. */
 export async function handleUnreadList(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
   { messages }: UnreadListContent,
 ): Promise<void> {
-  for (const { writer, id } of messages) {
-    const row = await transaction.get('history', messageKeyOf(conversation, writer, id))
-    if (row?.direction === 'in' && !(await transaction.get('news', row.key)))
-      scheduleReadReceipt(deps, transaction, row, deps.clock.nowMs())
+  const gone: DeletedMessage[] = []
+  for (const message of messages) {
+    const key = messageKeyOf(conversation, message.writer, message.id)
+    const row = await transaction.get('history', key)
+    if (row) await repeatReadReceipt(deps, transaction, row)
+    else if ((await findEarlyUpdates(transaction, key)).isDeleted) gone.push(message)
   }
+  if (gone.length === 0) return
+  await sendToOwnDevices(deps, transaction, {
+    kind: 'local-deletion',
+    conversation,
+    messages: gone,
+  })
+  await makeOwnCopiesDueWithin(deps, transaction, 0)
+}
+
+/** Sends the read receipt for a message again, if it had one. A transferred message is not unread, but may not have been read. */
+export async function repeatReadReceipt(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: HistoryRow,
+): Promise<void> {
+  if ((await findReadAtMs(transaction, row.key)) !== undefined)
+    scheduleReadReceipt(deps, transaction, row, deps.clock.nowMs())
 }

@@ -151,8 +151,10 @@ export async function handleStatedLifetime(
   const isImpossible = row.lifetime !== undefined && isFromFuture(deps, row.lifetime.setAtMs)
   const replacesFutureSetting = isImpossible && !isFromFuture(deps, lifetime.setAtMs)
   if (!revealsSetter && !replacesFutureSetting && !isLaterLifetime(lifetime, row.lifetime)) return
-  // Our own devices send their copies late on purpose, and are trusted to give the right time.
-  const announcedAtMs = sender.name === deps.name ? lifetime.setAtMs : arrivedAtMs
+  // Our own devices send their copies late on purpose, and are trusted to give the right time of their own setting. One
+  // that they only pass on may have been backdated by a member.
+  const announcedAtMs =
+    sender.name === deps.name && source === 'set' ? lifetime.setAtMs : arrivedAtMs
   const lifetimeSinceMs = revealsSetter
     ? Math.min(announcedAtMs, row.lifetimeSinceMs ?? 0)
     : announcedAtMs

@@ -16,7 +16,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { clearJournal } from '../sync/streams.js'
+import { endStreams } from '../sync/streams.js'
 
 /**
  * Caches the decoded group of the last message, with the bytes that were stored for it. Receipts for a message arrive
@@ -189,8 +189,7 @@ export function removeMlsGroupRows(transaction: Transaction, key: string): void 
     group &&
     !transaction.list('groups').some((other) => other.conversation === group.conversation)
   ) {
-    clearJournal(transaction, group.conversation)
-    transaction.remove('streams', group.conversation)
+    endStreams(transaction, group.conversation)
   }
   const conversation = group && transaction.find('conversations', group.conversation)
   if (conversation === undefined) return

@@ -5,6 +5,7 @@
 
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { recordDeliveryReport } from '../conversations/history.js'
+import { resendInNewDirectGroup } from '../legacy/resend-to-new-devices.js'
 import { pairGroupsMax } from '../runtime/limits.js'
 import {
   directConversationKey,
@@ -25,7 +26,6 @@ import { probeAllMembers } from '../sync/gaps.js'
 import { refreshReaders } from '../sync/readers.js'
 import { activeGroupOf, mlsGroupRowKeysOf, removeMlsGroupRows } from './group-states.js'
 import { createMlsGroup, gatherKeyPackages } from './new-group.js'
-import { resendInNewDirectGroup } from './resend-to-new-devices.js'
 
 export function draftDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { transactions } = deps

@@ -63,7 +63,12 @@ import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { recordArrival, recordHead } from '../sync/gaps.js'
-import { handleGapAnswer, handleGapRequest, wasShown } from '../sync/incoming-sync.js'
+import {
+  awaitsTrustedKey,
+  handleGapAnswer,
+  handleGapRequest,
+  wasShown,
+} from '../sync/incoming-sync.js'
 import { updateReaders } from '../sync/readers.js'
 import { handleReport } from '../sync/reports.js'
 import type { Verdict } from './authority.js'
@@ -103,7 +108,9 @@ export async function handleApplicationMessage(
   const { position, report } = content
   if (!(position || report || content.kind === 'gap-answer')) return
   if (checkSenderOfUnreadable(deps, transaction, context) !== 'accepted') return
-  if (position) {
+  if (position && awaitsTrustedKey(transaction, sender, content)) {
+    recordHead(deps, transaction, key, sender, position, false)
+  } else if (position) {
     const { number, tag, previousTag } = position
     const isShown = outcome === 'accepted' && wasShown(deps, transaction, key, sender, content)
     const range = { first: number, last: number, tag }

@@ -91,6 +91,11 @@ export function hasGap({ received, highest }: Stream, from = 1): boolean {
   return missingRanges(received, from, highest).length > 0
 }
 
+/** Whether numbers are missing that were certainly meant for this device. */
+export function hasExpectedGap(stream: Stream): boolean {
+  return stream.expectedFrom !== undefined && hasGap(stream, stream.expectedFrom)
+}
+
 /** Returns the delay of a request or an answer. One to another name waits like a receipt, and for the same reason. */
 export function syncDelayMs({ name: own, timings, random }: MessengerDeps, name: string): number {
   return name === own ? 0 : randomDelayMs(timings.receiptDelayMs, random)

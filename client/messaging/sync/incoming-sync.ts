@@ -1,6 +1,7 @@
 /** Handles gap requests and their answers, after their sender's authority has been checked. */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import { hasKeyChanged } from '../contacts/contacts.js'
 import { isSenderSuspended } from '../contacts/suspended-names.js'
 import type { Content } from '../content/content.js'
 import { encodeContent, tryDecodeContent } from '../content/content.js'
@@ -22,7 +23,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { hasGap, recordArrival, scheduleRequest } from './gaps.js'
+import { hasExpectedGap, hasGap, recordArrival, scheduleRequest } from './gaps.js'
 import { targetOf } from './journal.js'
 import { containsRange } from './number-ranges.js'
 import { scheduleAnswer } from './reports.js'
@@ -72,7 +73,7 @@ export async function handleGapAnswer(
     const content = tryDecodeContent(bytes)
     if (typeof content !== 'string' && isSetting(content)) await apply(bytes, {})
   }
-  const { nextIndex } = streamsRowOf(transaction, key)
+  const before = streamsRowOf(transaction, key)
   for (const part of parts) {
     const isByAuthor = part.name === sender.name && equalBytes(part.device, sender.deviceKey)
     if (isByAuthor) await applyPart(deps, transaction, context, part, apply)
@@ -80,18 +81,24 @@ export async function handleGapAnswer(
       await applyForwardedPart(deps, transaction, context, part)
   }
   const row = streamsRowOf(transaction, key)
-  const isComplete =
-    report && !row.streams.some((stream) => stream.name === sender.name && hasGap(stream))
+  const stream = streamOf(row, sender)
+  const hasProgressed = row.streams.some(
+    ({ device, received }) => received !== findByDevice(before.streams, device)?.received,
+  )
+  const isMissing = row.streams.some(
+    (one) => (one.name === sender.name && hasGap(one)) || (isOwn && hasExpectedGap(one)),
+  )
+  const pending = row.requests.find(({ name }) => name === sender.name)
+  // Without progress, the same request would get the same answer. It then waits for its regular repeat.
+  if (hasMore && hasProgressed)
+    scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
+  else if (hasGap(stream) && pending === undefined)
+    scheduleRequest(deps, transaction, key, sender.name)
+  else if (report && !isMissing && pending?.attempts)
+    updateStreamsRow(transaction, key, { requests: row.requests.filter((one) => one !== pending) })
   if (report && !hasMore) recordCompleteAnswer(transaction, key, sender.deviceKey)
-  if (hasMore) scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
-  else if (isComplete) {
-    const requests = row.requests.filter(
-      ({ name, attempts }) => name !== sender.name || attempts === 0,
-    )
-    updateStreamsRow(transaction, key, { requests })
-  }
-  // The user may have read or deleted these messages on another device.
-  if (row.nextIndex > nextIndex)
+  // Another of our devices may have read or deleted the new messages, or may have the missing ones.
+  if (row.nextIndex > before.nextIndex || (hasProgressed && hasExpectedGap(stream)))
     scheduleRequest(deps, transaction, key, deps.name, { isProbe: true })
 }
 
@@ -154,7 +161,7 @@ async function applyForwardedPart(
     // With the other device's times, this one marks the same messages if their author's device turns out to be lost.
     const timeOf = (atMs = 0): number => Math.min(atMs || own.arrivedAtMs, own.arrivedAtMs)
     const times = { datedAtMs: timeOf(entry.arrivedAtMs), arrivedAtMs: timeOf(entry.changedAtMs) }
-    await applyEntry(deps, transaction, context, entry, (bytes, overrides) =>
+    await applyEntry(deps, transaction, { ...context, ...times }, entry, (bytes, overrides) =>
       apply(bytes, { ...overrides, ...times }),
     )
   }
@@ -197,12 +204,15 @@ async function applyEntry(
   const target = targetOf(sender.name, content)
   const sentAtMs = Math.min('sentAtMs' in content ? content.sentAtMs : arrivedAtMs, arrivedAtMs)
   const { deletedUntilMs = -1 } = transaction.find('conversations', key) ?? {}
-  if (target === undefined || sentAtMs <= deletedUntilMs) return record(undefined)
+  if (target === undefined || (context.datedAtMs ?? sentAtMs) <= deletedUntilMs)
+    return record(undefined)
   const isOwn = sender.name === deps.name
   // Another name's date is believed only within our absence. Otherwise it could put a message anywhere in the past.
   const { absence } = streamsRowOf(transaction, key)
   const isDated = isOwn || (absence && sentAtMs >= absence.sinceMs && sentAtMs <= absence.untilMs)
+  if (awaitsTrustedKey(transaction, sender, content)) return
   const isAccepted = await apply(bytes, {
+    fillsGap: true,
     ...(isDated && { datedAtMs: sentAtMs }),
     ...(isOwn && { audience: [...confirmedBy, ...unconfirmedBy].sort() }),
   })
@@ -226,5 +236,13 @@ export function wasShown(
   return (
     sender.name === deps.name ||
     isReceiptPending(reading, { conversation, sender: sender.name, id: content.id })
+  )
+}
+
+/** Whether a content is ignored until the user accepts its sender's new key. Its number stays missing, so it is requested then. */
+export function awaitsTrustedKey(reading: RowReader, { name }: Member, { kind }: Content): boolean {
+  const contact = reading.find('contacts', name)
+  return (
+    (kind === 'deletion' || kind === 'lifetime') && contact !== undefined && hasKeyChanged(contact)
   )
 }

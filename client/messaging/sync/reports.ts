@@ -2,6 +2,7 @@
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { StreamProgress, StreamReport } from '../content/content-extensions.js'
+import { noteOwnContentsLost } from '../conversations/gap-notes.js'
 import type { Member } from '../mls/group.js'
 import { journalRowsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -41,6 +42,7 @@ export async function handleReport(
       // The sender has contents that we do not remember, so this device was restored from an older copy.
       scheduleAnswer(deps, transaction, key, sender, streams)
       probeAfterSignOfLoss(deps, transaction, key)
+      await noteOwnContentsLost(deps, transaction, key)
     }
   }
 }

@@ -1,6 +1,8 @@
 /** Selects the contents that answer a gap request. This file alone decides which device may get which message. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { RefusedError } from '../../../proto/errors.js'
+import type { Content } from '../content/content.js'
 import { encodeContent } from '../content/content.js'
 import type { NumberRange, StreamProgress } from '../content/content-extensions.js'
 import type { StreamEntry, StreamPart } from '../content/sync-content.js'
@@ -8,6 +10,7 @@ import { answerEntriesMax } from '../content/sync-content.js'
 import { hasReceipt } from '../conversations/delivery-states.js'
 import { deliveryTo } from '../conversations/history.js'
 import { hasExpired } from '../conversations/message-expiry.js'
+import { repeatReadReceipt } from '../conversations/read-state.js'
 import { answerBytesMax, journalRowsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
@@ -118,12 +121,15 @@ async function forwardedPart(
       const message = await findTarget(selection, row)
       // The message would arrive without its mark.
       if (message?.isDoubtful || message?.isAfterRemoval) continue
+      // The reaction still waits for its message here.
+      if (message === undefined && row.target.what === 'reaction') continue
       const arrivedAtMs = Math.floor(message?.arrivedAtMs ?? row.atMs)
       const changedAtMs = Math.ceil(
         Math.max(arrivedAtMs, ...Object.values(message?.arrivals ?? {})),
       )
       const entry = { ...(await entryOf(selection, stream, row)), arrivedAtMs, changedAtMs }
       if (!addEntry(selection, entries, entry)) break
+      if (message) await repeatReadReceipt(selection.deps, selection.transaction, message)
     }
   }
   if (entries.length > 0) selection.bytes += framingBytes + stream.name.length
@@ -178,9 +184,9 @@ async function entryOf(
   const { place = 0, tag, previousTag, id } = row
   const empty = { first: place, last: place, tag, previousTag }
   const message = await findTarget(selection, row)
-  const content = rebuildContent(author, row, message)
+  const content = encodeIfValid(rebuildContent(author, row, message))
   if (content === undefined || id === undefined) return empty
-  const entry = { ...empty, content: encodeContent(content) }
+  const entry = { ...empty, content }
   if (reader.name !== deps.name) {
     const delivery = deliveryTo(
       await transaction.get('history', messageKeyOf(key, author, id)),
@@ -192,4 +198,14 @@ async function entryOf(
   const namesWhere = (isConfirmed: boolean): string[] =>
     deliveries.filter(([, delivery]) => hasReceipt(delivery) === isConfirmed).map(([name]) => name)
   return { ...entry, confirmedBy: namesWhere(true), unconfirmedBy: namesWhere(false) }
+}
+
+/** A hostile edit can leave a message that is no valid content, such as one with neither a text nor a file. */
+function encodeIfValid(content: Content | undefined): Uint8Array | undefined {
+  try {
+    return content && encodeContent(content)
+  } catch (error) {
+    if (error instanceof RefusedError) return undefined
+    throw error
+  }
 }

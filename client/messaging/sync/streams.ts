@@ -93,6 +93,17 @@ export function clearJournal(transaction: Transaction, key: string): void {
     )
 }
 
+/** Ends the streams of a conversation that this device is no longer in. While its history stays, so do the numbers, for a return. */
+export function endStreams(transaction: Transaction, key: string): void {
+  clearJournal(transaction, key)
+  const streams = streamsRowOf(transaction, key).streams.map(
+    ({ expectedFrom: _, ...stream }) => stream,
+  )
+  transaction.remove('streams', key)
+  const conversation = transaction.find('conversations', key)
+  if (conversation && !conversation.isDeleted) updateStreamsRow(transaction, key, { streams })
+}
+
 /** Returns the devices of a name that answer gap requests, without this one. */
 export function supportingDevicesOf({ readers }: StreamsRow, name: string): Uint8Array[] {
   return readers

@@ -199,6 +199,7 @@ for (const count of [1, 3, 8]) {
       t.strictSame([...untrue], [], 'a receipt for the old numbers confirms no new message')
       t.strictSame(await alice.texts(key), [...old, 'reply', ...texts])
       t.strictSame(await bob.texts(key), ['reply', ...texts])
+      t.equal(await countGapNotes(bob, key), 1, 'a note stands for the old messages')
     },
   )
 }
@@ -251,5 +252,70 @@ t.test(
     await phone.messenger.sendGroup(key, 'thanks')
     await clock.pass(10_000)
     t.strictSame([(await laptop.texts(key)).at(-1), await unreadTextsOf(laptop)], ['thanks', []])
+  },
+)
+
+t.test('a deletion applies on the device that accepts a new key last', async (t) => {
+  const { world, clock, bob, phone, laptop, key } = await createSettledGroup(21)
+  const secret = await bob.messenger.sendGroup(key, '4711')
+  await clock.pass(hour)
+  register(world, 'bob', [bob], 2, world.random(33).fill(2, 0, 1))
+  for (const one of [phone, laptop]) await one.messenger.checkContact('bob')
+  await phone.messenger.accept('bob')
+  await bob.messenger.deleteForAll(secret.key)
+  await clock.pass(hour)
+  t.strictSame([await phone.texts(key), await laptop.texts(key)], [[], ['4711']])
+  await laptop.messenger.accept('bob')
+  await clock.pass(2 * hour)
+  t.strictSame([await laptop.texts(key), await countGapNotes(laptop, key)], [[], 0])
+})
+
+t.test(
+  'only a message that the user has read counts as read, and one that has disappeared goes',
+  async (t) => {
+    const { clock, alice, phone, laptop, key } = await createSettledGroup(22)
+    const transferred = await alice.messenger.sendGroup(key, 'unread')
+    await alice.messenger.setLifetime(key, minute)
+    const brief = await alice.messenger.sendGroup(key, 'brief')
+    await clock.pass(minute)
+    await whileLosing(laptop, async () => {
+      // A history transfer stores messages without unread marks.
+      await phone.memory.commit([{ table: 'news', remove: transferred.key }])
+      await phone.messenger.noteShown([brief.key])
+      await alice.messenger.setLifetime(key, 0)
+    })
+    await alice.messenger.sendGroup(key, 'last')
+    await clock.pass(hour)
+    t.strictSame(
+      [await laptop.texts(key), (await unreadTextsOf(laptop)).sort()],
+      [
+        ['unread', 'last'],
+        ['last', 'unread'],
+      ],
+    )
+  },
+)
+
+t.test(
+  'a member who is invited again gets nothing from between, but notices a later gap',
+  async (t) => {
+    const { clock, alice, bob, key } = await createSettledGroup(23)
+    await bob.messenger.sendGroup(key, 'hello')
+    await clock.pass(hour)
+    await alice.messenger.remove(key, 'bob')
+    await clock.pass(hour)
+    const between = await alice.messenger.sendGroup(key, 'between')
+    await alice.messenger.invite(key, ['bob'])
+    await clock.pass(minute)
+    await bob.messenger.acceptRequest(key)
+    await alice.messenger.sendGroup(key, 'welcome')
+    await clock.pass(3 * hour)
+    await whileLosing(bob, () => alice.messenger.sendGroup(key, 'missed'))
+    await alice.messenger.edit(between.key, 'edited')
+    await clock.pass(3 * hour)
+    t.strictSame(
+      [await bob.texts(key), await countGapNotes(bob, key)],
+      [['hello', 'welcome', 'missed'], 0],
+    )
   },
 )

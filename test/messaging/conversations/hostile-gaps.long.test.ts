@@ -147,3 +147,45 @@ t.test('invented numbers cause one note and few requests', async (t) => {
   t.ok(world.office.accepted.length <= 6, `${world.office.accepted.length} requests`)
   t.strictSame(alice.warnings(), [])
 })
+
+t.test('a member harms no device through what the other device passes on', async (t) => {
+  const { clock, bob, phone, laptop, key } = await createSettledGroup(6)
+  await phone.messenger.sendGroup(key, 'stays')
+  await clock.pass(hour)
+  const forge = await takeOver(bob, key)
+  const at = (number: number) => ({
+    id: new Uint8Array(16).fill(number),
+    position: { number, tag: 0, previousTag: 0, first: 1 },
+  })
+  const sentAtMs = clock.nowMs()
+  const bytes = new Uint8Array(32).fill(1)
+  const file = {
+    id: bytes,
+    key: bytes,
+    node: bytes,
+    size: 1,
+    pieces: 1,
+    type: 'text/plain',
+    name: 'a',
+  }
+  await forge(phone, { kind: 'text', text: 'emptied', sentAtMs, ...at(1) })
+  await forge(phone, {
+    kind: 'edit',
+    of: at(1).id,
+    text: '',
+    file,
+    sentAtMs,
+    editedAtMs: sentAtMs + 1,
+    ...at(2),
+  })
+  await forge(phone, {
+    kind: 'lifetime',
+    lifetime: { seconds: 60, setAtMs: sentAtMs - day },
+    isKnown: false,
+    ...at(3),
+  })
+  await forge(laptop, { kind: 'text', text: 'last', sentAtMs: clock.nowMs(), ...at(4) })
+  await clock.pass(hour)
+  t.equal(laptop.messenger.conversation(key)?.lifetimeMs, minute)
+  t.strictSame([await laptop.texts(key), phone.warnings()], [['stays', 'emptied', 'last'], []])
+})

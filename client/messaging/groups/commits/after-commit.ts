@@ -23,7 +23,7 @@ import { announceAdmissions, fulfilledJoinRequestsOf } from '../join-links/admis
 import { sendLinkState } from '../join-links/group-link.js'
 import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
 import { updateRemovalsAfterCommit } from '../removed-senders.js'
-import { resendToNewDevices } from '../resend-to-new-devices.js'
+import { resendToNewDevices } from '../../legacy/resend-to-new-devices.js'
 import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
 import { type Action, hasPermission, isAdmin } from '../roles/permissions.js'
 import { applyRoleEffects } from '../roles/role-effects.js'

@@ -5,6 +5,8 @@
  * Messages are also resent when one of several devices is re-added after missing commits, and when a direct
  * conversation is recreated, which may have happened for such a device.
  */
+
+import { hasKey, memberDevicesOf, memberNamesOf } from '../groups/group-states.js'
 import type { Member } from '../mls/group.js'
 import { resentMessagesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -13,7 +15,6 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { updatesPartitionOf } from '../store/update-rows.js'
 import { streamsRowOf } from '../sync/streams.js'
-import { hasKey, memberDevicesOf, memberNamesOf } from './group-states.js'
 
 /**
  * Resends our recent messages to each member that a commit has given a further device.
