@@ -182,6 +182,8 @@ export const stepLookupsMax = 250
 export const journalRowsMax = 10_000
 /** The maximum number of stored ranges of one stream. The contents of further ranges are requested again. */
 export const storedRangesMax = 256
+/** The number of requests to a name that does not answer, if it is not known to have written anything that we lack. */
+export const probeRepeatsMax = 6
 /** The size at which an answer to a gap request is full. A single content may be larger. */
 export const answerBytesMax = 28_000
 /** The bytes of answers that one device of another name gets per day and conversation. Unused ones are saved for a day. */

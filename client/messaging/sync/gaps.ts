@@ -1,5 +1,6 @@
 /** Records the numbers that arrive, notices gaps, and schedules the requests for them. */
 
+import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Content } from '../content/content.js'
 import type { NumberRange, StreamPosition } from '../content/content-extensions.js'
 import { reportedRangesMax } from '../content/content-extensions.js'
@@ -7,7 +8,7 @@ import type { Member } from '../mls/group.js'
 import { storedRangesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { longestDelayMs, probeIntervalMs, randomDelayMs, reorderingMs } from '../runtime/timings.js'
-import type { PendingRequest, Stream } from '../store/rows/stream-rows.js'
+import type { PendingRequest, Stream, StreamsRow } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { putJournalRow } from './journal.js'
 import {
@@ -94,6 +95,13 @@ export function hasGap({ received, highest }: Stream, from = 1): boolean {
 /** Whether numbers are missing that were certainly meant for this device. */
 export function hasExpectedGap(stream: Stream): boolean {
   return stream.expectedFrom !== undefined && hasGap(stream, stream.expectedFrom)
+}
+
+/** Whether a device of a name may have written a message that we could not decrypt, and has not answered since. */
+export function hasUnansweredProbe(row: StreamsRow, name: string): boolean {
+  return supportingDevicesOf(row, name).some((device) =>
+    row.unreadable?.devices.some((one) => equalBytes(one, device)),
+  )
 }
 
 /** Returns the delay of a request or an answer. One to another name waits like a receipt, and for the same reason. */

@@ -23,7 +23,13 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { hasExpectedGap, hasGap, recordArrival, scheduleRequest } from './gaps.js'
+import {
+  hasExpectedGap,
+  hasGap,
+  hasUnansweredProbe,
+  recordArrival,
+  scheduleRequest,
+} from './gaps.js'
 import { targetOf } from './journal.js'
 import { containsRange } from './number-ranges.js'
 import { scheduleAnswer } from './reports.js'
@@ -80,14 +86,17 @@ export async function handleGapAnswer(
     else if (isOwn && !equalBytes(part.device, deps.engine.deviceKey))
       await applyForwardedPart(deps, transaction, context, part)
   }
+  if (report && !hasMore) recordCompleteAnswer(transaction, key, sender.deviceKey)
   const row = streamsRowOf(transaction, key)
   const stream = streamOf(row, sender)
   const hasProgressed = row.streams.some(
     ({ device, received }) => received !== findByDevice(before.streams, device)?.received,
   )
-  const isMissing = row.streams.some(
-    (one) => (one.name === sender.name && hasGap(one)) || (isOwn && hasExpectedGap(one)),
-  )
+  const isMissing =
+    hasUnansweredProbe(row, sender.name) ||
+    row.streams.some(
+      (one) => (one.name === sender.name && hasGap(one)) || (isOwn && hasExpectedGap(one)),
+    )
   const pending = row.requests.find(({ name }) => name === sender.name)
   // Without progress, the same request would get the same answer. It then waits for its regular repeat.
   if (hasMore && hasProgressed)
@@ -96,7 +105,6 @@ export async function handleGapAnswer(
     scheduleRequest(deps, transaction, key, sender.name)
   else if (report && !isMissing && pending?.attempts)
     updateStreamsRow(transaction, key, { requests: row.requests.filter((one) => one !== pending) })
-  if (report && !hasMore) recordCompleteAnswer(transaction, key, sender.deviceKey)
   // Another of our devices may have read or deleted the new messages, or may have the missing ones.
   if (row.nextIndex > before.nextIndex || (hasProgressed && hasExpectedGap(stream)))
     scheduleRequest(deps, transaction, key, deps.name, { isProbe: true })

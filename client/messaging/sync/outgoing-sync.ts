@@ -12,6 +12,7 @@ import {
   answerBytesMax,
   answerBytesPerDayMax,
   answerCostMin,
+  probeRepeatsMax,
   resendRequestsMax,
 } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -24,7 +25,7 @@ import { makeOwnCopiesDueWithin } from '../send/own-copies.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingAnswer, PendingRequest, StreamsRow } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { hasGap } from './gaps.js'
+import { hasGap, hasUnansweredProbe } from './gaps.js'
 import { refreshReaders } from './readers.js'
 import { privateSettingsOf, sharedSettingsOf } from './snapshot.js'
 import { selectStreamParts } from './stream-parts.js'
@@ -116,9 +117,11 @@ async function sendRequest(
   const devices = readerNamesOf(transaction, group).includes(name)
     ? supportingDevicesOf(row, name)
     : []
+  const isUnanswered = attempts < probeRepeatsMax && hasUnansweredProbe(row, name)
   const isMissing =
     devices.length > 0 &&
-    row.streams.some((stream) => (isOwn || hasKey(devices, stream.device)) && hasGap(stream))
+    (isUnanswered ||
+      row.streams.some((stream) => (isOwn || hasKey(devices, stream.device)) && hasGap(stream)))
   const requests = row.requests.filter((other) => other.name !== name)
   if (isMissing && attempts < resendRequestsMax) {
     const delayMs = jitteredBackoffMs(attempts, gapRequestAgainMs, timings.wantedMaxMs, random)
