@@ -38,7 +38,7 @@ import {
 } from './account/home-secret.js'
 import { LazyPushNotifications } from './account/lazy-push.js'
 import { MessageFiles } from './account/message-files.js'
-import { MessageSearch } from './account/message-search.js'
+import type { MessageSearch } from './account/message-search.js'
 import { loadPageValue, savePageValue } from './account/page-store.js'
 import { createPersistedSignal } from './account/persisted-signal.js'
 import { ProfileStore } from './account/profiles.js'
@@ -58,7 +58,8 @@ import { route } from './route.js'
 export interface AccountSession {
   readonly account: Account
   readonly chats: ChatListStore
-  readonly search: MessageSearch
+  /** The cache of the search, which the first search creates. */
+  search?: MessageSearch
   readonly profiles: ProfileStore
   /** The last invitation created for a friend, or an empty string. It is stored because each name gets only a few. */
   readonly lastInvitation: Signal<string>
@@ -379,7 +380,6 @@ export class PageController {
     const session: AccountSession = {
       account,
       chats,
-      search: new MessageSearch(account),
       profiles: new ProfileStore(account),
       lastInvitation: createPersistedSignal(localEntries, 'last invitation', {
         none: '',
@@ -445,7 +445,7 @@ export class PageController {
     session.waking.close()
     session.traffic.close()
     session.transfers.close()
-    session.search.close()
+    session.search?.close()
     keeping.close()
     unsent.close()
     unsentFiles.close()
