@@ -13,6 +13,20 @@ import { shortMessages } from './short-messages.mjs'
 const target = 'es2022'
 
 /**
+ * Gives the curve of secret polls its own copy of the modules of @noble/curves. esbuild splits only between modules, so the
+ * functions that this curve alone needs would otherwise be part of the first load.
+ */
+const separateBls = {
+  name: 'separate BLS',
+  setup({ onResolve }) {
+    onResolve({ filter: /^\./ }, ({ path, importer, resolveDir }) => {
+      const isForBls = /(bls12-381\.js|\?bls)$/.test(importer)
+      return isForBls ? { path: join(resolveDir, path), suffix: '?bls' } : undefined
+    })
+  },
+}
+
+/**
  * Builds the worker that is exported as `rookery/worker.js` for third-party pages. It is a single file, because
  * bundlers rename each file that they copy. The SDK's own worker is embedded as a function that replaces
  * `importScripts`.
@@ -66,7 +80,7 @@ export async function buildWeb(root) {
     legalComments: 'none',
     preserveSymlinks: true,
     logLevel: 'warning',
-    plugins: [shortMessages(root)],
+    plugins: [shortMessages(root), separateBls],
   }
   const bundle = (entryPoints, format, more = {}) => {
     return build({ ...common, entryPoints, format, ...more })
