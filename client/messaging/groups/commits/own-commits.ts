@@ -10,7 +10,6 @@ import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
 import { isSafeToApply } from '../../legacy/probes.js'
-import { resendToNewDevices } from '../../legacy/resend-to-new-devices.js'
 import {
   createPendingMlsCommit,
   describeDuplicateKey,
