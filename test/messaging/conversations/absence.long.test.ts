@@ -164,8 +164,9 @@ t.test(
     // Carol's invitation has expired, but the message has not.
     await clock.pass(5 * dayMs)
     await carol.open()
-    // By now alice asks the home node only every three to six hours.
-    await clock.pass(6 * 3_600_000)
+    // By now alice asks the home node only every three to six hours. She leaves before her client invites carol again.
+    const isFetched = async () => (await stateAtCarol())?.state !== 'stored'
+    await clock.until(isFetched, 'fetched', 6 * 3_600_000)
     matches(t, await stateAtCarol(), { state: 'delivered', reason: /not yet by 'carol'/ })
     await alice.messenger.leave(group)
     await clock.pass(4 * dayMs)
