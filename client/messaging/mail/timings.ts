@@ -57,7 +57,7 @@ export const mailboxTimings: MailboxTimings = {
   acknowledgedAtOnce: 4,
   requestMs: 45_000,
   backoffMs: 5_000,
-  backoffMsMax: 300_000,
+  backoffMsMax: 210_000,
   briefBackoffMsMax: 10_000,
   briefMs: 3_600_000,
   supplyMs: 600_000,

@@ -8,6 +8,7 @@ import type { Deadline } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { Clock } from '../../core/ports.js'
 import type { Mail, RecipientInfo, RecipientLookupOptions } from '../mail/mail.js'
+import { cachedDeviceKeysMax } from './limits.js'
 import { lookupJustAskedMs, lookupResultMaxAgeMs, unlistedTrustMs } from './timings.js'
 
 /** Thrown when a transaction needs a name that was not looked up recently. */
@@ -58,6 +59,8 @@ export class NameCache {
    * entry and ends the `unlistedTrustMs` period.
    */
   readonly #freshLookupAtMs = new Map<string, number>()
+  /** When each device was first found missing from its name's registration. */
+  readonly #missedAtMs = new Map<string, number>()
 
   constructor(deps: NameCacheDeps) {
     this.#deps = deps
@@ -99,7 +102,15 @@ export class NameCache {
     const addressee = this.cachedRegistrationOf(name)
     if (addressee?.devices.some((device) => equalBytes(device, deviceKey))) return true
     const askedMs = this.#freshLookupAtMs.get(name) ?? Number.NEGATIVE_INFINITY
-    if (this.#deps.clock.elapsedMs() - askedMs > unlistedTrustMs)
+    const nowMs = this.#deps.clock.elapsedMs()
+    const key = `${name}/${deviceKey}`
+    const missedMs = this.#missedAtMs.get(key) ?? nowMs
+    if (this.#missedAtMs.size >= cachedDeviceKeysMax) this.#missedAtMs.clear()
+    this.#missedAtMs.set(key, missedMs)
+    // A lookup from before we heard of the device says nothing about it, because it may have been added since.
+    const mayBeNew =
+      missedMs - askedMs > lookupJustAskedMs && !this.#deps.wasUnlisted(name, deviceKey)
+    if (mayBeNew || nowMs - askedMs > unlistedTrustMs)
       throw new LookupNeeded(name, { isFresh: true })
     return false
   }

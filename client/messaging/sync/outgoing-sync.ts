@@ -68,11 +68,12 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
   const { key, requests, answers, noteDueAtMs } = row
   if (requests.length + answers.length === 0 && noteDueAtMs === undefined) return []
   const conversation = reading.find('conversations', key)
-  const isOpen =
-    conversation?.standing === 'open' &&
-    !(conversation.kind === 'pair' && reading.find('contacts', key.slice(1))?.isBlocked)
+  const isBlocked =
+    conversation?.kind === 'pair' && reading.find('contacts', key.slice(1))?.isBlocked
+  const standing = isBlocked ? undefined : conversation?.standing
+  const isOpen = standing === 'open'
   const tasks: Task[] = []
-  if (isOpen && noteDueAtMs !== undefined) {
+  if ((isOpen || standing === 'request') && noteDueAtMs !== undefined) {
     const dueAtMs = clampDueTime(deps, noteDueAtMs, gapNoteDelayMs)
     tasks.push({ dueAtMs, run: (transaction) => showGapNote(deps, transaction, key) })
   }

@@ -319,3 +319,17 @@ t.test(
     )
   },
 )
+
+t.test('a device that is added seconds after a lookup of its name is read', async (t) => {
+  const { world, clock, alice, bob, key } = await createSettledGroup(24)
+  await alice.messenger.checkContact('bob')
+  await clock.pass(5_000)
+  const tablet = new Device(world, 'bob')
+  register(world, 'bob', [bob, tablet], 2)
+  await tablet.open()
+  await bob.messenger.syncDevices()
+  await clock.until(() => tablet.messenger.conversation(key) !== undefined, 'the Welcome')
+  await tablet.messenger.sendGroup(key, 'from the tablet')
+  await clock.pass(minute)
+  t.strictSame([await alice.texts(key), alice.warnings()], [['from the tablet'], []])
+})
