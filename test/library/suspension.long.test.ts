@@ -231,6 +231,8 @@ t.test('a group carries on without suspended members, who catch up later', async
   await (await dan.messenger()).syncHomes()
   await dan.fetch()
   await until(async () => (await membersAt(dan)) === 'ann,cleo,eve', 'dan has caught up')
+  // Ann would otherwise trust her last lookup for a minute, and hide the message until her next one.
+  await ann.lookup('dan')
   await dan.groups.send(key, 'back again')
   await untilShown(ann, key, 'back again')
   await ann.groups.send(key, 'welcome back')

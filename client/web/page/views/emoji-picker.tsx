@@ -1,20 +1,14 @@
+import { useSignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
 import { translations } from '../i18n/translations.js'
 import { Icon } from './icon.js'
+import { lazyComponent } from './lazy-component.js'
 
-/** The most commonly used emoji. Any other can be typed. */
-const emoji = `
-😀 😂 🤣 😊 😇 🙂 😉 😍 😘 😋 😎 🤩 🥳 🤔 🤨 😐
-🙄 😏 😴 😷 🤒 🥺 😢 😭 😤 😡 🤯 😳 😱 🤗 🫡 🤝
-👍 👎 👏 🙏 💪 👋 ✌️ 🤞 👌 🫶 ❤️ 🧡 💚 💙 💔 ✨
-🔥 🎉 🎂 🎁 🌞 🌧️ ❄️ 🌱 🌸 🐦 🐱 🐶 ☕ 🍺 🍕 🍎
-⚽ 🎵 📚 💡 📷 🔒 🔑 ✅ ❌ ❓ ❗ ⏰ 🚲 🚆 ✈️ 🏠
-`
-  .trim()
-  .split(/\s/)
+const EmojiButtons = lazyComponent(async () => (await import('./emoji-buttons.js')).EmojiButtons)
 
 export function EmojiPicker({ onPick }: { readonly onPick: (emoji: string) => void }) {
   const popover = useRef<HTMLFieldSetElement>(null)
+  const wasOpened = useSignal(false)
   const { talk } = translations.value
   return (
     <>
@@ -24,30 +18,23 @@ export function EmojiPicker({ onPick }: { readonly onPick: (emoji: string) => vo
         aria-label={talk.emoji}
         title={talk.emoji}
         popovertarget="emoji"
+        onClick={() => {
+          wasOpened.value = true
+        }}
       >
         <Icon name="smile" />
       </button>
       <fieldset id="emoji" popover="auto" class="emoji all-emoji" ref={popover}>
         <legend class="spoken">{talk.emoji}</legend>
-        <EmojiButtons
-          onPick={(one) => {
-            popover.current?.hidePopover()
-            onPick(one)
-          }}
-        />
+        {wasOpened.value && (
+          <EmojiButtons
+            onPick={(one) => {
+              popover.current?.hidePopover()
+              onPick(one)
+            }}
+          />
+        )}
       </fieldset>
-    </>
-  )
-}
-
-export function EmojiButtons({ onPick }: { readonly onPick: (emoji: string) => void }) {
-  return (
-    <>
-      {emoji.map((one) => (
-        <button type="button" key={one} onClick={() => onPick(one)}>
-          {one}
-        </button>
-      ))}
     </>
   )
 }
