@@ -539,6 +539,7 @@ export class Simulation {
     for (let i = 0; i < 8; i++) {
       for (const device of this.here.flatMap(({ open }) => open))
         await device.acceptChangedContactKeys()
+      if (this.judge !== undefined) await this.decisions.checkSyncAndAcceptRequests()
       await this.judge?.awaitDeadlines()
       await time.leap(12 * hourMs)
       // Hundreds of messages may still have to be sent, and none are sent during a leap, which is like a sleeping

@@ -18,6 +18,8 @@ interface Comparison {
   readonly valueOn: (device: Device) => string | number | boolean | undefined
   /** The names that can vouch for the value, of which one must be online. By default any device can. */
   readonly sources?: readonly string[] | undefined
+  /** Set if a device has to ask other users for the value, which it does only in an accepted chat. */
+  readonly isRequestOn?: (device: Device) => boolean
 }
 
 export class AgreementChecks {
@@ -64,7 +66,8 @@ export class AgreementChecks {
         (one) => !facts.simulation.ledger.isForgingMember(chatOn(one).key, one.name),
       )
       if (honest.length < devices.length) this.verdicts.excuse('forger', subject)
-      const setting = { subject, devices: honest, sources }
+      const isRequestOn = (device: Device): boolean => chatOn(device).standing === 'request'
+      const setting = { subject, devices: honest, sources, isRequestOn }
       this.#compare({ ...setting, property: 'timer', valueOn: (one) => chatOn(one).lifetimeMs })
       if (devices.some((one) => chatOn(one).kind === 'pair')) continue
       this.#compare({ ...setting, property: 'title', valueOn: (one) => chatOn(one).title })
@@ -97,6 +100,7 @@ export class AgreementChecks {
           : !ledger.hasLeftSince(message, name),
       ),
       sources: hasWriterLeft ? [] : [from],
+      isRequestOn: (device) => facts.isRequestOn(device, facts.chatKeyFor(device, message)),
       valueOn: (device) => {
         const copy = facts.viewOf(device).copies.get(text)
         if (copy === undefined || copy.isRemoved) return undefined
@@ -170,7 +174,7 @@ export class AgreementChecks {
 
   /** Two devices must agree once they have been online for four turns, together with a source of the value. */
   #isOverdue(
-    { property, subject, sources }: Comparison,
+    { property, subject, sources, isRequestOn }: Comparison,
     pair: readonly Device[],
     difference: Expectation,
   ): boolean {
@@ -180,7 +184,9 @@ export class AgreementChecks {
     const all = sources?.flatMap((name) => facts.devicesOf(name)) ?? pair
     const current = all.filter(({ isReleased }) => !isReleased)
     if (current.length === 0) verdicts.excuse(all.length > 0 ? '0.3.0' : 'writer left', key)
-    if (verdicts.postpone(difference, this.#postponementOf(pair, current), key)) return false
+    const excuse =
+      isRequestOn && pair.some(isRequestOn) ? 'not accepted' : this.#postponementOf(pair, current)
+    if (verdicts.postpone(difference, excuse, key)) return false
     const parties = [running, ...pair.map(({ id }) => id)]
     const deadlines = current.map(({ id }) =>
       facts.online.afterTogether([id, ...parties], difference.sinceMs, 4 * turnMs),

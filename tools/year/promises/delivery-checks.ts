@@ -191,6 +191,8 @@ export class DeliveryChecks {
       facts.awaitsKeyDecision(reader, [from])
     )
       return 'key changed'
+    const isRequest = facts.isRequestOn(reader, facts.chatKeyFor(reader, message))
+    if (isRequest && reader.isOpen) return 'not accepted'
     const waiting = facts.arrivalsOf(text, reader).filter(({ isWaiting }) => isWaiting)
     const nodesOff = facts.simulation.town.nodes.filter(({ isOn, isGone }) => !isOn && !isGone)
     if (nodesOff.some(({ directory }) => waiting.some(({ node }) => node === directory)))

@@ -108,6 +108,10 @@ export class Facts {
     return this.chatsOn(device).find(({ key }) => this.originOf(key) === origin)
   }
 
+  isRequestOn(device: Device, origin: string): boolean {
+    return this.chatOn(device, origin)?.standing === 'request'
+  }
+
   /** Returns the names that were invited to a group, and have neither left nor been removed. */
   membersOf(group: string): string[] {
     const { people, ledger } = this.simulation

@@ -44,7 +44,7 @@ export class GroupChecks {
     return expectation
   }
 
-  /** A device must know whether it is a member once it has been online for a day with any member that is in the group. */
+  /** A device must know whether it is a member one turn after it has been online for a day with any member that is in the group. */
   #checkMembership(device: Device, group: string, members: readonly Device[]): void {
     const { facts, verdicts } = this
     const { ledger, decisions } = facts.simulation
@@ -71,7 +71,11 @@ export class GroupChecks {
     const awaitsKey = inside.some((one) => facts.awaitsKeyDecision(one, [name]))
     if (verdicts.postpone(expectation, awaitsKey ? 'key changed' : undefined, subject)) return
     const deadlines = inside.map((one) =>
-      facts.online.afterTogether([id, one.id], expectation.sinceMs, joinMs),
+      facts.online.afterTurns(
+        [id],
+        facts.online.afterTogether([id, one.id], expectation.sinceMs, joinMs),
+        turnMs,
+      ),
     )
     if (!verdicts.isOverdue(Math.min(...deadlines))) return
     if (isMember) verdicts.report(5, 'member kept outside', subject, subject)
