@@ -90,7 +90,7 @@ export async function noteUnreadableMessage(
   return isNew
 }
 
-/** Notes that this device was restored, and has lost contents of its own. No other device supplies those again. */
+/** Notes that this device was restored, and has lost contents of its own. Our other devices may return only some. */
 export async function noteOwnContentsLost(
   deps: MessengerDeps,
   transaction: Transaction,

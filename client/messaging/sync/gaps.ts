@@ -45,7 +45,9 @@ export function recordArrival(
   { range, previousTag, content, atMs }: Arrival,
 ): void {
   const stream = streamOf(streamsRowOf(transaction, key), author)
-  if (containsRange(stream.received, range)) return
+  // A restored device gets its own contents back, but not their numbers. Those would hide that it has used some twice.
+  if (containsRange(stream.received, range) || equalBytes(stream.device, deps.engine.deviceKey))
+    return
   const unshown = content ? stream.unshown : withRange(stream.unshown, { ...range, tag: 0 })
   putStream(deps, transaction, key, {
     ...stream,

@@ -83,8 +83,7 @@ export async function handleGapAnswer(
   for (const part of parts) {
     const isByAuthor = part.name === sender.name && equalBytes(part.device, sender.deviceKey)
     if (isByAuthor) await applyPart(deps, transaction, context, part, apply)
-    else if (isOwn && !equalBytes(part.device, deps.engine.deviceKey))
-      await applyForwardedPart(deps, transaction, context, part)
+    else if (isOwn) await applyForwardedPart(deps, transaction, context, part)
   }
   if (report && !hasMore) recordCompleteAnswer(transaction, key, sender.deviceKey)
   const row = streamsRowOf(transaction, key)

@@ -21,7 +21,7 @@ import type { Transaction } from '../store/transactions.js'
 import { readJournal, rebuildContent } from './journal.js'
 import { missingRanges } from './number-ranges.js'
 import { matchesJournal } from './reports.js'
-import { findByDevice, ownStreamOf, streamsRowOf, withoutDevice } from './streams.js'
+import { findByDevice, ownStreamOf, streamOf, streamsRowOf, withoutDevice } from './streams.js'
 
 /** An upper bound of the bytes that an entry or a part needs apart from its content and recipients. */
 const framingBytes = 64
@@ -61,7 +61,15 @@ export async function selectStreamParts(
   const own = ownStreamOf(deps, row)
   const parts = [await ownPart(selection, own, findByDevice(reported ?? [], own.device))]
   if (reader.name === deps.name && reported) {
-    for (const stream of withoutDevice(withoutDevice(row.streams, own.device), reader.device))
+    // A restored device may have reset its stream here already, but our journal still has its later contents.
+    const theirs = {
+      ...streamOf(row, { name: reader.name, deviceKey: reader.device }),
+      highest: 2 ** 32 - 1,
+    }
+    for (const stream of [
+      ...withoutDevice(withoutDevice(row.streams, own.device), reader.device),
+      theirs,
+    ])
       parts.push(await forwardedPart(selection, stream, findByDevice(reported, stream.device)))
   }
   const { bytes, hasMore } = selection

@@ -119,9 +119,7 @@ export function reportFor(
   { hasAllStreams = false } = {},
 ): StreamReport {
   const { highest: number, received } = ownStreamOf(deps, row)
-  const streams = withoutDevice(row.streams, deps.engine.deviceKey).filter(
-    (one) => hasAllStreams || one.name === name,
-  )
+  const streams = row.streams.filter((one) => hasAllStreams || one.name === name)
   return {
     ...(number > 0 && {
       head: { number, tag: received[0]?.tag ?? 0, previousTag: 0, first: row.first },

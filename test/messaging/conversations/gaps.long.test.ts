@@ -333,3 +333,16 @@ t.test('a device that is added seconds after a lookup of its name is read', asyn
   await clock.pass(minute)
   t.strictSame([await alice.texts(key), alice.warnings()], [['from the tablet'], []])
 })
+
+t.test('a restored device gets its own later messages from the other device', async (t) => {
+  const { clock, alice, laptop, key } = await createSettledGroup(25)
+  const restore = await backUp(laptop)
+  await laptop.messenger.sendGroup(key, 'mine')
+  await clock.pass(minute)
+  await alice.messenger.sendGroup(key, 'reply')
+  await clock.pass(hour)
+  await restore()
+  await alice.messenger.sendGroup(key, 'last')
+  await clock.pass(6 * hour)
+  t.strictSame(await laptop.texts(key), ['mine', 'reply', 'last'])
+})
