@@ -60,6 +60,8 @@ t.test('the login is repeated without tokens if the node no longer knows the fie
   })
   t.strictSame(kinds.slice(3), [
     'login',
+    // The unknown field could be the extension list, so the request is first repeated without that.
+    'login',
     'challenge',
     'login',
     'publish-key-packages',
