@@ -69,7 +69,7 @@ import {
   handleGapRequest,
   wasShown,
 } from '../sync/incoming-sync.js'
-import { updateReaders } from '../sync/readers.js'
+import { hasRejoinedSince, updateReaders } from '../sync/readers.js'
 import { handleReport } from '../sync/reports.js'
 import type { Verdict } from './authority.js'
 import { checkSenderMaySendContent, checkSenderOfUnreadable } from './authority.js'
@@ -227,6 +227,9 @@ async function applyContent(
   if (content.kind === 'contact-profile')
     return handleContactProfile(deps, transaction, group, content)
   const { epoch } = received
+  // Commits can overtake a note. One from an earlier membership must neither end the present one nor use its rights.
+  const isMembershipNote = content.kind === 'group-note' && content.note !== 'renamed'
+  if (isMembershipNote && hasRejoinedSince(transaction, group, sender, epoch)) return
   checkResyncConfirmation(deps, transaction, group, {
     sender,
     content,

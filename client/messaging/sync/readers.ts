@@ -2,12 +2,12 @@
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { groupForSendingReceipts, hasKey, peekMlsState } from '../groups/group-states.js'
-import type { MlsGroupHandle } from '../mls/group.js'
+import type { Member, MlsGroupHandle } from '../mls/group.js'
 import { supportsStreams } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Reader } from '../store/rows/stream-rows.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { findByDevice, ownStreamOf, streamsRowOf, updateStreamsRow } from './streams.js'
 
 /**
@@ -32,7 +32,8 @@ export function updateReaders(
     const isFurther =
       !known && isSupported && wasMember && contact && hasKey(contact.devices, device)
     const listed = isFurther && { listedAtMs: contact.devicesSinceMs ?? 0 }
-    return { name, device, isSupported, fromIndex: row.nextIndex, ...listed }
+    const joined = !known && row.readers.length > 0 && { joinedEpoch: group.epoch }
+    return { name, device, isSupported, fromIndex: row.nextIndex, ...listed, ...joined }
   })
   const added = readers.filter((reader) => !row.readers.includes(reader))
   if (added.length === 0 && readers.length === row.readers.length) return
@@ -62,4 +63,16 @@ export async function refreshReaders(
   group: GroupRow,
 ): Promise<void> {
   updateReaders(deps, transaction, group, await peekMlsState(deps, transaction, group.key))
+}
+
+/** Whether a device has been removed and added again since it wrote in an epoch. */
+export function hasRejoinedSince(
+  reading: RowReader,
+  { conversation }: GroupRow,
+  { deviceKey }: Member,
+  epoch: number,
+): boolean {
+  return (
+    epoch < (findByDevice(streamsRowOf(reading, conversation).readers, deviceKey)?.joinedEpoch ?? 0)
+  )
 }

@@ -189,3 +189,16 @@ t.test('a member harms no device through what the other device passes on', async
   t.equal(laptop.messenger.conversation(key)?.lifetimeMs, minute)
   t.strictSame([await laptop.texts(key), phone.warnings()], [['stays', 'emptied', 'last'], []])
 })
+
+t.test('a late leave note does not end a later membership', async (t) => {
+  const { clock, alice, bob, key } = await createSettledGroup(7)
+  const sendInOldEpoch = await takeOver(bob, key)
+  await bob.open()
+  await alice.messenger.remove(key, 'bob')
+  await clock.pass(minute)
+  await alice.messenger.invite(key, ['bob'])
+  await clock.pass(minute)
+  await sendInOldEpoch(alice, { kind: 'group-note', note: 'left', text: '' })
+  await clock.pass(hour)
+  t.strictSame(alice.messenger.conversation(key)?.members, ['bob', 'carol'])
+})

@@ -22,6 +22,8 @@ export interface Reader {
   readonly isSupported: boolean
   /** The `index` of the first journal row that was written while the device was in the conversation. */
   readonly fromIndex: number
+  /** The epoch in which the device joined, if it joined after this one. */
+  readonly joinedEpoch?: number
   /** When a member's name listed this further device. It may request the contents since then too. */
   readonly listedAtMs?: number
   /** The time at which the device has paid for our answers, at the allowed rate. It gets no answer before then. */
