@@ -56,7 +56,8 @@ t.test('devices and backups', async (t) => {
       }
       t.equal((await bob('send', 'alice', 'to both')).exitCode, 0)
       t.ok(textsOf(await alicePhone('inbox', '--json')).includes('to both'))
-      t.ok(textsOf(await alice('inbox', '--json')).includes('to both'))
+      // The message is no longer new here, because it was read on the phone.
+      t.ok(textsOf(await alice('inbox', '--all', '--json')).includes('to both'))
       const listed = (await bob('devices', 'list', 'alice', '--json')).json() as {
         devices: { key: string; fingerprint: string }[]
       }
