@@ -5,7 +5,11 @@
 
 import { suspendedError } from '../../core/names/known-suspensions.js'
 import type { Suspension } from '../../core/names/suspension.js'
-import { isRetryable, type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'
+import {
+  type MessengerDeps,
+  newRequestDeadline,
+  rethrowIfFault,
+} from '../runtime/messenger-deps.js'
 import { lookUpIfRegistered } from '../runtime/step-with-lookups.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 
@@ -32,8 +36,8 @@ export async function checkForLifts(deps: MessengerDeps, names: readonly string[
   const checks = names
     .filter((name) => suspensionOf(deps, name) !== undefined)
     .map((name) => lookUpIfRegistered(deps, name, newRequestDeadline(deps), { isFresh: true }))
-  // If a lookup fails, the known suspension stands. `isRetryable` rethrows bugs and store failures.
-  await Promise.all(checks).catch(isRetryable)
+  // If a lookup fails, the known suspension stands.
+  await Promise.all(checks).catch(rethrowIfFault)
 }
 
 /**

@@ -4,7 +4,7 @@ import type { MessageType } from '../../../proto/codec.js'
 import { decodeCanonical, encode, expectLength, expectTimestampMs } from '../../../proto/codec.js'
 import type { Extension } from '../../../proto/extensions.js'
 import { readExtensions, writeExtensions } from '../../../proto/extensions.js'
-import { contentBytesMax, groupDevicesMax } from '../../../proto/limits.js'
+import { contentBytesMax, groupDevicesMax, ownerKeyBytes } from '../../../proto/limits.js'
 import * as wire from '../../../proto/wire.js'
 import { malformedError } from './read-fields.js'
 
@@ -122,7 +122,7 @@ function reportFromWire({ head, streams }: wire.StreamReport.$Properties): Strea
 }
 
 export function expectStreamDevice(device: Uint8Array | null | undefined): Uint8Array {
-  return expectLength(device ?? new Uint8Array(), 33, 'Device of a stream').slice()
+  return expectLength(device ?? new Uint8Array(), ownerKeyBytes, 'Device of a stream').slice()
 }
 
 export function rangeFromWire({ first, last, tag }: wire.NumberRange.$Properties): NumberRange {

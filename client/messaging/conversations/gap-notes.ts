@@ -1,5 +1,7 @@
 /** Writes the notes that mark missing messages in a conversation. One note stands for a whole gap. */
+
 import { concatBytes, equalBytes } from '../../../proto/basics/bytes.js'
+import { dayMs } from '../../../proto/basics/days.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
@@ -9,8 +11,6 @@ import { hasExpectedGap, probeAfterSignOfLoss } from '../sync/gaps.js'
 import { findByDevice, streamsRowOf, updateStreamsRow } from '../sync/streams.js'
 import { addSystemMessage, positionFromTimestamps } from './history.js'
 import { removeMessages } from './message-removal.js'
-
-const dayMs = 86_400_000
 
 /** The number of notes for unreadable messages that are removed once their gaps are filled. Earlier ones stay. */
 const removableNotesMax = 16

@@ -1,11 +1,12 @@
 /** Stores our positions at the home nodes, and warns the user when envelopes have expired there. */
+
 import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { dayMs } from '../../../proto/basics/days.js'
 import type { ReadPositions } from '../mail/mail.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { isDiskFullError, type Transaction } from '../store/transactions.js'
 import { probeAfterSignOfLoss } from '../sync/gaps.js'
 
-const dayMs = 86_400_000
 const sentence =
   'Some messages may be missing: a home node deleted them before this device could fetch them.'
 

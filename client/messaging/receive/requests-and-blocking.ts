@@ -7,7 +7,7 @@ import { ClientError } from '../../core/errors.js'
 import { contactFromRow, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import { removeRejectedContactProfile } from '../contacts/receive-profile.js'
 import type { DecisionContent } from '../content/content.js'
-import { conversationOf } from '../conversations/conversation-view.js'
+import { putConversationAndEmit } from '../conversations/conversation-view.js'
 import { rememberDeletedMessages } from '../conversations/early-message-updates.js'
 import { readHistoryRows } from '../conversations/history.js'
 import { clearHistory, emitRemoved } from '../conversations/message-removal.js'
@@ -77,9 +77,7 @@ export function markRequestAccepted(
   const before = transaction.find('conversations', key)
   if (before?.standing !== 'request') return false
   const after = acceptRowAndRequestWithheld(deps, transaction, before)
-  transaction.put('conversations', after)
-  const conversation = conversationOf(transaction, after, deps.name)
-  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
+  putConversationAndEmit(deps, transaction, after)
   return true
 }
 
@@ -287,9 +285,7 @@ async function revertToRequest(
   const inviter = row.kind === 'group' && { inviter: row.creator }
   const standing = 'request' as const
   const after = { ...others, standing, requestTexts: texts.length, requestCharacters, ...inviter }
-  transaction.put('conversations', after)
-  const conversation = conversationOf(transaction, after, deps.name)
-  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
+  putConversationAndEmit(deps, transaction, after)
 }
 
 /**

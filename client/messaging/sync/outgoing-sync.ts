@@ -1,5 +1,6 @@
 /** The background work that sends gap requests and their answers. Each conversation has one queue. */
 
+import { dayMs } from '../../../proto/basics/days.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { suspensionOf } from '../contacts/suspended-names.js'
 import type { Content } from '../content/content.js'
@@ -37,8 +38,6 @@ import {
   updateStreamsRow,
   withoutDevice,
 } from './streams.js'
-
-const dayMs = 86_400_000
 
 interface Task {
   readonly dueAtMs: number

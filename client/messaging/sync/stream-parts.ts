@@ -107,7 +107,8 @@ async function ownPart(
         rest = { ...rest, tag: row.tag, isLost: wasReader(reader, row) }
         break
       }
-      if (!addEntry(selection, entries, await entryOf(selection, own, row))) break
+      const entry = await entryOf(selection, own, row, await findTarget(selection, row))
+      if (!addEntry(selection, entries, entry)) break
       rest = { ...rest, last: (row.place ?? 0) - 1, tag: row.previousTag }
     }
     if (rest.first <= rest.last) addEntry(selection, entries, rest)
@@ -135,7 +136,11 @@ async function forwardedPart(
       const changedAtMs = Math.ceil(
         Math.max(arrivedAtMs, ...Object.values(message?.arrivals ?? {})),
       )
-      const entry = { ...(await entryOf(selection, stream, row)), arrivedAtMs, changedAtMs }
+      const entry = {
+        ...(await entryOf(selection, stream, row, message)),
+        arrivedAtMs,
+        changedAtMs,
+      }
       if (!addEntry(selection, entries, entry)) break
       if (message) await repeatReadReceipt(selection.deps, selection.transaction, message)
     }
@@ -187,11 +192,11 @@ async function entryOf(
   selection: Selection,
   { name: author }: Stream,
   row: JournalRow,
+  message: HistoryRow | undefined,
 ): Promise<StreamEntry> {
   const { deps, transaction, key, reader } = selection
   const { place = 0, tag, previousTag, id } = row
   const empty = { first: place, last: place, tag, previousTag }
-  const message = await findTarget(selection, row)
   const content = encodeIfValid(rebuildContent(author, row, message))
   if (content === undefined || id === undefined) return empty
   const entry = { ...empty, content }

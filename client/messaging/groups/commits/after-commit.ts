@@ -116,7 +116,7 @@ function recordMembershipChanges(
   before: GroupRow,
   after: GroupRow,
   explained: readonly string[],
-  { admissions = [], origin = before }: { admissions?: readonly Admission[]; origin?: GroupRow },
+  { admissions, origin }: { admissions: readonly Admission[]; origin: GroupRow },
 ): void {
   endUnauthorizedRemovals(deps, transaction, before, sender)
   updateRemovalsAfterCommit(deps, transaction, before, after)
