@@ -8,23 +8,10 @@ import { build } from 'esbuild'
 import { minifySync } from 'oxc-minify'
 import { bundledPackages, licensesOf } from './bundled-licenses.mjs'
 import { oneFirstLoad } from './one-first-load.mjs'
+import { buildSharedCrypto } from './shared-crypto.mjs'
 import { shortMessages } from './short-messages.mjs'
 
 const target = 'es2022'
-
-/**
- * Gives the curve of secret polls its own copy of the modules of @noble/curves. esbuild splits only between modules, so the
- * functions that this curve alone needs would otherwise be part of the first load.
- */
-const separateBls = {
-  name: 'separate BLS',
-  setup({ onResolve }) {
-    onResolve({ filter: /^\./ }, ({ path, importer, resolveDir }) => {
-      const isForBls = /(bls12-381\.js|\?bls)$/.test(importer)
-      return isForBls ? { path: join(resolveDir, path), suffix: '?bls' } : undefined
-    })
-  },
-}
 
 /**
  * Builds the worker that is exported as `rookery/worker.js` for third-party pages. It is a single file, because
@@ -80,23 +67,32 @@ export async function buildWeb(root) {
     legalComments: 'none',
     preserveSymlinks: true,
     logLevel: 'warning',
-    plugins: [shortMessages(root), separateBls],
+    plugins: [shortMessages(root)],
   }
   const bundle = (entryPoints, format, more = {}) => {
     return build({ ...common, entryPoints, format, ...more })
   }
+  const shared = await buildSharedCrypto(root, common)
   const main = compiled('web/page/main.js')
   // Code that few users need, such as the QR code reader, is split off and loaded on demand.
-  const splitOptions = { ...common, entryPoints: { app: main }, format: 'esm', splitting: true }
+  const splitOptions = {
+    ...common,
+    entryPoints: { app: main },
+    format: 'esm',
+    splitting: true,
+    plugins: [...common.plugins, shared.pagePlugin],
+  }
   const messenger = compiled('library/messenger/messaging.js')
-  const plugins = [...common.plugins, await oneFirstLoad(main, messenger, splitOptions)]
+  const plugins = [...splitOptions.plugins, await oneFirstLoad(main, messenger, splitOptions)]
   const built = await Promise.all([
     build({ ...splitOptions, plugins }),
-    bundle({ worker: compiled('mixnet/browser-worker.js') }, 'iife'),
+    bundle({ worker: compiled('mixnet/browser-worker.js') }, 'iife', {
+      plugins: [...common.plugins, shared.workerPlugin],
+    }),
   ])
   const files = readdirSync(site).sort()
   for (const file of files.filter((name) => name.endsWith('.js'))) {
-    minifyAgain(join(site, file), file === 'worker.js' ? 'iife' : 'esm')
+    minifyAgain(join(site, file), /^(worker|crypto-\w+)\.js$/.test(file) ? 'iife' : 'esm')
   }
   const hash = createHash('sha256')
   for (const file of files) hash.update(file).update(readFileSync(join(site, file)))
@@ -110,7 +106,7 @@ export async function buildWeb(root) {
   const worker = compiled('mixnet/browser-worker.js')
   await buildWholeWorker(common, worker, sdkWorker, compiled('web/whole-worker.js'))
   await bundle({ 'service-worker': compiled('web/page/service-worker.js') }, 'iife', { define })
-  const inputs = built.flatMap(({ metafile }) => Object.keys(metafile.inputs))
+  const inputs = [shared, ...built].flatMap(({ metafile }) => Object.keys(metafile.inputs))
   inputs.push('node_modules/@nymproject/sdk/web-worker-0.js')
   // This file is written last, so that the service worker does not download it.
   writeFileSync(join(site, 'LICENSES.txt'), licensesOf(root, bundledPackages(root, inputs)))

@@ -25,6 +25,8 @@ function scriptsFrom(first: string): ReadonlySet<string> {
 t.test('the first load is small, because rarely used parts are loaded on demand', async (t) => {
   const names = [...scriptsFrom('app.js'), 'worker.js']
   t.ok(names.length > 2, 'the parts that the page shares with later ones are found')
+  const [, shared = ''] = scriptOf('worker.js').match(/importScripts\(["`]([^"`]+)/) ?? []
+  t.ok(names.includes(shared), 'the script that the worker shares with the page is counted')
   const advice = 'fetch something later, as client/web/page/views/lazy-component.tsx does'
   const sizeKB = sizeKBOf(names)
   t.ok(sizeKB <= limitKB, `${sizeKB.toFixed(1)} KB of ${limitKB} KB: ${advice}`)
