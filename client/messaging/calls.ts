@@ -61,8 +61,8 @@ import {
   newRequestDeadline,
 } from './runtime/messenger-deps.js'
 import { stepWithLookups } from './runtime/step-with-lookups.js'
+import { queryUnconfirmedDeliveries } from './send/delivery-tracking.js'
 import { deleteForAll, editOwnMessage, setOwnReaction } from './send/edit-react-delete.js'
-import { queryUnconfirmedDeliveries } from './send/outbox.js'
 import { makeOwnCopiesDueWithin } from './send/own-copies.js'
 import { requestCopiesFromOwnDevices } from './send/request-copies.js'
 import {

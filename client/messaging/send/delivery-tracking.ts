@@ -1,0 +1,287 @@
+/**
+ * Tracks an envelope that a node has accepted, until the recipient's client sends a receipt or a node reports that it
+ * expired unfetched. `resend.ts` handles the case in which neither happens.
+ */
+
+import { describeReason } from '../../../proto/reasons.js'
+import type { DeliveryState as MailState } from '../../../proto/requests/messages.js'
+import { suspensionOf } from '../contacts/suspended-names.js'
+import { recordDeliveryReport } from '../conversations/history.js'
+import { outboxQueuedChecksMax } from '../runtime/limits.js'
+import {
+  hasOutboxExpired,
+  type MessengerDeps,
+  newRequestDeadline,
+  rethrowIfFault,
+} from '../runtime/messenger-deps.js'
+import { lookUpIfRegistered } from '../runtime/step-with-lookups.js'
+import { firstReceiptTimeoutMs, jitteredBackoffMs } from '../runtime/timings.js'
+import type { HistoryRow } from '../store/rows/history-rows.js'
+import type { OutboxRow } from '../store/rows/queue-rows.js'
+import type { Transaction } from '../store/transactions.js'
+import { hasHeardFrom, mayHaveMissedWelcome, reinviteSilentMember } from './invitations.js'
+import {
+  giveUpEnvelope,
+  isDeliveryTracked,
+  isInDirectConversation,
+  recordDelivery,
+  withCurrentRowIfPresent,
+} from './outbox-rows.js'
+import {
+  failAsUnreadable,
+  finaliseUnconfirmedDelivery,
+  hasResendsLeft,
+  isFetchedButUnreadable,
+  isRetentionEndingOrOver,
+  recordUndeliverable,
+  resendMessage,
+  revertToUnconfirmed,
+  wasFetched,
+} from './resend.js'
+
+/**
+ * Returns the time of the first status check in a direct conversation. It is so soon that the Nym client that posted
+ * the envelope is still open and can be reused.
+ */
+export function firstCheckAtMs({ clock, timings, random }: MessengerDeps): number {
+  return clock.nowMs() + jitteredBackoffMs(0, timings.firstCheckMs, timings.firstCheckMs, random)
+}
+
+export function checkAtMs({ clock, timings, random }: MessengerDeps, attempts: number): number {
+  return (
+    clock.nowMs() + jitteredBackoffMs(attempts, timings.checkFromMs, timings.checkMaxMs, random)
+  )
+}
+
+/**
+ * Asks the nodes now about the messages of a conversation that have no receipt yet, because the user is looking at
+ * them.
+ */
+export async function queryUnconfirmedDeliveries(
+  deps: MessengerDeps,
+  conversation: string,
+): Promise<void> {
+  const { transactions, signal } = deps
+  const rows = transactions
+    .list('outbox')
+    .filter(({ stage, text }) => stage === 'taken' && text !== undefined)
+    .filter(({ group }) => transactions.find('groups', group)?.conversation === conversation)
+  const asked = rows.map((row) =>
+    queryEnvelopeStatus(deps, row, { isExtra: true }).catch((error: unknown) => {
+      // The check is repeated at its regular time.
+      if (!signal.aborted) rethrowIfFault(error)
+    }),
+  )
+  await Promise.all(asked)
+}
+
+/**
+ * Asks the nodes for the status of an envelope that has no receipt.
+ * @param isExtra True for an additional check, which leaves the time of the next regular one unchanged.
+ */
+export async function queryEnvelopeStatus(
+  deps: MessengerDeps,
+  row: OutboxRow,
+  { isExtra = false } = {},
+): Promise<void> {
+  const { recipient, messageId, receiptKey, takenBy } = row
+  const deadline = newRequestDeadline(deps)
+  const state = await deps.mail.stateOf({ recipient, messageId }, receiptKey, takenBy, deadline)
+  // The name is looked up again, because it may have new devices that the message must be resent to.
+  if (state === 'expired') await lookUpIfRegistered(deps, recipient, deadline, { isFresh: true })
+  await withCurrentRowIfPresent(deps, row, (transaction, current) =>
+    handleStatus(deps, transaction, current, state, isExtra),
+  )
+}
+
+/**
+ * Resends a message that was fetched but never confirmed. The name is looked up first, because it may have new devices
+ * to encrypt for.
+ */
+export async function resendUnconfirmed(deps: MessengerDeps, row: OutboxRow): Promise<void> {
+  await lookUpIfRegistered(deps, row.recipient, newRequestDeadline(deps), { isFresh: true })
+  await withCurrentRowIfPresent(deps, row, async (transaction, current) => {
+    await reinviteSilentMember(deps, transaction, current)
+    await resendOrStop(deps, transaction, current)
+  })
+}
+
+/** Schedules the next check of an envelope after a status request or a lookup has failed. */
+export async function handleFailedCheck(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: OutboxRow,
+): Promise<void> {
+  // The recipient's home node may be gone for good, and the envelope with it.
+  if (isPastRetention(deps, row) && hasOutboxExpired(deps, row.madeAtMs))
+    return handleEnvelopeUnknownToNodes(deps, transaction, row)
+  const attempts = row.attempts + 1
+  transaction.put('outbox', { ...row, attempts, dueAtMs: checkAtMs(deps, attempts) })
+}
+
+async function handleStatus(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: OutboxRow,
+  state: MailState,
+  isExtra: boolean,
+): Promise<void> {
+  switch (state) {
+    case 'fetched':
+      return handleFetched(deps, transaction, row)
+    case 'expired':
+      return handleExpired(deps, transaction, row)
+    case 'unknown':
+      if (!mayStillBeInMailbox(deps, row))
+        return handleEnvelopeUnknownToNodes(deps, transaction, row)
+      return scheduleNextStatusCheck(deps, transaction, row, 'stored', isExtra)
+    case 'stored':
+    case 'queued':
+      return scheduleNextStatusCheck(deps, transaction, row, state, isExtra)
+  }
+}
+
+/**
+ * Whether a message has no resends left but may still be in a mailbox. While the home node that stored it is down, the
+ * other home nodes report it as unknown.
+ */
+function mayStillBeInMailbox(deps: MessengerDeps, row: OutboxRow): boolean {
+  const isStored = row.text !== undefined && row.envelope.length === 0
+  return (
+    isStored &&
+    !hasResendsLeft(row) &&
+    !isPastRetention(deps, row) &&
+    !hasOutboxExpired(deps, row.madeAtMs)
+  )
+}
+
+async function handleExpired(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: OutboxRow,
+): Promise<void> {
+  // An envelope expires early when the name has replaced the devices that it waited for, so the message is resent.
+  if (!isRetentionEndingOrOver(deps, row) && hasResendsLeft(row))
+    return resendMessage(deps, transaction, row)
+  const reason = describeReason({ code: 'recipient-away', name: row.recipient })
+  await recordUndeliverable(deps, transaction, row, { state: 'expired', reason })
+  await giveUpEnvelope(deps, transaction, row)
+}
+
+/**
+ * Handles a home node's report that the envelope was fetched. Only the recipient's client can confirm that it could
+ * read the message.
+ */
+async function handleFetched(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: OutboxRow,
+): Promise<void> {
+  if (row.text === undefined) return transaction.remove('outbox', row.key)
+  const reason = describeReason({ code: 'node-confirmed-recipient-pending', name: row.recipient })
+  const members = transaction.find('groups', row.group)?.members
+  const text = await transaction.get('history', row.text)
+  const isOfGroup = text !== undefined && !text.conversation.startsWith('@')
+  if (members === undefined && isOfGroup) return settleAfterLeaving(transaction, row, text)
+  // A name that is out of the group may never have joined it, and then has no keys for the message.
+  const isOut = members !== undefined && !members.some(({ name }) => name === row.recipient)
+  if (isOut && (await wasFetched(transaction, row))) return failAsUnreadable(transaction, row)
+  // While our name is suspended, recipients fetch our messages only to hide them.
+  const isHidden = suspensionOf(deps, deps.name) !== undefined
+  if (isHidden || (await isFetchedButUnreadable(deps, transaction, row)))
+    await revertToUnconfirmed(transaction, row)
+  else if (!isOut) await recordDelivery(transaction, row, { state: 'delivered', reason })
+  const { clock, timings } = deps
+  const confirmMs = (await mayHaveMissedWelcome(transaction, row))
+    ? Math.min(firstReceiptTimeoutMs, timings.confirmMs)
+    : timings.confirmMs
+  const dueAtMs = clock.nowMs() + confirmMs * 2 ** (row.timesAgain ?? 0)
+  transaction.put('outbox', { ...row, stage: 'fetched', envelope: new Uint8Array(), dueAtMs })
+}
+
+/** Settles a fetched message in a group that we have left, where no receipt can reach us any more. */
+async function settleAfterLeaving(
+  transaction: Transaction,
+  row: OutboxRow,
+  { key, conversation }: HistoryRow,
+): Promise<void> {
+  transaction.remove('outbox', row.key)
+  const { recipient } = row
+  // Members drop a message that reaches them after its sender's removal, and we cannot tell which came first.
+  const isRemoved = transaction.find('conversations', conversation)?.standing === 'removed'
+  const wasActive = !isRemoved && (await hasHeardFrom(transaction, conversation, recipient))
+  await recordDeliveryReport(transaction, key, recipient, {
+    state: wasActive ? 'delivered' : 'stored',
+    reason: wasActive
+      ? `Confirmed by the home node of '${recipient}'.`
+      : describeReason({ code: 'received-after-own-leave', name: recipient }),
+  })
+}
+
+/**
+ * Handles an envelope that no node knows any more. It may or may not have been fetched: nodes forget envelopes after a
+ * while, and this device may have been offline for longer.
+ */
+async function handleEnvelopeUnknownToNodes(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: OutboxRow,
+): Promise<void> {
+  if (row.envelope.length > 0 && !isPastRetention(deps, row)) {
+    // The relay that was to forward the envelope has lost it.
+    return requeueSameEnvelope(deps, transaction, row)
+  }
+  if (row.text !== undefined) {
+    await recordDelivery(transaction, row, { state: 'sent', isConfirmed: false })
+    return resendOrStop(deps, transaction, row)
+  }
+  // An unanswered Welcome to a direct conversation is repeated. A group member is re-invited only if we have never
+  // heard from it.
+  if (isInDirectConversation(transaction, row)) return giveUpEnvelope(deps, transaction, row)
+  if (row.invited !== undefined) await reinviteSilentMember(deps, transaction, row)
+  transaction.remove('outbox', row.key)
+}
+
+/** Queues the identical envelope again. A recipient that has it already recognizes the duplicate. */
+function requeueSameEnvelope(
+  { clock }: MessengerDeps,
+  transaction: Transaction,
+  row: OutboxRow,
+): void {
+  transaction.put('outbox', { ...row, stage: 'waiting', attempts: 0, dueAtMs: clock.nowMs() })
+}
+
+async function resendOrStop(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: OutboxRow,
+): Promise<void> {
+  if (hasResendsLeft(row)) return resendMessage(deps, transaction, row)
+  return finaliseUnconfirmedDelivery(deps, transaction, row)
+}
+
+/** Whether the time has passed until which the node promised to keep the envelope. */
+function isPastRetention({ earliestTimeMs }: MessengerDeps, { untilMs }: OutboxRow): boolean {
+  return untilMs !== undefined && untilMs < earliestTimeMs()
+}
+
+async function scheduleNextStatusCheck(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: OutboxRow,
+  state: 'stored' | 'queued',
+  isExtra: boolean,
+): Promise<void> {
+  const isKept = state === 'stored'
+  if (isKept && !isDeliveryTracked(deps, row)) return transaction.remove('outbox', row.key)
+  if (!isKept && isPastRetention(deps, row)) return handleExpired(deps, transaction, row)
+  if (!isKept && row.attempts >= outboxQueuedChecksMax && row.envelope.length > 0) {
+    // The relay is not forwarding the envelope.
+    return requeueSameEnvelope(deps, transaction, row)
+  }
+  if (isKept) await recordDelivery(transaction, row, { state: 'stored' })
+  const envelope = isKept ? new Uint8Array() : row.envelope
+  if (isExtra) return transaction.put('outbox', { ...row, envelope })
+  const attempts = row.attempts + 1
+  transaction.put('outbox', { ...row, attempts, envelope, dueAtMs: checkAtMs(deps, attempts) })
+}
