@@ -43,5 +43,5 @@ export function createHpkeOpener(privateKey: Uint8Array): Opener {
 
 /** Copies the bytes into an ArrayBuffer of exactly their length, as @hpke/core requires. */
 export function copyToArrayBuffer(bytes: Uint8Array): ArrayBuffer {
-  return Uint8Array.from(bytes).buffer
+  return new Uint8Array(bytes).buffer
 }

@@ -51,7 +51,6 @@ export function installSimulatedTime(): SimulatedTime {
     readonly delayMs: number
     atMs = 0
     number = 0
-    isOff = false
     constructor(
       delayMs: unknown,
       readonly run: () => void,
@@ -63,6 +62,10 @@ export function installSimulatedTime(): SimulatedTime {
     #insertIntoTimerQueue(): void {
       this.atMs = elapsedMs + this.delayMs
       this.number = timersCreated++
+      queue.splice(this.#positionInQueue(), 0, this)
+    }
+    /** Returns the position at which this timer is queued, or would be. */
+    #positionInQueue(): number {
       let low = 0
       let high = queue.length
       while (low < high) {
@@ -72,17 +75,14 @@ export function installSimulatedTime(): SimulatedTime {
           low = middle + 1
         } else high = middle
       }
-      queue.splice(low, 0, this)
+      return low
     }
     fire(): void {
       if (this.isRepeated) this.#insertIntoTimerQueue()
-      else this.isOff = true
       this.run()
     }
     refresh(): this {
-      const index = queue.indexOf(this)
-      if (index !== -1) queue.splice(index, 1)
-      this.isOff = false
+      this.close()
       this.#insertIntoTimerQueue()
       return this
     }
@@ -96,20 +96,21 @@ export function installSimulatedTime(): SimulatedTime {
       return true
     }
     close(): this {
-      this.isOff = true
+      const position = this.#positionInQueue()
+      if (queue[position] === this) queue.splice(position, 1)
       return this
     }
     [Symbol.toPrimitive](): number {
       return this.number
     }
     [Symbol.dispose](): void {
-      this.isOff = true
+      this.close()
     }
   }
 
   type TimerCallback = (...values: unknown[]) => void
   const clear = (timer: unknown): void => {
-    if (timer instanceof FakeTimer) timer.isOff = true
+    if (timer instanceof FakeTimer) timer.close()
     else if (timer !== undefined && timer !== null) clearRealTimeout(timer as number)
   }
   Object.assign(globalThis, {
@@ -129,7 +130,6 @@ export function installSimulatedTime(): SimulatedTime {
    */
   async function fireNextDueTimer(endMs: number): Promise<boolean> {
     await settle()
-    while (queue.at(-1)?.isOff) queue.pop()
     const timer = queue.at(-1)
     if (timer === undefined || timer.atMs > endMs) return false
     queue.pop()

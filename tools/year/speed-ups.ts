@@ -1,5 +1,8 @@
 /** Removes work that slows the simulation down and tests nothing about messages. */
-import { computeHmacsOnThisThread } from './fast-crypto.js'
+import { p256 } from '@noble/curves/nist.js'
+import { hpkeCipherSuite } from '../../client/core/hpke-suite.js'
+import { portableCipher } from '../../client/store/portable-sealing.js'
+import { speedUpClientCrypto } from './fast-crypto.js'
 import { cacheSignatureChecks } from './known-signatures.js'
 
 /**
@@ -11,7 +14,7 @@ const intervalMsMin = 20_000
 /** Call this after `installSimulatedTime`, and before any node starts. */
 export function installSpeedUps(): void {
   cacheSignatureChecks()
-  computeHmacsOnThisThread()
+  speedUpClientCrypto({ p256, hpkeCipherSuite, portableCipher })
   const { setInterval: repeat } = globalThis
   Object.assign(globalThis, {
     setInterval: (run: () => void, ms: number): unknown => repeat(run, Math.max(ms, intervalMsMin)),
