@@ -39,7 +39,7 @@ export function defineWaitOption(env: Environment) {
     requiresArg: true,
     default: env.ROOKERY_WAIT ?? 'stored',
     coerce: (value: string | readonly string[]) => parseWaitOption(lastOptionValue(value)),
-    describe: 'stored: until a node has it [default]; delivered: until a device has it',
+    describe: 'stored: until a node has it [default]; delivered: until a device fetches it',
   } as const
 }
 

@@ -33,7 +33,9 @@ t.test('messages and groups', async (t) => {
     )
     matches(t, await bob('inbox', '--json'), { exitCode: 0, stdout: /"conversations":\[\]/ })
     t.strictSame(textsOf(await bob('inbox', 'alice', '--all', '--json')), ['hello there 42'])
-    matches(t, await alice('inbox', 'bob', '--all'), { stdout: /hello there 42 {2}\(delivered\)/ })
+    matches(t, await alice('inbox', 'bob', '--all'), {
+      stdout: /hello there 42 {2}\((fetched|delivered)\)/,
+    })
     matches(t, await bob('contacts'), { exitCode: 0, stdout: /alice +message request/ })
     matches(t, await bob('contacts', 'accept', 'alice', '--json'), { exitCode: 0 })
     const numbers = await Promise.all(

@@ -46,7 +46,7 @@ t.test('commands use a data directory that another process has open', async (t) 
     while (!textsOf(await bob('inbox', '--json')).includes('read?')) {
       // The message has not arrived yet.
     }
-    matches(t, await delivered, { exitCode: 0, stdout: 'delivered\n' })
+    matches(t, await delivered, { exitCode: 0, stdout: /^(fetched|delivered)\n$/ })
 
     matches(t, await alice('export', join(folder, 'backup'), '--json'), { exitCode: 0 })
     const copy = homes.of('copy')

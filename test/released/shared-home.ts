@@ -58,7 +58,10 @@ export async function shareHomes(t: Test, earlier: Version): Promise<void> {
       exitCode: 3,
       stdout: /Nobody holds 'nobody'|'nobody' is not registered/,
     })
-    matches(t, await run('send', 'bob', 'hello'), { exitCode: 0, stdout: /^(stored|delivered)\n$/ })
+    matches(t, await run('send', 'bob', 'hello'), {
+      exitCode: 0,
+      stdout: /^(stored|fetched|delivered)\n$/,
+    })
     await untilReceived(bob, `@${name}`, 'hello')
     t.strictSame(await textsIn(bob, `@${name}`), ['hello'])
     matches(t, await run('contacts', '--json'), { exitCode: 0, stdout: /"name":"bob"/ })

@@ -218,21 +218,35 @@ export function formatDeliveryState({
 }: DeliveryProgress & { readonly isDoubtful?: boolean | undefined }): string | undefined {
   if (isDoubtful) return 'may be from somebody else: the key had changed'
   if (state === undefined) return undefined
-  const all = Object.entries(deliveries)
-  const arrived = all.filter(([, one]) => one.state === 'delivered').length
-  const reason = all.find(([, one]) => one.state === state && one.reason)?.[1].reason
+  const all = Object.values(deliveries).map(shownDeliveryOf)
+  const arrived = all.filter(({ label }) => label === 'delivered').length
+  const slowest = all.filter((one) => one.state === state && one.label !== 'delivered')
+  if (state === 'delivered' && slowest.length === 0) return state
+  const { label = state, reason } = slowest.find((one) => one.reason) ?? slowest[0] ?? {}
   const detail = reason === undefined ? '' : `: ${reason}`
-  if (state === 'delivered') return state
-  if (all.length < 2) return state + detail
-  return `${state}, delivered to ${arrived} of ${all.length}${detail}`
+  if (all.length < 2) return label + detail
+  return `${label}, delivered to ${arrived} of ${all.length}${detail}`
+}
+
+/** Labels a delivery. It is called `delivered` only for a receipt, and `expired` only if no device can have fetched it. */
+function shownDeliveryOf({ state, reason, isConfirmed }: Delivery): {
+  state: Delivery['state']
+  label: string
+  reason?: string | undefined
+} {
+  // A node's report always has a reason. `isConfirmed` is missing if an older version has the home open.
+  if (state === 'delivered' && reason !== undefined) return { state, label: 'fetched' }
+  if (state === 'expired' && isConfirmed === false) return { state, label: 'not confirmed' }
+  return { state, label: state, reason }
 }
 
 /** Formats the delivery state of a message for each recipient, one per line. */
 export function formatDeliveryPerRecipient(
   deliveries: Readonly<Record<string, Delivery>>,
 ): string[] {
-  return Object.entries(deliveries).map(([name, { state, reason }]) => {
-    return `${name}: ${state}${reason === undefined ? '' : ` (${reason})`}`
+  return Object.entries(deliveries).map(([name, delivery]) => {
+    const { label, reason } = shownDeliveryOf(delivery)
+    return `${name}: ${label}${reason === undefined ? '' : ` (${reason})`}`
   })
 }
 
