@@ -1,7 +1,7 @@
 /**
  * The catalog of reasons that clients can translate. Each has a stable code, named parameters and one English text.
  *
- * Stored rows and the refusals of older nodes hold only the English text, and `reasonFromEnglishText` recovers the code from it. A released text must
+ * Older clients and nodes give only the English text, from which `legacy/english-reasons.ts` recovers the code. A released text must
  * therefore stay as it is here. To say something in other words, add a reason with a new code.
  */
 
@@ -81,6 +81,9 @@ export const reasonTemplates = {
   'name-not-in-group': "'{name}' is not in this group.",
 
   // The state of a delivery
+  'recipient-not-accepted': "'{name}' has not accepted your message request yet.",
+  'node-confirmed': "Confirmed by the home node of '{name}'.",
+  'sending-device-lost': 'The device that was sending it is lost.',
   'recipient-accepts-now': "'{name}' accepts your messages now. Sending it again.",
   'node-confirmed-recipient-pending':
     "Confirmed by the home node of '{name}', not yet by '{name}'.",
@@ -142,7 +145,7 @@ export type ReasonTranslations = {
   readonly [Code in ReasonCode]: (reason: Reason<Code>) => string
 }
 
-const placeholder = /\{(\w+)\}/g
+export const placeholder = /\{(\w+)\}/g
 
 /** Returns the text of a reason from `translations`, or its English text if they have none. */
 export function describeReason<Code extends ReasonCode>(
@@ -162,23 +165,12 @@ export function parameterNamesOf(code: string): string[] | undefined {
   return [...new Set([...matches].map(([, name = '']) => name))].sort()
 }
 
-let patterns: readonly (readonly [code: string, pattern: RegExp])[] | undefined
-
-/** Recovers a reason from its English text. Returns undefined for a text that is not in the catalog. */
-export function reasonFromEnglishText(text: string): Reason | undefined {
-  patterns ??= Object.entries(reasonTemplates).map(([code, one]) => [code, templateToRegExp(one)])
-  for (const [code, pattern] of patterns) {
-    const match = pattern.exec(text)
-    if (match !== null) return { code, ...match.groups } as Reason
-  }
-  return undefined
+/** The English text of a reason and, if the catalog has it, its code. Deliveries and uploads store both. */
+export interface Explanation {
+  readonly reason: string
+  readonly translatable?: Reason
 }
 
-function templateToRegExp(template: string): RegExp {
-  const literal = template.replace(/[^\w\s{}]/g, '\\$&')
-  // A parameter that occurs twice has the same value in both places.
-  const source = literal.replace(placeholder, (whole, name, offset) =>
-    literal.indexOf(whole) === offset ? `(?<${name}>.*?)` : `\\k<${name}>`,
-  )
-  return new RegExp(`^${source}$`, 's')
+export function explain(reason: Reason): Explanation {
+  return { reason: describeReason(reason), translatable: reason }
 }

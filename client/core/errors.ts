@@ -2,7 +2,8 @@
 
 import { truncateErrorMessage } from '../../proto/basics/truncate.js'
 import { RefusedError } from '../../proto/errors.js'
-import { describeReason, type Reason, reasonFromEnglishText } from '../../proto/reasons.js'
+import { reasonFromEnglishText } from '../../proto/legacy/english-reasons.js'
+import { describeReason, type Explanation, type Reason } from '../../proto/reasons.js'
 import type { Refusal } from '../../proto/requests/requests.js'
 import type { Holder, QuorumView } from './names/quorum-view.js'
 import type { Suspension } from './names/suspension.js'
@@ -131,13 +132,22 @@ export class ClientError extends Error {
 }
 
 /**
- * Returns the code and parameters of an error, or of an English text from the library, such as the `reason` of a delivery or the
- * `sentence` of a warning. Returns undefined if it has no code.
+ * Returns the code and parameters of an error, a delivery, an upload, or an English text from the library such as the `sentence`
+ * of a warning. Returns undefined if it has no code.
  */
 export function reasonOf(source: unknown): Reason | undefined {
+  if (typeof source === 'string') return reasonFromEnglishText(source)
   if (source instanceof ClientError) return source.translatable
-  const text = source instanceof Error ? source.message : source
-  return typeof text === 'string' ? reasonFromEnglishText(text) : undefined
+  if (source instanceof Error) return reasonFromEnglishText(source.message)
+  const { reason, translatable }: Partial<Explanation> = source ?? {}
+  return translatable ?? (typeof reason === 'string' ? reasonFromEnglishText(reason) : undefined)
+}
+
+/** Returns the reason to store for a delivery or an upload that an error has stopped. */
+export function explainError(error: unknown): Explanation {
+  const reason = error instanceof Error ? error.message : String(error)
+  const translatable = reasonOf(error)
+  return { reason, ...(translatable && { translatable }) }
 }
 
 /** Creates the `misbehaviour` error for a node whose response failed verification. */

@@ -7,6 +7,7 @@
  */
 
 import { RefusedError } from '../../proto/errors.js'
+import { parameterNamesOf, type Reason } from '../../proto/reasons.js'
 import type { AttachedFile } from '../messaging/content/attached-file.js'
 import type { MessageLifetime } from '../messaging/content/message-lifetime.js'
 import { type AlbumPart, expectAlbumPart } from '../messaging/content/message-presentation.js'
@@ -515,11 +516,21 @@ function parseReactions(reactions: JsonReader): Reactions {
   return Object.fromEntries(entries)
 }
 
+/** Returns undefined for a code that a later version has added. */
+function parseReason(reason: JsonReader): Reason | undefined {
+  const code = reason.text('code')
+  const parameters = parameterNamesOf(code)?.map((name) => [name, reason.text(name)])
+  return parameters && { code, ...Object.fromEntries(parameters) }
+}
+
 function parseDeliveries(deliveries: JsonReader): Record<string, Delivery> {
   const entries = deliveries.memberNames().map((name): [string, Delivery] => {
     const delivery = deliveries.nestedReader(name)
     const state = delivery.requireOneOf('state', deliveryStates)
     const reason = delivery.readIfPresent('reason', (one) => one.text('reason'))
+    const translatable = delivery.readIfPresent('translatable', (one) =>
+      parseReason(one.nestedReader('translatable')),
+    )
     const isConfirmed = delivery.readIfPresent('isConfirmed', (one) =>
       one.requireBoolean('isConfirmed'),
     )
@@ -528,6 +539,7 @@ function parseDeliveries(deliveries: JsonReader): Record<string, Delivery> {
       {
         state,
         ...(reason !== undefined && { reason }),
+        ...(translatable && { translatable }),
         ...(isConfirmed === false && { isConfirmed }),
       },
     ]

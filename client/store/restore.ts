@@ -1,10 +1,12 @@
 /** Restores the content of a backup into a new home. */
+
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { decodeCertifiedManifest } from '../../proto/members/manifest.js'
 import { decodePresence } from '../../proto/members/presence.js'
 import { decodeCertificate } from '../../proto/names/certificate.js'
 import { decodeSignedRegistration } from '../../proto/names/registration.js'
+import { explain } from '../../proto/reasons.js'
 import { p256Signer } from '../../proto/signatures/portable-signatures.js'
 import { expiryRowOf } from '../messaging/conversations/message-expiry.js'
 import {
@@ -179,7 +181,7 @@ async function restoreNymchatMessages(
 
 const lostWithDevice: Delivery = {
   state: 'failed',
-  reason: 'The device that was sending it is lost.',
+  ...explain({ code: 'sending-device-lost' }),
 }
 
 async function restoreAccount(

@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs'
 import t from 'tap'
 import { ClientError, reasonOf } from '../../client/core/errors.js'
 import { RefusedError } from '../../proto/errors.js'
-import { describeReason, reasonFromEnglishText, reasonTemplates } from '../../proto/reasons.js'
+import { reasonFromEnglishText } from '../../proto/legacy/english-reasons.js'
+import { describeReason, reasonTemplates } from '../../proto/reasons.js'
 import { repositoryFile } from '../support/vectors.js'
 
 // Stored rows and older nodes have these texts. Add a line for a new reason, and never change one.
@@ -57,4 +58,11 @@ t.test('the reason of an error that was made from a text is recovered', async (t
   t.strictSame(reasonOf(new RefusedError('unknown-name', text)), reason)
   t.equal(reasonOf(new ClientError('refused', 'The shelf is full.')), undefined)
   t.equal(reasonOf(undefined), undefined)
+})
+
+t.test('the text of a delivery is parsed only if no code was stored', async (t) => {
+  const older = { state: 'failed', reason: "'bob' is not registered." }
+  t.strictSame(reasonOf(older), { code: 'name-not-registered', name: 'bob' })
+  t.strictSame(reasonOf({ ...older, translatable: { code: 'own-leave' } }), { code: 'own-leave' })
+  t.equal(reasonOf({ state: 'stored' }), undefined)
 })

@@ -75,7 +75,7 @@ function mergeReport(before: Delivery, reported: Delivery, reporter: Reporter): 
   if (from === -1) return before
   if (to === -1 || to >= from) return reported
   // The state stays as it is, but takes the reason that the message is waiting for.
-  return reported.reason === undefined ? before : { state: before.state, reason: reported.reason }
+  return reported.reason === undefined ? before : { ...reported, state: before.state }
 }
 
 /** All delivery states, from the one that needs the most attention to the one that needs none. */

@@ -4,7 +4,7 @@
  * envelopes.
  */
 
-import { describeReason } from '../../../proto/reasons.js'
+import { explain } from '../../../proto/reasons.js'
 import type { Delivery } from '../store/rows/history-rows.js'
 import { seenPartition, type Transaction } from '../store/transactions.js'
 
@@ -45,8 +45,8 @@ export function deliveryFromReceipt(answer: ReceiptKind, name: string): Delivery
     case 'delivered':
       return { state: 'delivered' }
     case 'held':
-      return { state: 'held', reason: `'${name}' has not accepted your message request yet.` }
+      return { state: 'held', ...explain({ code: 'recipient-not-accepted', name }) }
     case 'refused':
-      return { state: 'failed', reason: describeReason({ code: 'recipient-cannot-show', name }) }
+      return { state: 'failed', ...explain({ code: 'recipient-cannot-show', name }) }
   }
 }

@@ -1,10 +1,10 @@
 /** Uploads a message's file, retries after temporary failures, and records the outcome in the message. */
+
 import type { DedicatedLane } from '../../core/context.js'
 import { sleep } from '../../core/deadlines.js'
-import { ClientError } from '../../core/errors.js'
+import { ClientError, explainError } from '../../core/errors.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import type { Message } from '../events.js'
-import { errorMessageOf } from '../runtime/messenger-deps.js'
 import { defaultTimings, jitteredBackoffMs } from '../runtime/timings.js'
 import type { Upload } from '../store/rows/history-rows.js'
 import { isDiskFullError } from '../store/transactions.js'
@@ -60,7 +60,7 @@ export class FileUploader {
     }
     if (this.#closing.aborted) return reporter.end('stopped')
     const upload: Upload | undefined =
-      failure === undefined ? undefined : { state: 'failed', reason: errorMessageOf(failure) }
+      failure === undefined ? undefined : { state: 'failed', ...explainError(failure) }
     const outcome = stopped.aborted ? 'stopped' : 'failed'
     try {
       await this.#saveOutcome(key, upload)

@@ -3,13 +3,13 @@
  * until the MLS group exists or cannot be created.
  */
 
+import { explainError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { resendInNewDirectGroup } from '../legacy/resend-to-new-devices.js'
 import { pairGroupsMax } from '../runtime/limits.js'
 import {
   directConversationKey,
-  errorMessageOf,
   hasOutboxExpired,
   isRetryable,
   type MessengerDeps,
@@ -117,7 +117,7 @@ async function postponeOrFailDrafts(
   error: unknown,
 ): Promise<void> {
   const peer = key.slice(1)
-  const reason = errorMessageOf(error)
+  const reason = explainError(error)
   const isRepeatable = isRetryable(error)
   await deps.transactions.step(async (transaction) => {
     for (const draft of draftsOf(transaction, key)) {
@@ -130,14 +130,14 @@ async function postponeOrFailDrafts(
       )
       if (shouldWait && hasTime) {
         transaction.put('drafts', { ...draft, ...nextUnreachableRetry(deps, draft) })
-        await recordDeliveryReport(transaction, draft.key, peer, { state: 'waiting', reason })
+        await recordDeliveryReport(transaction, draft.key, peer, { state: 'waiting', ...reason })
       } else if (isRepeatable && hasTime) {
         const dueAtMs = retryAtMs(deps, attempts)
         transaction.put('drafts', { ...draft, attempts, dueAtMs, unreadyAtMs: undefined })
       } else {
         transaction.remove('drafts', draft.key)
         const state = shouldWait || isRepeatable ? 'expired' : 'failed'
-        await recordDeliveryReport(transaction, draft.key, peer, { state, reason })
+        await recordDeliveryReport(transaction, draft.key, peer, { state, ...reason })
       }
     }
   })

@@ -3,7 +3,7 @@
  * until a commit adds one, which may have to wait for an admin. The messages are encrypted again after that commit
  * (`resendToRejoined`, `resendToNewDevices`).
  */
-import { describeReason } from '../../../proto/reasons.js'
+import { explain } from '../../../proto/reasons.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { hasOnlyUnlistedDevices, isMemberWithoutDevice } from '../groups/membership.js'
@@ -29,14 +29,20 @@ export async function waitForNewDevice(
   row: OutboxRow,
 ): Promise<void> {
   const { key, text = '', recipient } = row
-  const reason = describeReason({ code: 'recipient-awaits-device', name: recipient })
+  const reason = explain({ code: 'recipient-awaits-device', name: recipient })
   if (hasOutboxExpired(deps, row.madeAtMs)) {
     transaction.remove('outbox', key)
-    return recordUndeliverable(deps, transaction, row, { state: 'expired', reason })
+    return recordUndeliverable(deps, transaction, row, { state: 'expired', ...reason })
   }
   // The new device may have fetched an earlier envelope, which it could not open. That overrides the home node's report.
   const reporter = (await wasFetched(transaction, row)) ? 'recipient' : 'node'
-  await recordDeliveryReport(transaction, text, recipient, { state: 'waiting', reason }, reporter)
+  await recordDeliveryReport(
+    transaction,
+    text,
+    recipient,
+    { state: 'waiting', ...reason },
+    reporter,
+  )
   // The envelope gets a queue of its own, so that the Welcome is not held up behind it.
   transaction.put('outbox', { ...row, lane: key, ...nextUnreachableRetry(deps, row) })
 }

@@ -3,7 +3,7 @@
  * expired unfetched. `resend.ts` handles the case in which neither happens.
  */
 
-import { describeReason } from '../../../proto/reasons.js'
+import { explain } from '../../../proto/reasons.js'
 import type { DeliveryState as MailState } from '../../../proto/requests/messages.js'
 import { suspensionOf } from '../contacts/suspended-names.js'
 import { recordDeliveryReport } from '../conversations/history.js'
@@ -163,8 +163,8 @@ async function handleExpired(
   // An envelope expires early when the name has replaced the devices that it waited for, so the message is resent.
   if (!isRetentionEndingOrOver(deps, row) && hasResendsLeft(row))
     return resendMessage(deps, transaction, row)
-  const reason = describeReason({ code: 'recipient-away', name: row.recipient })
-  await recordUndeliverable(deps, transaction, row, { state: 'expired', reason })
+  const reason = explain({ code: 'recipient-away', name: row.recipient })
+  await recordUndeliverable(deps, transaction, row, { state: 'expired', ...reason })
   await giveUpEnvelope(deps, transaction, row)
 }
 
@@ -178,7 +178,7 @@ async function handleFetched(
   row: OutboxRow,
 ): Promise<void> {
   if (row.text === undefined) return transaction.remove('outbox', row.key)
-  const reason = describeReason({ code: 'node-confirmed-recipient-pending', name: row.recipient })
+  const reason = explain({ code: 'node-confirmed-recipient-pending', name: row.recipient })
   const members = transaction.find('groups', row.group)?.members
   const text = await transaction.get('history', row.text)
   const isOfGroup = text !== undefined && !text.conversation.startsWith('@')
@@ -190,7 +190,7 @@ async function handleFetched(
   const isHidden = suspensionOf(deps, deps.name) !== undefined
   if (isHidden || (await isFetchedButUnreadable(deps, transaction, row)))
     await revertToUnconfirmed(transaction, row)
-  else if (!isOut) await recordDelivery(transaction, row, { state: 'delivered', reason })
+  else if (!isOut) await recordDelivery(transaction, row, { state: 'delivered', ...reason })
   const { clock, timings } = deps
   const confirmMs = (await mayHaveMissedWelcome(transaction, row))
     ? Math.min(firstReceiptTimeoutMs, timings.confirmMs)
@@ -212,9 +212,10 @@ async function settleAfterLeaving(
   const wasActive = !isRemoved && (await hasHeardFrom(transaction, conversation, recipient))
   await recordDeliveryReport(transaction, key, recipient, {
     state: wasActive ? 'delivered' : 'stored',
-    reason: wasActive
-      ? `Confirmed by the home node of '${recipient}'.`
-      : describeReason({ code: 'received-after-own-leave', name: recipient }),
+    ...explain({
+      code: wasActive ? 'node-confirmed' : 'received-after-own-leave',
+      name: recipient,
+    }),
   })
 }
 

@@ -4,7 +4,7 @@
  * a hundred members.
  */
 
-import { describeReason } from '../../../proto/reasons.js'
+import { explain } from '../../../proto/reasons.js'
 import { queueProfileIfNeeded } from '../contacts/send-profile.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { activeGroupOf, memberNamesOf } from '../groups/group-states.js'
@@ -121,12 +121,12 @@ export async function runGroupDrafts(deps: MessengerDeps, conversation: string):
   await deps.transactions.step(async (transaction) => {
     const isOpen = transaction.find('conversations', conversation)?.standing === 'open'
     if (isOpen && (await encryptOldestDrafts(deps, transaction, conversation))) return
-    const reason = describeReason({ code: 'own-leave' })
+    const reason = explain({ code: 'own-leave' })
     for (const draft of draftsOf(transaction, conversation)) {
       transaction.remove('drafts', draft.key)
       const row = await transaction.get('history', draft.key)
       for (const name of Object.keys(row?.deliveries ?? {})) {
-        await recordDeliveryReport(transaction, draft.key, name, { state: 'failed', reason })
+        await recordDeliveryReport(transaction, draft.key, name, { state: 'failed', ...reason })
       }
     }
   })

@@ -3,7 +3,7 @@
  * envelope only when a node has accepted the previous one. `delivery-tracking.ts` takes over from there.
  */
 
-import { ClientError } from '../../core/errors.js'
+import { ClientError, explainError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { assertNotSuspended } from '../contacts/suspended-names.js'
 import { startOwnExpiry } from '../conversations/message-expiry.js'
@@ -11,7 +11,6 @@ import type { PostResult } from '../mail/mail.js'
 import { resendsMax } from '../runtime/limits.js'
 import {
   clampDueTime,
-  errorMessageOf,
   hasOutboxExpired,
   isRetryable,
   type MessengerDeps,
@@ -188,7 +187,7 @@ async function handleSendFailure(
   row: OutboxRow,
   error: unknown,
 ): Promise<void> {
-  const reason = errorMessageOf(error)
+  const reason = explainError(error)
   const isRepeatable = isRetryable(error)
   await withCurrentRowIfPresent(deps, row, async (transaction, current) => {
     if (current.stage === 'taken' || current.stage === 'fetched')
@@ -199,18 +198,18 @@ async function handleSendFailure(
     if (!shouldWait && !isRepeatable) {
       const isSuspended = error instanceof ClientError && error.code === 'suspended'
       if (!isSuspended || !(await dropSuspendedRecipient(deps, transaction, current)))
-        await recordUndeliverable(deps, transaction, current, { state: 'failed', reason })
+        await recordUndeliverable(deps, transaction, current, { state: 'failed', ...reason })
       // A suspension can be lifted, so an invitation is repeated later.
       await giveUpEnvelope(deps, transaction, current, { isForGood: !isSuspended })
     } else if (hasOutboxExpired(deps, current.madeAtMs)) {
-      await recordUndeliverable(deps, transaction, current, { state: 'expired', reason })
+      await recordUndeliverable(deps, transaction, current, { state: 'expired', ...reason })
       await giveUpEnvelope(deps, transaction, current)
     } else if (shouldWait) {
       // An envelope that waits for the user to accept a key moves to a queue of its own, so that commits are not held
       // up behind it.
       const lane = isNoMailboxOrDeviceError(error) ? current.lane : current.key
       transaction.put('outbox', { ...current, lane, ...nextUnreachableRetry(deps, current) })
-      await recordDelivery(transaction, current, { state: 'waiting', reason })
+      await recordDelivery(transaction, current, { state: 'waiting', ...reason })
     } else {
       const dueAtMs = retryAtMs(deps, attempts)
       transaction.put('outbox', { ...current, attempts, dueAtMs, unreadyAtMs: undefined })

@@ -4,7 +4,7 @@
  */
 
 import { textLengthMax } from '../../../proto/limits.js'
-import { describeReason } from '../../../proto/reasons.js'
+import { explain } from '../../../proto/reasons.js'
 import { ClientError } from '../../core/errors.js'
 import { namesSupportingUpdates, supportsMessageUpdates } from '../contacts/update-support.js'
 import { type Content, encodeContent, type TextContent } from '../content/content.js'
@@ -154,8 +154,8 @@ async function dropAndFailRemovedRecipients(
   const removed = includesRemoved ? [] : names.filter(isOut)
   if (text !== undefined) {
     for (const name of removed) {
-      const reason = describeReason({ code: 'recipient-left', name })
-      await recordDeliveryReport(transaction, text, name, { state: 'failed', reason })
+      const reason = explain({ code: 'recipient-left', name })
+      await recordDeliveryReport(transaction, text, name, { state: 'failed', ...reason })
     }
   }
   return names.filter((name) => !removed.includes(name))

@@ -4,7 +4,7 @@
  * missed our Welcome, or can no longer decrypt our messages, the conversation is recreated first.
  */
 
-import { describeReason } from '../../../proto/reasons.js'
+import { explain } from '../../../proto/reasons.js'
 import type { Reporter } from '../conversations/delivery-states.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { activeGroupOf, hasKey, loadMlsState, memberDevicesOf } from '../groups/group-states.js'
@@ -40,8 +40,8 @@ export async function resendMessage(
   if (text === undefined || conversation === undefined) return
   if (conversation.standing !== 'open') {
     if (conversation.kind === 'pair') return
-    const reason = describeReason({ code: 'unconfirmed-after-own-leave', name: row.recipient })
-    const unsure = { state: 'stored', reason } as const
+    const reason = explain({ code: 'unconfirmed-after-own-leave', name: row.recipient })
+    const unsure = { state: 'stored', ...reason } as const
     // This overrides the home node's report that the message was fetched, because a recipient that had not joined yet
     // could not decrypt it.
     const reporter = (await wasFetched(transaction, row)) ? 'recipient' : 'node'
@@ -59,8 +59,8 @@ export async function resendMessage(
   if (isMember)
     return encryptAndQueueMessage(deps, transaction, group, text, [row.recipient], timesAgain)
   if (await wasFetched(transaction, row)) return failAsUnreadable(transaction, row)
-  const reason = describeReason({ code: 'recipient-left', name: row.recipient })
-  await recordDeliveryReport(transaction, text.key, row.recipient, { state: 'expired', reason })
+  const reason = explain({ code: 'recipient-left', name: row.recipient })
+  await recordDeliveryReport(transaction, text.key, row.recipient, { state: 'expired', ...reason })
 }
 
 /**
@@ -101,12 +101,12 @@ export async function recordUndeliverable(
   ) {
     return recordDeliveryReport(transaction, text, recipient, delivery)
   }
-  const reason = describeReason({ code: 'received-never-confirmed', name: recipient })
+  const reason = explain({ code: 'received-never-confirmed', name: recipient })
   await recordDeliveryReport(
     transaction,
     text,
     recipient,
-    { state: 'expired', reason },
+    { state: 'expired', ...reason },
     'recipient',
   )
 }
@@ -116,12 +116,12 @@ export function revertToUnconfirmed(
   transaction: Transaction,
   { text = '', recipient }: OutboxRow,
 ): Promise<void> {
-  const reason = describeReason({ code: 'received-not-yet-confirmed', name: recipient })
+  const reason = explain({ code: 'received-not-yet-confirmed', name: recipient })
   return recordDeliveryReport(
     transaction,
     text,
     recipient,
-    { state: 'stored', reason },
+    { state: 'stored', ...reason },
     'recipient',
   )
 }
@@ -140,12 +140,12 @@ export async function finaliseUnconfirmedDelivery(
   const report = (delivery: Delivery, reporter?: Reporter) =>
     recordDeliveryReport(transaction, text, recipient, delivery, reporter)
   if (stage !== 'fetched') {
-    const reason = describeReason({ code: 'recipient-unconfirmed', name: recipient })
-    return recordUndeliverable(deps, transaction, row, { state: 'expired', reason })
+    const reason = explain({ code: 'recipient-unconfirmed', name: recipient })
+    return recordUndeliverable(deps, transaction, row, { state: 'expired', ...reason })
   }
   if (await reportsEveryOutcome(deps, transaction, row)) {
-    const reason = describeReason({ code: 'received-never-confirmed', name: recipient })
-    await report({ state: 'expired', reason }, 'recipient')
+    const reason = explain({ code: 'received-never-confirmed', name: recipient })
+    await report({ state: 'expired', ...reason }, 'recipient')
     const group = transaction.find('groups', row.group)
     const isUnknownToPeer =
       group?.conversation === directConversationKey(recipient) && !group.isConfirmed
@@ -154,8 +154,8 @@ export async function finaliseUnconfirmedDelivery(
       ? restartDirectConversation(deps, transaction, group)
       : undefined
   }
-  const reason = describeReason({ code: 'node-confirmed-recipient-never', name: recipient })
-  return report({ state: 'delivered', reason })
+  const reason = explain({ code: 'node-confirmed-recipient-never', name: recipient })
+  return report({ state: 'delivered', ...reason })
 }
 
 /** Whether the recipient's client reports the outcome of every message. Older clients drop some silently. */
@@ -179,12 +179,12 @@ export async function failAsUnreadable(transaction: Transaction, row: OutboxRow)
   transaction.remove('outbox', row.key)
   if (row.text === undefined) return
   const { recipient } = row
-  const reason = describeReason({ code: 'recipient-left-unread', name: recipient })
+  const reason = explain({ code: 'recipient-left-unread', name: recipient })
   await recordDeliveryReport(
     transaction,
     row.text,
     recipient,
-    { state: 'failed', reason },
+    { state: 'failed', ...reason },
     'recipient',
   )
 }
@@ -234,8 +234,8 @@ export async function resendToRejoined(
       transaction.put('outbox', { ...row, dueAtMs: deps.clock.nowMs() })
     } else if (row.stage === 'taken' && isOld) {
       transaction.remove('outbox', row.key)
-      const reason = describeReason({ code: 'recipient-away', name: row.recipient })
-      await recordUndeliverable(deps, transaction, row, { state: 'expired', reason })
+      const reason = explain({ code: 'recipient-away', name: row.recipient })
+      await recordUndeliverable(deps, transaction, row, { state: 'expired', ...reason })
     } else if (!isOld) {
       const { recipient, timesAgain } = row
       await queueHistoryRow(deps, transaction, group, text, {

@@ -3,7 +3,7 @@
  * the recipient asks for them, or otherwise shows that it no longer withholds messages.
  */
 
-import { describeReason } from '../../../proto/reasons.js'
+import { explain } from '../../../proto/reasons.js'
 import { deliveryFromReceipt } from '../conversations/early-receipts.js'
 import { deliveryTo, readHistoryRows, recordDeliveryReport } from '../conversations/history.js'
 import { groupForSendingReceipts } from '../groups/group-states.js'
@@ -118,13 +118,13 @@ async function requeueWithheldAsDrafts(
     const rest = heldBy.filter((one) => one !== name)
     transaction.put('conversations', rest.length > 0 ? { ...others, heldBy: rest } : others)
   }
-  const reason = describeReason({ code: 'recipient-accepts-now', name })
+  const reason = explain({ code: 'recipient-accepts-now', name })
   for (const { key, place = 0 } of all) {
     const isInOutbox =
       isWaitingToSend(transaction, key, name) ||
       transaction.find('outbox', outboxKeyOf(key, name)) !== undefined
     if (place >= before || isInOutbox) continue
-    await recordDeliveryReport(transaction, key, name, { state: 'held', reason }, 'recipient')
+    await recordDeliveryReport(transaction, key, name, { state: 'held', ...reason }, 'recipient')
     queueForLaterEncryption(deps, transaction, { key, conversation })
   }
 }

@@ -26,7 +26,7 @@ export function messageDataWithPosition(message: Message, ownName: string | unde
     sentAt: showTime(sentAtMs),
     arrivedAt: showTime(arrivedAtMs),
     state,
-    deliveries,
+    deliveries: deliveriesToJson(deliveries),
     isDoubtful,
     isAfterRemoval: message.isAfterRemoval,
     isBrought,
@@ -34,11 +34,21 @@ export function messageDataWithPosition(message: Message, ownName: string | unde
     isMention: isMentionOf(message, ownName) || undefined,
     album: message.album,
     file: fileMetadataWithoutKey(message),
-    upload,
+    upload: upload && uploadToJson(upload),
     edited: editHistoryToJson(message),
     reactions,
     place: message.place,
   }
+}
+
+function deliveriesToJson(deliveries: Message['deliveries']) {
+  if (deliveries === undefined) return undefined
+  const entries = Object.entries(deliveries)
+  return Object.fromEntries(entries.map(([name, { translatable: _, ...json }]) => [name, json]))
+}
+
+function uploadToJson({ translatable: _, ...json }: NonNullable<Message['upload']>) {
+  return json
 }
 
 export function sentMessageToJson({ reason, ...message }: Message & { readonly reason?: string }) {
@@ -80,7 +90,7 @@ function editHistoryToJson({ edited }: Message) {
   if (edited === undefined) return undefined
   const { atMs, earlier, state, deliveries } = edited
   const texts = earlier.map((one) => ({ text: one.text, at: showTime(one.atMs) }))
-  return { at: showTime(atMs), earlier: texts, state, deliveries }
+  return { at: showTime(atMs), earlier: texts, state, deliveries: deliveriesToJson(deliveries) }
 }
 
 export function conversationToJson(conversation: Conversation) {

@@ -61,6 +61,7 @@ t.test('a member who has left gets no messages while no admin is online', async 
   t.strictSame(await stateAtCarol('Crossing'), {
     state: 'failed',
     reason: "'carol' did not read it and is no longer in the group.",
+    translatable: { code: 'recipient-left-unread', name: 'carol' },
   })
 
   const sentBefore = office.accepted.length

@@ -312,13 +312,16 @@ async function recoveredWithoutAdmin(t: Test) {
   return { clock: place.clock, alice, bob, fresh, key, stateAtCarol }
 }
 
-const awaitsDevice = "'carol' has a new device that has not been added to the group yet."
+const awaitsDevice = {
+  reason: "'carol' has a new device that has not been added to the group yet.",
+  translatable: { code: 'recipient-awaits-device', name: 'carol' },
+}
 
 t.test('a message to a recovered name waits until an admin has added its device', async (t) => {
   const { clock, alice, bob, fresh, key, stateAtCarol } = await recoveredWithoutAdmin(t)
   await bob.messenger.sendGroup(key, 'Are you back?')
   await clock.pass(hourMs)
-  t.strictSame(await stateAtCarol(), { state: 'waiting', reason: awaitsDevice })
+  t.strictSame(await stateAtCarol(), { state: 'waiting', ...awaitsDevice })
   await clock.pass(11 * dayMs)
   await alice.open()
   await alice.messenger.checkContact('carol')
@@ -331,7 +334,7 @@ t.test('a message to a recovered name expires if no admin adds its device', asyn
   const { clock, alice, bob, key, stateAtCarol } = await recoveredWithoutAdmin(t)
   await bob.messenger.sendGroup(key, 'Are you back?')
   await clock.pass(14 * dayMs + 2 * hourMs)
-  t.strictSame(await stateAtCarol(), { state: 'expired', reason: awaitsDevice })
+  t.strictSame(await stateAtCarol(), { state: 'expired', ...awaitsDevice })
   await alice.open()
 })
 

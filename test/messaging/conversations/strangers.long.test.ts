@@ -47,7 +47,11 @@ t.test(
     t.equal(kept.length, 20, 'what came first stays')
     const told = await deliveries(bot, 'bob')
     t.strictSame(told.slice(0, 20), Array(20).fill({ state: 'delivered', isConfirmed: true }))
-    const held = { state: 'held', reason: "'bob' has not accepted your message request yet." }
+    const held = {
+      state: 'held',
+      reason: "'bob' has not accepted your message request yet.",
+      translatable: { code: 'recipient-not-accepted', name: 'bob' },
+    }
     t.strictSame(told.slice(20), [held, held], 'a short one does not overtake a long one')
 
     await bob.messenger.acceptRequest('@bot')

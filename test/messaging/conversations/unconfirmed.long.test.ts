@@ -45,6 +45,7 @@ t.test('resends a message that a device fetched and lost', async (t) => {
   t.strictSame(await deliveryOf(alice, '@bob', 'three'), {
     state: 'delivered',
     reason,
+    translatable: { code: 'node-confirmed-recipient-pending', name: 'bob' },
     isConfirmed: false,
   })
   office.dropped.clear()
@@ -125,7 +126,12 @@ t.test(
     for (const days of [1, 4]) {
       await clock.pass(days * dayMs)
       t.strictSame(await bob.texts(key), [])
-      t.strictSame(await told(), { state: 'stored', reason, isConfirmed: false })
+      t.strictSame(await told(), {
+        state: 'stored',
+        reason,
+        translatable: { code: 'received-not-yet-confirmed', name: 'bob' },
+        isConfirmed: false,
+      })
     }
     office.silent.clear()
     await clock.pass(dayMs)
@@ -210,7 +216,11 @@ t.test('the sender learns that the recipient cannot show a message', async (t) =
   await clock.pass(hourMs)
   matches(t, bob.warnings(), [/cannot show/])
   const reason = "The version of Rookery that 'bob' uses cannot show it."
-  t.strictSame(await deliveryOf(alice, '@bob', 'bell'), { state: 'failed', reason })
+  t.strictSame(await deliveryOf(alice, '@bob', 'bell'), {
+    state: 'failed',
+    reason,
+    translatable: { code: 'recipient-cannot-show', name: 'bob' },
+  })
   await closeAll(alice, bob)
 })
 

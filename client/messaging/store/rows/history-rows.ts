@@ -1,3 +1,4 @@
+import type { Reason } from '../../../../proto/reasons.js'
 import type { AttachedFile } from '../../content/attached-file.js'
 import type { HistoryPart } from '../../content/history-content.js'
 import type { MessageLifetime } from '../../content/message-lifetime.js'
@@ -31,6 +32,8 @@ export interface Delivery {
   readonly state: DeliveryState
   /** An English sentence that says why the delivery failed, what it waits for, or who reported it as delivered. */
   readonly reason?: string
+  /** The code and parameters of `reason`. Read it with `reasonOf`, which also handles messages that older versions stored. */
+  readonly translatable?: Reason
   /**
    * True if the recipient's client has sent a receipt. False if a device has fetched the message, or may have, but no receipt
    * has come: then neither `delivered` nor `expired` is certain. Absent in all other cases.
@@ -44,6 +47,8 @@ export interface Upload {
   readonly state: 'waiting' | 'failed'
   /** An English sentence that says why the upload was abandoned. */
   readonly reason?: string
+  /** The code and parameters of `reason`. Read it with `reasonOf`, which also handles messages that older versions stored. */
+  readonly translatable?: Reason
 }
 
 /** The kind of event that a system message in a conversation records. */

@@ -94,6 +94,10 @@ export const germanReasons: ReasonTranslations = {
   'name-not-in-group': ({ name }) => `${name} ist nicht in dieser Gruppe.`,
 
   // The state of a delivery
+  'recipient-not-accepted': ({ name }) =>
+    `${name} hat deine Nachrichtenanfrage noch nicht angenommen.`,
+  'node-confirmed': ({ name }) => `Vom Heimatknoten von ${name} bestätigt.`,
+  'sending-device-lost': () => 'Das Gerät, das sie senden sollte, ist verloren.',
   'recipient-accepts-now': ({ name }) =>
     `${name} nimmt deine Nachrichten jetzt an. Sie wird erneut gesendet.`,
   'node-confirmed-recipient-pending': ({ name }) =>

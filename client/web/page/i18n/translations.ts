@@ -1,6 +1,6 @@
 /** Selects the user's language, provides its translations, and turns errors into translated text. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals'
-import { describeReason, reasonOf } from '../../../library/browser.js'
+import { describeReason, type Reason, reasonOf } from '../../../library/browser.js'
 import { isQuotaExceeded } from '../../../library/browser-storage.js'
 import { settings, updateAndSaveSettings } from '../account/settings.js'
 import { english, type Translations } from './english.js'
@@ -59,9 +59,8 @@ export const locale: ReadonlySignal<string> = computed(
 
 export const translations: ReadonlySignal<Translations> = computed(() => active.value.words)
 
-/** Returns undefined if the error or text has no code, or the user's language has no entry for it. */
-function findTranslationByErrorCode(source: unknown): string | undefined {
-  const reason = reasonOf(source)
+/** Returns undefined if there is no code, or the user's language has no entry for it. */
+function findTranslationByErrorCode(reason: Reason | undefined): string | undefined {
   const { reasons } = translations.value
   return reason !== undefined && reason.code in reasons
     ? describeReason(reason, reasons)
@@ -74,7 +73,9 @@ export function errorDisplayText(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   const message = error instanceof Error ? error.message : String(error)
   const { problems, otherProblem } = translations.value
-  return findTranslationByErrorCode(error) ?? problems[code] ?? otherProblem(code, message)
+  return (
+    findTranslationByErrorCode(reasonOf(error)) ?? problems[code] ?? otherProblem(code, message)
+  )
 }
 
 /**
@@ -96,7 +97,7 @@ export function errorToMarkedDeliveryReason(error: unknown): string {
  * Translates a reason that the library reports with a state. Returns undefined if the active language has no
  * translation.
  */
-export function translateStateReason(reason: string): string | undefined {
+export function translateStateReason(reason: string, coded = reasonOf(reason)): string | undefined {
   const isReadable = language.value === 'en' || translatedReasons.has(reason)
-  return findTranslationByErrorCode(reason) ?? (isReadable ? reason : undefined)
+  return findTranslationByErrorCode(coded) ?? (isReadable ? reason : undefined)
 }

@@ -77,15 +77,16 @@ export function RecipientDeliveryList({
   )
 }
 
-function recipientDeliveryText(name: string, { state, reason, isConfirmed }: Delivery): string {
+function recipientDeliveryText(name: string, delivery: Delivery): string {
+  const { state, reason, isConfirmed } = delivery
   const { states, heldLater, toldByNode, recipientNotRegistered } = translations.value
   if (state === 'held') return heldLater(name)
   // The reason describes only the last envelope, and an earlier one may have arrived.
   if (reason === undefined || (state === 'expired' && isConfirmed === false)) return states[state]
   if (state === 'delivered') return toldByNode(name)
-  const coded = reasonOf(reason)
+  const coded = reasonOf(delivery)
   const isUnregistered = coded?.code === 'name-not-registered' && coded.name === name
-  const why = isUnregistered ? recipientNotRegistered(name) : translateStateReason(reason)
+  const why = isUnregistered ? recipientNotRegistered(name) : translateStateReason(reason, coded)
   return why === undefined ? states[state] : `${states[state]}. ${why}`
 }
 
