@@ -63,7 +63,7 @@ export async function handleProfile(
     (standing === 'request' && hasTooManyStrangerProfiles(transaction, name))
   )
     return
-  const receiptTarget = { conversation, sender: name, isByEarlierVersion: false }
+  const receiptTarget = { conversation, sender: name }
   const removedId = transaction.find('profiles', name)?.removedId
   if (removedId !== undefined)
     stopRequestingResend(transaction, { ...receiptTarget, id: removedId })

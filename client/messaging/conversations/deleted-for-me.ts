@@ -1,6 +1,6 @@
 /**
  * Remembers the messages that the user has deleted one by one, so that no resend, edit or history transfer brings them
- * back. The records are rows of the table `seen` outside its main partition, which are never pruned.
+ * back. The records are never pruned.
  */
 
 import { hexToBytes } from '../../../proto/basics/bytes.js'
@@ -11,8 +11,8 @@ import { deletedMessageIdsMax } from '../runtime/limits.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import type { MessageStore } from '../store/message-store.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
+import { deletedForMe, earlyUpdates } from '../store/seen-records.js'
 import type { Transaction } from '../store/transactions.js'
-import { earlyUpdatesKeyOf } from './early-message-updates.js'
 
 /** The allowed difference between the times at which two devices date the same event, each by its home node's clock. */
 export const sameEventMs = 3_600_000
@@ -32,27 +32,17 @@ export function rememberDeletedForMe(
   conversation: string,
   message: DeletedMessage,
 ): void {
-  const listed = message.noteAtMs === 0 && {
-    shelf: partitionOf(conversation),
-    place: transaction.nextNumber(),
-  }
-  transaction.put('seen', { key: recordKeyOf(conversation, message), isDeleted: true, ...listed })
+  const listedIn = message.noteAtMs === 0 ? conversation : undefined
+  deletedForMe.put(transaction, recordKeyOf(conversation, message), listedIn)
 }
-
-const partitionOf = (conversation: string): string => `deleted ${conversation}`
 
 /** Returns the messages that the user has deleted last in a conversation, oldest first and without system messages. */
 export async function recentlyDeletedForMe(
   transaction: Transaction,
   conversation: string,
 ): Promise<DeletedMessage[]> {
-  const rows = await transaction.readPage(
-    'seen',
-    partitionOf(conversation),
-    Number.MAX_SAFE_INTEGER,
-    deletedMessageIdsMax,
-  )
-  return rows.map(({ key }) => messageFromKey(key)).reverse()
+  const keys = await deletedForMe.newest(transaction, conversation, deletedMessageIdsMax)
+  return keys.map(messageFromKey).reverse()
 }
 
 /** Returns the author and the id with which the key of a message ends. */
@@ -73,12 +63,12 @@ export async function isRememberedAsDeleted(
 ): Promise<boolean> {
   for (const offsetMs of message.noteAtMs === 0 ? [0] : [-sameEventMs, 0, sameEventMs]) {
     const near = { ...message, noteAtMs: message.noteAtMs + offsetMs }
-    if ((await store.get('seen', recordKeyOf(conversation, near)))?.isDeleted) return true
+    if ((await earlyUpdates.get(store, recordKeyOf(conversation, near)))?.isDeleted) return true
   }
   return false
 }
 
 function recordKeyOf(conversation: string, { writer, id, noteAtMs }: DeletedMessage): string {
   const key = messageKeyOf(conversation, writer, id)
-  return earlyUpdatesKeyOf(noteAtMs === 0 ? key : `${key} ${Math.floor(noteAtMs / sameEventMs)}`)
+  return noteAtMs === 0 ? key : `${key} ${Math.floor(noteAtMs / sameEventMs)}`
 }

@@ -1,15 +1,11 @@
-/**
- * Keeps reactions and deletions that arrive before the message they refer to. They wait in the table `seen`, beside the
- * ids of handled envelopes.
- */
+/** Keeps reactions and deletions that arrive before the message they refer to. */
+
 import { deletedMessageIdsMax } from '../runtime/limits.js'
 import type { HistoryRow, SeenRow } from '../store/rows/history-rows.js'
-import { seenPartition, type Transaction } from '../store/transactions.js'
+import { earlyUpdates } from '../store/seen-records.js'
+import type { Transaction } from '../store/transactions.js'
 
 export type EarlyUpdates = Pick<SeenRow, 'reactions' | 'isDeleted'>
-
-/** Returns the key of the row in `seen` for a message. */
-export const earlyUpdatesKeyOf = (text: string): string => `amended ${text}`
 
 /**
  * Returns the reactions and the deletion that have arrived for a message that is not stored.
@@ -19,7 +15,7 @@ export async function findEarlyUpdates(
   transaction: Transaction,
   text: string,
 ): Promise<EarlyUpdates> {
-  const { reactions, isDeleted } = (await transaction.get('seen', earlyUpdatesKeyOf(text))) ?? {}
+  const { reactions, isDeleted } = (await earlyUpdates.get(transaction, text)) ?? {}
   return { ...(reactions && { reactions }), ...(isDeleted && { isDeleted }) }
 }
 
@@ -32,7 +28,7 @@ export async function consumeEarlyUpdates(
   text: string,
 ): Promise<EarlyUpdates> {
   const early = await findEarlyUpdates(transaction, text)
-  if (early.reactions && !early.isDeleted) transaction.remove('seen', earlyUpdatesKeyOf(text))
+  if (early.reactions && !early.isDeleted) earlyUpdates.remove(transaction, text)
   return early
 }
 
@@ -41,8 +37,7 @@ export function storeEarlyUpdates(
   text: string,
   updates: EarlyUpdates,
 ): void {
-  const place = transaction.nextNumber()
-  transaction.put('seen', { key: earlyUpdatesKeyOf(text), shelf: seenPartition, place, ...updates })
+  earlyUpdates.put(transaction, text, updates)
 }
 
 /**

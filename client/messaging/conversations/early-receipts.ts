@@ -1,17 +1,15 @@
 /**
  * Keeps receipts that arrive before the message they refer to. That happens when another of our devices wrote the
- * message, because its copy is delayed by minutes. The receipts wait in the table `seen`, beside the ids of handled
- * envelopes.
+ * message, because its copy is delayed by minutes.
  */
 
 import { explain } from '../../../proto/reasons.js'
 import type { Delivery } from '../store/rows/history-rows.js'
-import { seenPartition, type Transaction } from '../store/transactions.js'
+import { earlyReceipts } from '../store/seen-records.js'
+import type { Transaction } from '../store/transactions.js'
 
 const receiptKinds = ['delivered', 'held', 'refused'] as const
 export type ReceiptKind = (typeof receiptKinds)[number]
-
-const keyOf = (text: string, name: string, answer: ReceiptKind) => `${answer} ${text}>${name}`
 
 /**
  * Stores a recipient's receipt for a message of ours that is not stored yet.
@@ -23,8 +21,7 @@ export function storeEarlyReceipt(
   name: string,
   answer: ReceiptKind,
 ): void {
-  const place = transaction.nextNumber()
-  transaction.put('seen', { key: keyOf(text, name, answer), shelf: seenPartition, place })
+  earlyReceipts[answer].put(transaction, `${text}>${name}`)
 }
 
 /** Returns the initial delivery state for a copy of our own message: that of an early receipt, or else `sent`. */
@@ -34,7 +31,7 @@ export async function deliveryFromEarlyReceipt(
   name: string,
 ): Promise<Delivery> {
   for (const answer of receiptKinds) {
-    const row = await transaction.get('seen', keyOf(text, name, answer))
+    const row = await earlyReceipts[answer].get(transaction, `${text}>${name}`)
     if (row !== undefined) return deliveryFromReceipt(answer, name)
   }
   return { state: 'sent' }

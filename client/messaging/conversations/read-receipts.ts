@@ -2,13 +2,15 @@
  * Read receipts tell only the user's other devices that a message was read. They travel as ordinary
  * receipts to the user's own name. Older clients accept those, and find no message with their ids.
  */
+
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
-import { seenPartition, type Transaction } from '../store/transactions.js'
+import { readReceipts } from '../store/seen-records.js'
+import type { Transaction } from '../store/transactions.js'
 import { deletedMessageOf } from './deleted-for-me.js'
 
 /**
@@ -55,8 +57,7 @@ export function flushReadReceipts(transaction: Transaction): void {
  * @param readId The result of `readReceiptIdOf`, in hex.
  */
 export function storeReadReceipt(transaction: Transaction, readId: string, readAtMs: number): void {
-  const place = transaction.nextNumber()
-  transaction.put('seen', { key: `read ${readId}`, shelf: seenPartition, place, readAtMs })
+  readReceipts.put(transaction, readId, { readAtMs })
 }
 
 /** Returns when one of our devices read a message, if a read receipt says so. */
@@ -64,6 +65,5 @@ export async function findReadAtMs(
   transaction: Transaction,
   messageKey: string,
 ): Promise<number | undefined> {
-  return (await transaction.get('seen', `read ${bytesToHex(readReceiptIdOf(messageKey))}`))
-    ?.readAtMs
+  return (await readReceipts.get(transaction, bytesToHex(readReceiptIdOf(messageKey))))?.readAtMs
 }

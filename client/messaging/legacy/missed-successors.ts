@@ -41,7 +41,7 @@ export async function answerInSuccessor(
   if (next.creator !== deps.name) return
   const id = groupReplacedReceiptIdOf(request.id)
   const { conversation } = next
-  scheduleReceipt(deps, transaction, { conversation, sender: name, id, isByEarlierVersion: true })
+  scheduleReceipt(deps, transaction, { conversation, sender: name, id, isUrgent: true })
 }
 
 function wasRemovedInSuccessor(transaction: Transaction, next: GroupRow, name: string): boolean {

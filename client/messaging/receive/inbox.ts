@@ -3,6 +3,7 @@
  * that is stored, the mailbox may delete the envelope. A message that cannot be decrypted yet is kept in the table
  * `waiting`, and blocks no others.
  */
+
 import { bytesToHex, concatBytes } from '../../../proto/basics/bytes.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import { ClientError } from '../../core/errors.js'
@@ -31,7 +32,7 @@ import { handleRefusedCommit } from '../groups/roles/role-effects.js'
 import { handleWelcome } from '../groups/welcomes.js'
 import type { ReceivedEnvelope as Arrived } from '../mail/mail.js'
 import { type ReceivedCommit, readMessageHeader } from '../mls/messages.js'
-import { seenEnvelopesMax, waitingTriesMin } from '../runtime/limits.js'
+import { waitingTriesMin } from '../runtime/limits.js'
 import {
   clampDueTime,
   isRetryable,
@@ -44,7 +45,8 @@ import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { WaitingRow } from '../store/rows/queue-rows.js'
-import { seenPartition, type Transaction } from '../store/transactions.js'
+import { markEnvelopeSeen, seenEnvelopes } from '../store/seen-records.js'
+import type { Transaction } from '../store/transactions.js'
 import { scheduleRequest } from '../sync/gaps.js'
 import { handleApplicationMessage } from './incoming-messages.js'
 import {
@@ -63,7 +65,7 @@ export async function handleEnvelope(deps: MessengerDeps, arrived: Arrived): Pro
   const incoming = await decryptIncomingEnvelope(deps, key, arrived)
   if (incoming === undefined) return
   const isSeen = async (transaction: Transaction) =>
-    (await transaction.get('seen', key)) !== undefined
+    (await seenEnvelopes.get(transaction, key)) !== undefined
   try {
     await deps.transactions.step(async (transaction) => {
       if (await isSeen(transaction)) return
@@ -135,16 +137,6 @@ async function decryptIncomingEnvelope(
   }
   const arrivedAtMs = clampedArrivalTimeMs(arrived.storedAtMs, deps.timeMs())
   return { key, message: inner.message, facts, arrivedAtMs }
-}
-
-function markEnvelopeSeen(transaction: Transaction, key: string): void {
-  const place = transaction.nextNumber()
-  transaction.put('seen', { key, shelf: seenPartition, place })
-  // Old rows are pruned about every 256 numbers. Two remainders count, because an envelope and its message use a number
-  // each, so those of envelopes may all be odd.
-  if (place % 256 < 2 && place > seenEnvelopesMax) {
-    transaction.removeBelowPosition('seen', seenPartition, place - seenEnvelopesMax)
-  }
 }
 
 /** Whether a transaction failed only because a name lookup did, so that a retry can succeed. */

@@ -298,8 +298,8 @@ function refuseUnreadableMessage(
 ): void {
   const id = readRefusedMessageId(content)
   if (id === undefined || sender.name === deps.name) return
-  const isByEarlierVersion = isEarlyClient(group, sender.leafIndex)
-  const receiptTarget = { conversation, sender: sender.name, id, isByEarlierVersion }
+  const isUrgent = isEarlyClient(group, sender.leafIndex)
+  const receiptTarget = { conversation, sender: sender.name, id, isUrgent }
   const isBlocked = transaction.find('contacts', sender.name)?.isBlocked
   if (isBlocked && conversation.startsWith('@')) withholdMessage(deps, transaction, receiptTarget)
   else scheduleRefusedReceipt(deps, transaction, receiptTarget)

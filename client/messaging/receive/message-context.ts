@@ -32,7 +32,7 @@ export function receiptTargetOf(
   { sender, isByEarlierVersion }: Pick<MessageContext, 'sender' | 'isByEarlierVersion'>,
   id: Uint8Array,
 ): ReceiptTarget {
-  return { conversation, sender: sender.name, id, isByEarlierVersion }
+  return { conversation, sender: sender.name, id, isUrgent: isByEarlierVersion }
 }
 
 /**

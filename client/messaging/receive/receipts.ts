@@ -28,7 +28,8 @@ export interface ReceiptTarget {
   readonly conversation: string
   readonly sender: string
   readonly id: Uint8Array
-  readonly isByEarlierVersion: boolean
+  /** Whether the sender relies on a quick receipt, as an older client or a device that asks to rejoin does. */
+  readonly isUrgent?: boolean
 }
 
 /**
@@ -40,10 +41,10 @@ export function scheduleReceipt(
   transaction: Transaction,
   target: ReceiptTarget,
 ): void {
-  const { conversation, sender, isByEarlierVersion } = target
+  const { conversation, sender } = target
   const { clock, random, timings } = deps
   const toldUntilMs = transaction.find('contacts', sender)?.toldUntilMs ?? 0
-  const isUrgent = isByEarlierVersion || toldUntilMs > clock.nowMs()
+  const isUrgent = target.isUrgent || toldUntilMs > clock.nowMs()
   const averageMs = isUrgent
     ? Math.min(timings.soonReceiptDelayMs, timings.receiptDelayMs)
     : timings.receiptDelayMs
@@ -61,7 +62,7 @@ export function scheduleReceipt(
 
 export function isReceiptPending(
   reading: RowReader,
-  { conversation, sender, id }: Omit<ReceiptTarget, 'isByEarlierVersion'>,
+  { conversation, sender, id }: ReceiptTarget,
 ): boolean {
   return hasKey(reading.find('owed', `${conversation}/${sender}`)?.ids ?? [], id)
 }
@@ -72,7 +73,7 @@ export function isReceiptPending(
  */
 export function stopRequestingResend(
   transaction: Transaction,
-  { conversation, sender, id }: Omit<ReceiptTarget, 'isByEarlierVersion'>,
+  { conversation, sender, id }: ReceiptTarget,
 ): void {
   const row = transaction.find('owed', resendRequestRowKey(conversation, sender))
   const ids = row?.ids.filter((one) => !equalBytes(one, id)) ?? []
@@ -114,10 +115,7 @@ export function withholdMessage(
  * Remembers the id of content that was deleted or hidden here, so that it is requested again if the user accepts its
  * sender later, or the sender's suspension is lifted.
  */
-export function rememberForRequest(
-  transaction: Transaction,
-  target: Omit<ReceiptTarget, 'isByEarlierVersion'>,
-): void {
+export function rememberForRequest(transaction: Transaction, target: ReceiptTarget): void {
   const key = resendRequestRowKey(target.conversation, target.sender)
   const before = transaction.find('owed', key)
   const about = before?.about ?? 'deleted'
@@ -144,7 +142,7 @@ export function scheduleRefusedReceipt(
 
 function receiptRowWithAddedId(
   before: PendingReceiptRow | undefined,
-  { conversation, sender: name, id }: Omit<ReceiptTarget, 'isByEarlierVersion'>,
+  { conversation, sender: name, id }: ReceiptTarget,
   row: Pick<PendingReceiptRow, 'key' | 'dueAtMs'>,
 ): PendingReceiptRow {
   const ids = (before?.ids ?? []).filter((one) => !equalBytes(one, id))

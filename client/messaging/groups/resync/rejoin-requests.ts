@@ -93,7 +93,7 @@ async function answerRejoinRequest(
     // The join link may have changed while the device was away, and that message may have expired.
     await sendLinkState(deps, transaction, row, [{ name, deviceKey }])
     // The flag gives the receipt the short delay, because the requester's changes wait for it.
-    const receiptTarget = { conversation, sender: name, id: request.id, isByEarlierVersion: true }
+    const receiptTarget = { conversation, sender: name, id: request.id, isUrgent: true }
     return scheduleReceipt(deps, transaction, receiptTarget)
   }
   const contact = transaction.find('contacts', name)

@@ -185,7 +185,7 @@ export interface HistoryRow extends Row, Presentation {
   readonly amends?: UpdateTarget
 }
 
-/** Records an envelope that was processed, to recognise duplicates. The position is its sequence number. */
+/** A record of any kind in `../seen-records.ts`. The position is its sequence number. */
 export interface SeenRow extends Row {
   /**
    * The reactions to, or the deletion of, a message that has not arrived yet (`../conversations/early-message-updates.ts`).
