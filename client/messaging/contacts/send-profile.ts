@@ -5,7 +5,6 @@
  */
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { sendMarksIfNeeded } from '../conversations/marks.js'
 import { activeGroupOf, hasKey, loadMlsState } from '../groups/group-states.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
 import { profileGroupsSearchedMax } from '../runtime/limits.js'
@@ -15,6 +14,7 @@ import {
   messageKeyOf,
 } from '../runtime/messenger-deps.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
+import { sendMarksIfNeeded } from '../send/send-marks.js'
 import type { SentProfile, StoredProfile } from '../store/rows/contact-rows.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'

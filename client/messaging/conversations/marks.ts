@@ -1,4 +1,5 @@
 /** Pins, mutes and archives conversations, on all devices of the user. */
+
 import {
   type Mark,
   type MarkName,
@@ -6,16 +7,15 @@ import {
   markNames,
 } from '../content/own-device-content.js'
 import type { ConversationMarks } from '../events.js'
-import { hasKey } from '../groups/group-states.js'
 import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { otherOwnDevices, sendToOwnDevices, sendToOwnDevicesIn } from '../send/sync-own-devices.js'
+import { marksContentOf } from '../send/send-marks.js'
+import { sendToOwnDevices } from '../send/sync-own-devices.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
-import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { putConversationAndEmit } from './conversation-view.js'
 import { requireConversation } from './hidden-conversations.js'
-import { knownUntilMs, messageTimeMs } from './message-times.js'
+import { messageTimeMs } from './message-times.js'
 import { archiveModes, marksOf, winningMarks, withMarks } from './stored-marks.js'
 
 /**
@@ -70,37 +70,6 @@ function changeMarks(
       marksSentTo,
     })
   })
-}
-
-export async function marksContentOf(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  row: ConversationRow,
-): Promise<MarksContent> {
-  const archivedUntilMs = row.archived ? await knownUntilMs(deps, transaction, row.key) : 0
-  return { kind: 'marks', conversation: row.key, ...marksOf(row), archivedUntilMs }
-}
-
-/**
- * Sends the marks of a group's conversation to those of our devices that may lack them. A device may have joined the
- * group, or have been upgraded, after the marks were set.
- * @param added Devices that have just been added. They get the marks in any case, since they may have been away for long.
- */
-export async function sendMarksIfNeeded(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  group: GroupRow,
-  added: readonly Uint8Array[] = [],
-): Promise<void> {
-  const row = transaction.find('conversations', group.conversation)
-  if (row === undefined || Object.values(marksOf(row)).every(({ setAtMs }) => setAtMs === 0)) return
-  const others = [...otherOwnDevices(deps, transaction), ...added]
-  const told = (row.marksSentTo ?? []).filter((key) => hasKey(others, key) && !hasKey(added, key))
-  const lacking = others.filter((key) => !hasKey(told, key))
-  if (lacking.length === 0) return
-  const content = await marksContentOf(deps, transaction, row)
-  const sent = await sendToOwnDevicesIn(deps, transaction, group.key, lacking, content)
-  if (sent.length > 0) transaction.put('conversations', { ...row, marksSentTo: [...told, ...sent] })
 }
 
 /**

@@ -5,6 +5,7 @@
 import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
+import { requireRecipients } from '../contacts/recipients.js'
 import {
   isLaterLifetime,
   type LifetimeContent,
@@ -18,7 +19,6 @@ import type { Member } from '../mls/group.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
 import { acceptOrWithholdUpdate, type MessageContext } from '../receive/message-context.js'
 import { isFromFuture, type MessengerDeps } from '../runtime/messenger-deps.js'
-import { requireRecipients } from '../send/edit-react-delete.js'
 import { queueMessageUpdate } from '../send/outgoing-message-updates.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import { makePostponedWorkDueNow } from '../send/retry-now.js'

@@ -24,7 +24,8 @@ import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { probeAllMembers } from '../sync/gaps.js'
 import { refreshReaders } from '../sync/readers.js'
-import { activeGroupOf, mlsGroupRowKeysOf, removeMlsGroupRows } from './group-states.js'
+import { removeMlsGroupRows } from './group-removal.js'
+import { activeGroupOf, mlsGroupRowKeysOf } from './group-states.js'
 import { createMlsGroup, gatherKeyPackages } from './new-group.js'
 
 export function draftDueTimes(deps: MessengerDeps): WorkQueue[] {

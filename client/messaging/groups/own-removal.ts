@@ -17,7 +17,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { removeMlsGroupRows } from './group-states.js'
+import { removeMlsGroupRows } from './group-removal.js'
 import { hasPermission, isUnansweredAfterAbsence } from './roles/permissions.js'
 
 /**

@@ -32,11 +32,11 @@ import { firstLeafUpdate } from './commits/leaf-updates.js'
 import { repeatChangesOfLostBranch } from './commits/sequencer-moves.js'
 import { declineInvitation } from './decline-invitation.js'
 import { forgetDepartedNames } from './departures.js'
+import { removeMlsGroupRows } from './group-removal.js'
 import {
   dropUnsettledCommitRows,
   hasKey,
   mlsGroupRowKeysOf,
-  removeMlsGroupRows,
   saveMlsStateAndRow,
 } from './group-states.js'
 import {

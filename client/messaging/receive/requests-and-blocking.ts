@@ -332,12 +332,3 @@ function setBlocked(
   if (before !== isBlocked) transaction.emitAfterCommit({ kind: 'contact-changed', contact: shown })
   return shown
 }
-
-/**
- * Asserts that the user has not blocked the name.
- * @throws ClientError `refused`
- */
-export function assertNotBlocked(reading: RowReader, name: string): void {
-  if (!reading.find('contacts', name)?.isBlocked) return
-  throw new ClientError('refused', { code: 'contact-blocked', name })
-}

@@ -1,8 +1,7 @@
 /** Implements the user's updates to a message: reacting to it, editing it, and deleting it for everyone. */
 
 import { ClientError } from '../../core/errors.js'
-import { assertKeysTrusted } from '../contacts/contacts.js'
-import { assertNotSuspended } from '../contacts/suspended-names.js'
+import { requireRecipients } from '../contacts/recipients.js'
 import { qualifyEmoji } from '../content/emoji.js'
 import { presentationOf } from '../content/message-presentation.js'
 import { putChangedMessage } from '../conversations/history.js'
@@ -12,9 +11,7 @@ import { tombstoneOf, versionsOf, withVersionIfNew } from '../conversations/mess
 import { isNeitherTextAPoll } from '../conversations/open-poll.js'
 import { mergeReactionIfNewer } from '../conversations/reactions.js'
 import { activeGroupOf } from '../groups/group-states.js'
-import { readerNamesOf } from '../groups/removed-senders.js'
 import { isAdmin } from '../groups/roles/permissions.js'
-import { assertNotBlocked } from '../receive/requests-and-blocking.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -36,27 +33,6 @@ async function requireUpdatableMessage(transaction: Transaction, key: string): P
     throw new ClientError('refused', { code: 'not-in-conversation' })
   }
   return row
-}
-
-/**
- * Returns the other members of a conversation, after checking that we may send to them.
- * @throws ClientError `key-changed`, `refused`, `suspended`
- */
-export function requireRecipients(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  conversation: string,
-): readonly string[] {
-  const { name } = deps
-  const isPair = conversation.startsWith('@')
-  const group = activeGroupOf(transaction, transaction.find('conversations', conversation))
-  const members =
-    group === undefined ? [] : readerNamesOf(transaction, group).filter((one) => one !== name)
-  const names = isPair ? [conversation.slice(1)] : members
-  assertKeysTrusted(transaction, names)
-  if (isPair) assertNotBlocked(transaction, conversation.slice(1))
-  assertNotSuspended(deps, isPair ? names : [])
-  return names
 }
 
 /**

@@ -3,6 +3,7 @@
 import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
+import { assertNotBlocked } from '../contacts/recipients.js'
 import { queueProfileIfNeeded } from '../contacts/send-profile.js'
 import { assertNotSuspended, checkForLifts } from '../contacts/suspended-names.js'
 import type { AttachedFile } from '../content/attached-file.js'
@@ -16,7 +17,7 @@ import { lastEdit } from '../conversations/message-versions.js'
 import { activeGroupOf } from '../groups/group-states.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
 import { readerNamesOf } from '../groups/removed-senders.js'
-import { acceptRowAndRequestWithheld, assertNotBlocked } from '../receive/requests-and-blocking.js'
+import { acceptRowAndRequestWithheld } from '../receive/requests-and-blocking.js'
 import { unsentMax } from '../runtime/limits.js'
 import {
   directConversationKey,

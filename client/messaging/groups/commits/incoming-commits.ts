@@ -20,13 +20,13 @@ import {
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { deviceRemovalReasonOf } from '../departures.js'
+import { removeMlsGroupRows } from '../group-removal.js'
 import {
   dropUnsettledCommitRows,
   hasKey,
   loadMlsState,
   memberDevicesOf,
   memberNamesOf,
-  removeMlsGroupRows,
   saveMlsStateAndRow,
 } from '../group-states.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'

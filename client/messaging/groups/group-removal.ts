@@ -1,0 +1,31 @@
+/** Removes an MLS group that this device has left or replaced. */
+
+import type { Transaction } from '../store/transactions.js'
+import { endStreams } from '../sync/streams.js'
+import { dropUnsettledCommitRows } from './group-states.js'
+
+/** Removes all rows of an MLS group. The history of its conversation stays. */
+export function removeMlsGroupRows(transaction: Transaction, key: string): void {
+  const group = transaction.find('groups', key)
+  for (const table of ['groups', 'states'] as const) transaction.remove(table, key)
+  // The keys of retained epochs are in the group's partition.
+  transaction.removeBelowPosition('states', key, Number.MAX_SAFE_INTEGER)
+  dropUnsettledCommitRows(transaction, key)
+  for (const change of transaction.list('wishes'))
+    if (change.group === key) transaction.remove('wishes', change.key)
+  for (const row of transaction.list('waiting'))
+    if (row.group === key) transaction.remove('waiting', row.key)
+  transaction.remove('doubts', key)
+  for (const row of transaction.list('returns'))
+    if (row.shelf === key) transaction.remove('returns', row.key)
+  if (
+    group &&
+    !transaction.list('groups').some((other) => other.conversation === group.conversation)
+  ) {
+    endStreams(transaction, group.conversation)
+  }
+  const conversation = group && transaction.find('conversations', group.conversation)
+  if (conversation === undefined) return
+  const groups = conversation.groups.filter((one) => one !== key)
+  transaction.put('conversations', { ...conversation, groups })
+}
