@@ -1,7 +1,9 @@
 /** Fills a data directory with sample data: a name, a contact, a group and some messages. */
+
 import { unreadRowOf } from '../../client/messaging/conversations/unread-messages.js'
 import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import type { PortableHome } from '../../client/store/portable-home.js'
+import { explain } from '../../proto/reasons.js'
 import { claim } from './rig.js'
 import { filled, smallFederation } from './small-federation.js'
 
@@ -44,7 +46,10 @@ export async function populateHome(home: PortableHome) {
   const history = [
     // A row with every optional field.
     text(1, {
-      deliveries: { bob: { state: 'delivered' }, carol: { state: 'held' } },
+      deliveries: {
+        bob: { state: 'delivered' },
+        carol: { state: 'held', ...explain({ code: 'recipient-not-accepted', name: 'carol' }) },
+      },
       reactions: { bob: { emoji: '👍', atMs: 2 } },
       versions: [{ id: filled(1, 16), text: 'before', atMs: 1 }],
       isDeleted: true,

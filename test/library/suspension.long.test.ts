@@ -162,7 +162,7 @@ t.test('direct mode does not bypass a suspension', async (t) => {
   await suspend('eve')
   await ann.lookup('eve')
   const { key } = await eve.send('ann', 'an insult', { wait: 'written' })
-  await until(async () => (await store.all('owed')).some(({ about }) => about === 'deleted'))
+  await until(async () => (await store.all('owed')).some(({ about }) => about === 'suspended'))
   t.strictSame(await textsIn(ann, '@eve'), ['hello', 'hi'])
   t.strictSame(await deliveryOf(eve, key, 'ann'), { state: 'sent' }, 'no node has stored it')
 })

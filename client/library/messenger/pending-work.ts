@@ -2,6 +2,7 @@
  * Tracks what a messenger still has to send. Before a command exits, it waits until each item has been tried once, so
  * that its receipts are sent, along with anything that an earlier command could not send.
  */
+import { isWithheldAwaitingAcceptance } from '../../messaging/receive/receipts.js'
 import type { MessageStore, RowChange, Table } from '../../messaging/store/message-store.js'
 import type { Row } from '../../messaging/store/rows/row.js'
 import { pendingWorkDueMsMax, pendingWorkSpreadMsMax } from '../limits.js'
@@ -104,7 +105,7 @@ function attemptCountOf(row: Row): number {
 function isDueSoon(row: Row, extraDelayMs: number): boolean {
   if ('stage' in row && row.stage === 'taken') return false
   // These receipts are sent only once the user accepts their sender, so they are not waited for.
-  if ('about' in row && (row.about === 'wanted-later' || row.about === 'deleted')) return false
+  if ('about' in row && isWithheldAwaitingAcceptance(row)) return false
   const dueAtMs = 'dueAtMs' in row && typeof row.dueAtMs === 'number' ? row.dueAtMs : 0
   const isSpread = 'lane' in row && attemptCountOf(row) === 0
   return (

@@ -115,10 +115,14 @@ export function withholdMessage(
  * Remembers the id of content that was deleted or hidden here, so that it is requested again if the user accepts its
  * sender later, or the sender's suspension is lifted.
  */
-export function rememberForRequest(transaction: Transaction, target: ReceiptTarget): void {
+export function rememberForRequest(
+  transaction: Transaction,
+  target: ReceiptTarget,
+  why: 'deleted' | 'suspended' = 'deleted',
+): void {
   const key = resendRequestRowKey(target.conversation, target.sender)
   const before = transaction.find('owed', key)
-  const about = before?.about ?? 'deleted'
+  const about = before?.about ?? why
   const row = receiptRowWithAddedId(before, target, { key, dueAtMs: 0 })
   transaction.put('owed', { ...before, ...row, ids: row.ids.slice(-heldIdsMax), about })
 }
@@ -187,9 +191,9 @@ export function requestResendOfWithheld(
   }
 }
 
-/** Whether the row lists withheld messages that the user has not accepted yet. */
-function isWithheldAwaitingAcceptance({ about }: PendingReceiptRow): boolean {
-  return about === 'wanted-later' || about === 'deleted'
+/** Whether the row lists withheld messages that wait for the user to accept them, or for a suspension to end. */
+export function isWithheldAwaitingAcceptance({ about }: PendingReceiptRow): boolean {
+  return about === 'wanted-later' || about === 'deleted' || about === 'suspended'
 }
 
 /**

@@ -34,7 +34,7 @@ export function dropIfSenderSuspended(
   if (typeof content === 'string') return isSenderSuspended(deps, from.sender)
   if (keepsStateTrue(content) || !isSenderSuspended(deps, from.sender)) return false
   if (resendableKinds.includes(content.kind) && 'id' in content)
-    rememberForRequest(transaction, { ...from, id: content.id })
+    rememberForRequest(transaction, { ...from, id: content.id }, 'suspended')
   return true
 }
 

@@ -103,10 +103,19 @@ export interface PendingReceiptRow extends Row {
    * - `wanted`: the user has accepted the sender, who is asked to resend the messages until they arrive.
    * - `wanted-later`: as `wanted`, but the user has not accepted the sender yet.
    * - `deleted`: as `wanted-later`, but the user has deleted the conversation, so later messages are a new request.
+   * - `suspended`: the messages are requested when the sender's suspension is lifted. 0.3.0 stored these as `deleted`.
    * - `reactions`: `ids` are our own reactions, which an earlier version has delayed. They are sent at once.
    * - `read`: a read receipt for our other devices (`../conversations/read-receipts.ts`).
    */
-  readonly about?: 'held' | 'refused' | 'wanted' | 'wanted-later' | 'deleted' | 'reactions' | 'read'
+  readonly about?:
+    | 'held'
+    | 'refused'
+    | 'wanted'
+    | 'wanted-later'
+    | 'deleted'
+    | 'suspended'
+    | 'reactions'
+    | 'read'
   /** How often the sender was asked to resend the messages. */
   readonly attempts?: number
 }
