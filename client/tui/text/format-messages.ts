@@ -133,8 +133,8 @@ export function formatSystemMessage({
     'unknown-members': 'You have no other chat with anyone in this group.',
     'messages-lost':
       direction === 'out'
-        ? `Some messages may be missing here${because}.`
-        : `Messages from ${sender} may be missing${because}.`,
+        ? describeOwnGap(names, because)
+        : `Some messages from ${sender} may be missing${because}.`,
     'key-changed': `The key of ${affectedNames === '' ? sender : affectedNames} has changed${keyChangeSuffixOf(text)}. Compare the safety number, then accept it.`,
   }
   return note === undefined ? text : descriptions[note]
@@ -277,4 +277,10 @@ export function splitSafetyNumber(number: string): string[] {
   const words = number.split(' ')
   const half = Math.ceil(words.length / 2)
   return [words.slice(0, half).join(' '), words.slice(half).join(' ')]
+}
+
+function describeOwnGap(names: readonly string[], because: string): string {
+  return names.length > 0
+    ? 'This device seems to have been restored from an older copy. Some messages that you sent may be missing.'
+    : `Some messages may be missing on this device${because}.`
 }

@@ -66,6 +66,7 @@ export type NoteKind =
   /** The text is the new title. If `names` is an empty list, the sender has only reported an existing one. */
   | 'renamed'
   | 'recreated'
+  /** Messages may be missing. If `names` has our own name, this device was restored and has lost messages that it sent. */
   | 'messages-lost'
   /** We joined through a link, and have no other conversation with any member. */
   | 'unknown-members'

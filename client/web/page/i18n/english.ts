@@ -395,9 +395,11 @@ export const english = {
         ? `Disappearing messages are off${source}.`
         : `New messages disappear after ${time}${source}.`
     },
+    restored:
+      'This device seems to have been restored from an older copy. Some messages that you sent may be missing.',
     lost: (who: Actor) =>
       who === undefined
-        ? 'Some messages may be missing here.'
+        ? 'Some messages may be missing on this device.'
         : `Some messages from ${who} may be missing.`,
     keyChanged: (who: Actor) =>
       who === undefined ? 'Your key has changed.' : `${who}’s key has changed.`,

@@ -381,9 +381,11 @@ export const german: Translations = {
         ? `Verschwindende Nachrichten sind${source} aus.`
         : `Neue Nachrichten verschwinden${source} nach ${dative(time)}.`
     },
+    restored:
+      'Dieses Gerät wurde anscheinend aus einer älteren Kopie wiederhergestellt. Vielleicht fehlen Nachrichten, die du gesendet hast.',
     lost: (who) =>
       who === undefined
-        ? 'Hier fehlen vielleicht Nachrichten.'
+        ? 'Auf diesem Gerät fehlen vielleicht Nachrichten.'
         : `Vielleicht fehlen Nachrichten von ${who}.`,
     keyChanged: (who) =>
       who === undefined

@@ -107,7 +107,7 @@ export function systemMessageText(message: Message, ownName: string): string {
     case 'unknown-members':
       return notes.unknownMembers
     case 'messages-lost':
-      return notes.lost(who)
+      return who === undefined && names.length > 0 ? notes.restored : notes.lost(who)
     case 'key-changed':
       return keyChangeText(notes.keyChanged(actorOf(names[0] ?? sender)), text)
     default:
