@@ -4,6 +4,7 @@
  */
 import { isWithheldAwaitingAcceptance } from '../../messaging/receive/receipts.js'
 import type { MessageStore, RowChange, Table } from '../../messaging/store/message-store.js'
+import type { PendingReceiptRow } from '../../messaging/store/rows/queue-rows.js'
 import type { Row } from '../../messaging/store/rows/row.js'
 import { pendingWorkDueMsMax, pendingWorkSpreadMsMax } from '../limits.js'
 
@@ -105,7 +106,7 @@ function attemptCountOf(row: Row): number {
 function isDueSoon(row: Row, extraDelayMs: number): boolean {
   if ('stage' in row && row.stage === 'taken') return false
   // These receipts are sent only once the user accepts their sender, so they are not waited for.
-  if ('about' in row && isWithheldAwaitingAcceptance(row)) return false
+  if ('about' in row && isWithheldAwaitingAcceptance(row as PendingReceiptRow)) return false
   const dueAtMs = 'dueAtMs' in row && typeof row.dueAtMs === 'number' ? row.dueAtMs : 0
   const isSpread = 'lane' in row && attemptCountOf(row) === 0
   return (
