@@ -16,11 +16,14 @@ export function reasonFromEnglishText(text: string): Reason | undefined {
   return undefined
 }
 
+/** A registered name has no quotation mark, which tells apart texts that begin alike. */
+const characterOf = (parameter: string): string => (parameter === 'name' ? "[^']" : '.')
+
 function templateToRegExp(template: string): RegExp {
   const literal = template.replace(/[^\w\s{}]/g, '\\$&')
   // A parameter that occurs twice has the same value in both places.
   const source = literal.replace(placeholder, (whole, name, offset) =>
-    literal.indexOf(whole) === offset ? `(?<${name}>.*?)` : `\\k<${name}>`,
+    literal.indexOf(whole) === offset ? `(?<${name}>${characterOf(name)}*?)` : `\\k<${name}>`,
   )
   return new RegExp(`^${source}$`, 's')
 }
