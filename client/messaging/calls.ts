@@ -65,6 +65,7 @@ import { queryUnconfirmedDeliveries } from './send/delivery-tracking.js'
 import { deleteForAll, editOwnMessage, setOwnReaction } from './send/edit-react-delete.js'
 import { makeOwnCopiesDueWithin } from './send/own-copies.js'
 import { requestCopiesFromOwnDevices } from './send/request-copies.js'
+import { resumeAfterKeyChange } from './send/resend.js'
 import {
   type MessageInput,
   retryFailedMessage,
@@ -239,7 +240,11 @@ export function createReadMethods(deps: MessengerDeps) {
 
 export function createContactMethods(deps: MessengerDeps) {
   return {
-    accept: (name: string) => acceptContactKeyChange(deps, name),
+    accept: (name: string) =>
+      deps.transactions.step(async (transaction) => {
+        if (acceptContactKeyChange(deps, transaction, name))
+          await resumeAfterKeyChange(deps, transaction, name)
+      }),
     safetyNumber: (name: string) => safetyNumberWith(deps, name),
     async checkContact(typed: string, timeoutMs = 0) {
       const name = normalizeTypedName(typed)

@@ -35,6 +35,9 @@ import { outboxDueTimes, processNextOutboxRow } from './send/outbox.js'
 import { isDiskFullError } from './store/transactions.js'
 import { runSync, syncDueTimes } from './sync/outgoing-sync.js'
 
+/** How many times as often a name is looked up while its receipt for a fetched message is missing. */
+const silentContactSpeedUp = 6
+
 interface WorkKind {
   /** The maximum number of this kind's queues that run at once. It is higher for work that waits for the mixnet. */
   readonly runningMax: number
@@ -128,19 +131,28 @@ export function createBackgroundWorkers(
  */
 function createContactChecks(deps: MessengerDeps, onChecked: () => void) {
   const { clock, timings, transactions, nameCache, name: ownName, random } = deps
-  /** When each name is next looked up, by the monotonic clock. */
-  const dueMs = new Map<string, number>([[ownName, 0]])
+  /** When the wait for each name's next lookup began by the monotonic clock, and how long it is. */
+  const waits = new Map([[ownName, { sinceMs: 0, ms: 0 }]])
   return {
     due(): WorkQueue[] {
       const [nowMs, elapsedMs] = [clock.nowMs(), clock.elapsedMs()]
       for (const { key } of transactions.list('contacts')) {
-        if (!dueMs.has(key)) dueMs.set(key, elapsedMs + randomBelow(timings.contactCheckMs, random))
+        if (!waits.has(key))
+          waits.set(key, { sinceMs: elapsedMs, ms: randomBelow(timings.contactCheckMs, random) })
       }
       // A send-only client does not look up its own name, so that nodes cannot identify it by that.
       const isOnline = deps.homes().length > 0
-      return [...dueMs].flatMap(([queue, atMs]) =>
-        queue === ownName && !isOnline ? [] : [{ queue, dueAtMs: nowMs + atMs - elapsedMs }],
+      // A name that fetches a message and does not confirm it may have replaced the devices that could read it.
+      const silent = new Set(
+        transactions
+          .list('outbox')
+          .filter(({ stage, timesAgain }) => stage === 'fetched' && !timesAgain)
+          .map(({ recipient }) => recipient),
       )
+      return [...waits].flatMap(([queue, { sinceMs, ms }]) => {
+        const atMs = sinceMs + (silent.has(queue) ? Math.floor(ms / silentContactSpeedUp) : ms)
+        return queue === ownName && !isOnline ? [] : [{ queue, dueAtMs: nowMs + atMs - elapsedMs }]
+      })
     },
     async run(name: string): Promise<void> {
       try {
@@ -153,7 +165,7 @@ function createContactChecks(deps: MessengerDeps, onChecked: () => void) {
       }
       onChecked()
       const halfMs = timings.contactCheckMs / 2
-      dueMs.set(name, clock.elapsedMs() + halfMs + randomBelow(halfMs, random))
+      waits.set(name, { sinceMs: clock.elapsedMs(), ms: halfMs + randomBelow(halfMs, random) })
     },
   }
 }

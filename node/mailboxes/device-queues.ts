@@ -17,6 +17,7 @@ interface QueueRow {
   readonly queue: number
   readonly waiting: number
   readonly seenAtMs: number
+  readonly lastPosition: number
 }
 
 interface WaitingRow {
@@ -46,6 +47,10 @@ export class DeviceQueues {
 
   countWaitingMessages(name: string, device: Uint8Array): number {
     return this.#statements.queue.get(name, device)?.waiting ?? 0
+  }
+
+  lastPositionOf(name: string, device: Uint8Array): number {
+    return this.#statements.queue.get(name, device)?.lastPosition ?? 0
   }
 
   /**
@@ -148,7 +153,7 @@ export class DeviceQueues {
 function prepareStatements(sql: Database.Database) {
   return {
     queue: sql.prepare<[string, Uint8Array], QueueRow>(
-      'SELECT queue, waiting, seen_at_ms AS seenAtMs FROM queues WHERE name = ? AND device = ?',
+      'SELECT queue, waiting, seen_at_ms AS seenAtMs, last_place AS lastPosition FROM queues WHERE name = ? AND device = ?',
     ),
     fetch: sql.prepare<[number, number], WaitingRow>(fetchStatement),
     message: sql.prepare<[string, Uint8Array], MessageRow>(

@@ -220,6 +220,11 @@ export class Mailboxes {
     return readOrFault(() => this.#queues.countWaitingMessages(name, device))
   }
 
+  /** Returns the position of the last message that has entered a device's queue, or 0 if it has no queue. */
+  lastPositionOf(name: string, device: Uint8Array): number {
+    return readOrFault(() => this.#queues.lastPositionOf(name, device))
+  }
+
   /** Records that a device is active. This writes at most once a day for each device. */
   async recordDeviceActive(name: string, device: Uint8Array, nowMs: number): Promise<void> {
     if (!readOrFault(() => this.#queues.needsActivityUpdate(name, device, nowMs))) return

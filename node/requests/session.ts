@@ -33,7 +33,12 @@ export const answerLogin: Handler<'login'> = async (deps, request, body) => {
   const { mailboxes, now } = deps.messages
   await mailboxes.recordDeviceActive(name, device, now())
   const waiting = mailboxes.countWaitingMessages(name, device)
-  const answer = { kind: 'login', waiting, sessionSeconds: settings.sessionSeconds } as const
+  const answer = {
+    kind: 'login',
+    waiting,
+    sessionSeconds: settings.sessionSeconds,
+    ...(body.wantsPosition && { lastPosition: mailboxes.lastPositionOf(name, device) }),
+  } as const
   if (body.contactTokens === undefined) return answer
   try {
     return {

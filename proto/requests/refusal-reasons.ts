@@ -1,13 +1,15 @@
 /** The extension that gives a refusal a machine-readable reason. See docs/protocol/requests.md, "Extensions". */
+
 import { decodeCanonical, encode } from '../codec.js'
 import { type RefusalCode, RefusedError } from '../errors.js'
 import { refusalMessageLengthMax } from '../limits.js'
 import { describeReason, parameterNamesOf, type Reason } from '../reasons.js'
 import * as wire from '../wire.js'
+import { positionExtension } from './queue-position.js'
 
 export const reasonExtension = 1
 /** The extension types of requests and responses that this version knows, in ascending order. */
-export const requestExtensionTypes: readonly number[] = [reasonExtension]
+export const requestExtensionTypes: readonly number[] = [reasonExtension, positionExtension]
 
 /** A refusal with a reason from the catalog. A client that does not ask for reasons gets only the message. */
 export class RefusedWithReason extends RefusedError {

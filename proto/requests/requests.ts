@@ -2,6 +2,7 @@
  * The requests that clients send to nodes. Their responses are in responses.ts. A frame is a version byte followed by
  * the canonical encoding of a Request or Response. See docs/protocol/requests.md, "Frames".
  */
+
 import { asciiBytes } from '../basics/bytes.js'
 import { decodeCanonical, encode, expectLength, expectPresent } from '../codec.js'
 import { RefusedError } from '../errors.js'
@@ -32,6 +33,7 @@ import {
 import { type MessageRequestBody, messageRequestToWire, readMessageRequest } from './messages.js'
 import { type PollRequestBody, pollRequestToWire, readPollRequest } from './polls.js'
 import { type PushRequestBody, pushRequestToWire, readPushRequest } from './push.js'
+import { positionExtension } from './queue-position.js'
 import { reasonExtension, requestExtensionTypes } from './refusal-reasons.js'
 
 export * from './files.js'
@@ -100,6 +102,8 @@ export type RequestBody =
       readonly kind: 'login'
       /** Contact tokens to exchange as in a `contact-words` request. The node must support `quickLoginVersion`. */
       readonly contactTokens?: readonly ContactToken[] | undefined
+      /** Asks for the last position of the device's queue. The node must have listed `positionExtension`. */
+      readonly wantsPosition?: boolean | undefined
     } & DeviceProof)
   | ({ readonly kind: 'logout' } & DeviceProof)
   | { readonly kind: 'ping' }
@@ -165,7 +169,10 @@ export function sessionSigningBytes(
 // ---------------------------------------------------------------- requests
 
 export function encodeRequest({ id, body, wantsReason }: Request): Uint8Array {
-  const extensions = writeExtensions(wantsReason ? [[reasonExtension, new Uint8Array()]] : [])
+  const extensions = writeExtensions([
+    [reasonExtension, wantsReason ? new Uint8Array() : undefined],
+    [positionExtension, body.kind === 'login' && body.wantsPosition ? new Uint8Array() : undefined],
+  ])
   return addVersionByte(encode(wire.Request, { id, ...requestBodyToWire(body), extensions }))
 }
 
@@ -255,8 +262,7 @@ export function decodeRequest(bytes: Uint8Array): Request {
   if (bytes.length > requestBytesMax) {
     throw new RefusedError('oversized', `A request has at most ${requestBytesMax} bytes.`)
   }
-  const body = stripVersionByte(bytes)
-  const message = decodeCanonical(wire.Request, body, requestBytesMax, 'Request')
+  const message = decodeCanonical(wire.Request, stripVersionByte(bytes), requestBytesMax, 'Request')
   const isLarge =
     message.send ||
     message.publishKeyPackages ||
@@ -270,7 +276,13 @@ export function decodeRequest(bytes: Uint8Array): Request {
   const id = expectLength(message.id, requestIdBytes, 'Request id')
   const extensions = readExtensions(message.extensions, requestExtensionTypes, 'Request')
   const wantsReason = extensions.has(reasonExtension)
-  return { id, body: readRequestBody(message), ...(wantsReason && { wantsReason }) }
+  const body = readRequestBody(message)
+  const wantsPosition = body.kind === 'login' && extensions.has(positionExtension)
+  return {
+    id,
+    body: wantsPosition ? { ...body, wantsPosition } : body,
+    ...(wantsReason && { wantsReason }),
+  }
 }
 
 function readRequestBody(message: wire.Request): RequestBody {

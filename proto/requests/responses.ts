@@ -1,5 +1,6 @@
 /** The responses that nodes send to clients, including unsolicited pushes. See docs/protocol/requests.md, "Frames". */
 
+import { uint64BigEndianBytes } from '../basics/bytes.js'
 import { truncateEnd } from '../basics/truncate.js'
 import {
   decodeCanonical,
@@ -43,6 +44,7 @@ import {
 import { type MessageResponseBody, messageResponseToWire, readMessageResponse } from './messages.js'
 import { type PollResponseBody, pollResponseToWire, readPollResponse } from './polls.js'
 import { type PushResponseBody, pushResponseToWire, readPushResponse } from './push.js'
+import { decodeQueuePosition, positionExtension } from './queue-position.js'
 import {
   decodeRefusalReason,
   encodeRefusalReason,
@@ -172,6 +174,8 @@ export type ResponseBody =
       readonly sessionSeconds: number
       /** The answer to the contact tokens in the login, unless it had none or the node refused them. */
       readonly contactTokens?: ContactTokensAnswer | undefined
+      /** The position of the last envelope that has entered the device's queue, or 0 without a queue, if the login asked. */
+      readonly lastPosition?: number | undefined
     }
   | { readonly kind: 'logout' }
   | { readonly kind: 'ping'; readonly timeMs: number; readonly sessionSeconds: number }
@@ -192,11 +196,15 @@ export interface Response {
 
 export function encodeResponse({ requestId, body }: Response): Uint8Array {
   const reason = body.kind === 'refusal' ? body.reason : undefined
+  const position = body.kind === 'login' ? body.lastPosition : undefined
   return addVersionByte(
     encode(wire.Response, {
       requestId: requestId ?? new Uint8Array(),
       ...responseBodyToWire(body),
-      extensions: writeExtensions([[reasonExtension, reason && encodeRefusalReason(reason)]]),
+      extensions: writeExtensions([
+        [reasonExtension, reason && encodeRefusalReason(reason)],
+        [positionExtension, position === undefined ? undefined : uint64BigEndianBytes(position)],
+      ]),
     }),
   )
 }
@@ -358,11 +366,13 @@ function readResponseBody(message: wire.Response): ResponseBody {
   if (message.lookup) return readLookupAnswer(message.lookup)
   if (message.login) {
     const { waiting, sessionSeconds, contactWords } = message.login
+    const position = extensions.get(positionExtension)
     return {
       kind: 'login',
       waiting: waiting ?? 0,
       sessionSeconds: sessionSeconds ?? 0,
       ...(contactWords && { contactTokens: readContactTokensAnswer(contactWords) }),
+      ...(position && { lastPosition: decodeQueuePosition(position) }),
     }
   }
   if (message.logout) return { kind: 'logout' }

@@ -10,7 +10,6 @@ t.test('finds each kind of record under its released key', async (t) => {
     [records.removedDevices, 'ab/removed/02cd', '02cd'],
     [records.resentUpdates, 'ab/caught-up/02cd', '02cd'],
     [records.keptUpdates, 'ab/update/0', 0],
-    [records.sentSettings, 'ab/sent/renamed', 'renamed'],
     [records.adminsSince, 'ab/admins-since'],
     [records.falseAlarms, 'ab/false-alarm'],
     [records.refusedWelcomes, 'ab/refused-welcome'],

@@ -72,6 +72,8 @@ export const chatEvents: readonly SimulationEvent[] = [
       simulation.ledger.recordOwnDeletion(person.name, (await device.texts(key)).map(firstLineOf))
       await device.runInSimulatedTime((rookery) => rookery.deleteConversation(key))
       forget()
+      // Nobody deletes on one device and writes on another in the same millisecond.
+      await simulation.town.time.pass(1_000)
       return `${device.id} deletes ${title}`
     },
   },

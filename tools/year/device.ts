@@ -2,6 +2,8 @@
  * A simulated device: a complete client with its own data directory. It can be closed for months, run out of disk
  * space, or have a wrong clock.
  */
+import { messageKeyOf } from '../../client/messaging/runtime/messenger-deps.js'
+import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import 'fake-indexeddb/auto'
 import { ClientError } from '../../client/core/errors.js'
 import { openInPlace, readInvite } from '../../client/library/homes/open-in-place.js'
@@ -79,6 +81,9 @@ export class Device {
   signer: Signer | undefined
   onEvent: (event: RookeryEvent) => void = () => {}
   onSaved: (changes: readonly RowChange[]) => void = () => {}
+  onRetry: (message: HistoryRow) => void = () => {}
+  readonly #untrustedNames = new Set<string>()
+  readonly #stoppedMessages = new Map<string, HistoryRow>()
   readonly #environment: DeviceEnvironment
   #rookery: Rookery | undefined
   #messageStore: MessageStore | undefined
@@ -172,7 +177,7 @@ export class Device {
         const isChanged = error instanceof ClientError && error.code === 'key-changed'
         if (!isChanged || attempt === keyChangesMax) throw error
         const name = /'(.+?)'/.exec(error.message)?.[1] ?? ''
-        await this.runInSimulatedTime(({ contacts }) => contacts.accept(name))
+        await this.#acceptKeyOf(name)
       }
     }
   }
@@ -181,8 +186,43 @@ export class Device {
     for (const { name, state } of await this.runInSimulatedTime(({ contacts }) =>
       contacts.list(),
     )) {
-      if (state === 'changed')
-        await this.runInSimulatedTime(({ contacts }) => contacts.accept(name))
+      if (state === 'changed') await this.#acceptKeyOf(name)
+    }
+  }
+
+  /** Accepts a changed key, and chooses "Send again" for the messages that the client has marked as failed because of it. */
+  #acceptKeyOf(name: string): Promise<void> {
+    return this.runInSimulatedTime(async (rookery) => {
+      await rookery.contacts.accept(name)
+      for (const [key, message] of this.#stoppedMessages) {
+        this.onRetry(message)
+        try {
+          await rookery.retry(key)
+        } catch (error) {
+          if (!(error instanceof ClientError)) throw error
+          if (error.code === 'key-changed') continue
+        }
+        this.#stoppedMessages.delete(key)
+      }
+    })
+  }
+
+  /** Remembers the messages and edits that fail while a recipient's key waits to be accepted. No other failure is retried. */
+  #recordStoppedMessages(changes: readonly RowChange[]): void {
+    for (const change of changes) {
+      if (!('put' in change)) continue
+      if (change.table === 'contacts') {
+        const { key, pinnedKey, ownerKey } = change.put
+        if (equalBytes(pinnedKey, ownerKey)) this.#untrustedNames.delete(key)
+        else this.#untrustedNames.add(key)
+      }
+      if (change.table !== 'history') continue
+      const { key, conversation, amends, deliveries = {} } = change.put
+      if (![...this.#untrustedNames].some((name) => deliveries[name]?.state === 'failed')) continue
+      this.#stoppedMessages.set(
+        amends ? messageKeyOf(conversation, amends.writer, amends.id) : key,
+        change.put,
+      )
     }
   }
 
@@ -256,6 +296,7 @@ export class Device {
         work.steps += 1
         work.rows += changes.length
         await messageStore.commit(changes)
+        this.#recordStoppedMessages(changes)
         this.onSaved(changes)
       },
     }

@@ -166,6 +166,12 @@ export class DeliveryLedger {
     if (!isRepeated) delivery.told = reported
   }
 
+  /** Records that the user sends a message again, so that its failed and expired deliveries start over. */
+  recordRetry(text: string): void {
+    for (const delivery of this.find(text)?.fates.values() ?? [])
+      if (['failed', 'expired'].includes(delivery.told?.state ?? '')) delivery.told = undefined
+  }
+
   /** Records that a name is no longer in a conversation, and so need not receive the messages that were sent there. */
   leave(conversation: string, name: string): void {
     const origin = this.rights.firstGroupInSuccessorChain(conversation)

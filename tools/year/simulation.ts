@@ -212,6 +212,7 @@ export class Simulation {
     const { follow: followed = [], journal, tell } = this.options
     const elapsedMs = () => this.town.time.elapsedMs - this.#startMs
     if (followed.length > 0) logEventsOfFollowedMessages(device, followed, { elapsedMs, tell })
+    device.onRetry = ({ text }) => this.ledger.recordRetry(firstLineOf(text))
     device.onSaved = (changes) => {
       journal?.(elapsedMs(), id, changes)
       this.allowances.recordSaved(id, changes)

@@ -14,6 +14,7 @@ import {
 import type { Presence } from '../../../proto/members/presence.js'
 import type { SignedNameAbsence } from '../../../proto/names/absence.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
+import { positionExtension } from '../../../proto/requests/queue-position.js'
 import { reasonExtension } from '../../../proto/requests/refusal-reasons.js'
 import {
   blobStoreVersion,
@@ -88,6 +89,8 @@ export interface IntroducedNode {
   readonly servesCommitLog: boolean
   /** Whether a request can ask for the reason of a refusal. */
   readonly givesReasons: boolean
+  /** Whether a login can ask for the last position of the device's queue. */
+  readonly givesPositions: boolean
   /** The name that this node announces for reports of abuse. One node's word is not enough: see report-recipient.ts. */
   readonly reportsTo?: string | undefined
 }
@@ -331,6 +334,7 @@ export class VerifiedAnswers {
       supportsInclusion: version >= inclusionVersion,
       servesCommitLog: version >= extensionsVersion,
       givesReasons: extensionTypes.includes(reasonExtension),
+      givesPositions: extensionTypes.includes(positionExtension),
       reportsTo,
     }
     this.#knowledge.nodes.markResponsive(address)

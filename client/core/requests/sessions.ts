@@ -55,6 +55,7 @@ export function login(context: Context, name: string, deadline: Deadline): Promi
 /**
  * Logs in with a given device key at one node, which must know the name.
  * @param contactTokens Tokens to exchange in the same request, if the node supports that. The result then has its answer.
+ * @param wantsPosition Whether to ask for the end of the device's queue, if the node supports that.
  * @throws ClientError The errors of node requests.
  */
 export async function loginAtNode(
@@ -64,7 +65,9 @@ export async function loginAtNode(
   signer: Signer,
   deadline: Deadline,
   contactTokens?: readonly ContactToken[],
-): Promise<Session & Pick<AnswerTo<LoginBody>, 'contactTokens'>> {
+  { wantsPosition = false } = {},
+): Promise<Session & Pick<AnswerTo<LoginBody>, 'contactTokens' | 'lastPosition'>> {
+  const position = node.givesPositions && wantsPosition ? { wantsPosition } : undefined
   const tokens = node.acceptsTokensInLogin && contactTokens ? { contactTokens } : undefined
   try {
     const { kind: _, ...answer } = await sendWithDeviceProof(
@@ -72,13 +75,13 @@ export async function loginAtNode(
       node,
       signer,
       { kind: 'login', name },
-      (proof): LoginBody => ({ kind: 'login', ...proof, ...tokens }),
+      (proof): LoginBody => ({ kind: 'login', ...proof, ...tokens, ...position }),
       deadline,
     )
     return { name, device: signer.publicKey, node: node.address, ...answer }
   } catch (error) {
     // The node may have returned to an older version since its Hello.
-    if (tokens === undefined || !isRefusedFor(error, 'malformed')) throw error
+    if (!(tokens || position) || !isRefusedFor(error, 'malformed')) throw error
     return loginAtNode(context, node, name, signer, deadline)
   }
 }

@@ -138,19 +138,22 @@ export function assertKeysTrusted(reading: RowReader, names: Iterable<string>): 
   }
 }
 
-/** Accepts a key change by pinning the contact's current owner key. */
-export async function acceptContactKeyChange(deps: MessengerDeps, name: string): Promise<void> {
-  await deps.transactions.step(async (transaction) => {
-    const before = transaction.find('contacts', name)
-    if (before === undefined || !hasKeyChanged(before)) return
-    const after = { ...before, pinnedKey: before.ownerKey }
-    transaction.put('contacts', after)
-    const isSigned = before.keyChange === 'rotated' || before.keyChange === 'devices-dropped'
-    // The name may have a different owner, who must not appear with the former owner's display name and picture.
-    if (!isSigned) deleteDisplayNameAndPicture(transaction, name)
-    transaction.emitAfterCommit({ kind: 'contact-changed', contact: contactFromRow(after) })
-    syncGroupsWithRegistration(deps, transaction, after)
-  })
+/** Accepts a key change by pinning the contact's current owner key. Returns false if the key has not changed. */
+export function acceptContactKeyChange(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  name: string,
+): boolean {
+  const before = transaction.find('contacts', name)
+  if (before === undefined || !hasKeyChanged(before)) return false
+  const after = { ...before, pinnedKey: before.ownerKey }
+  transaction.put('contacts', after)
+  const isSigned = before.keyChange === 'rotated' || before.keyChange === 'devices-dropped'
+  // The name may have a different owner, who must not appear with the former owner's display name and picture.
+  if (!isSigned) deleteDisplayNameAndPicture(transaction, name)
+  transaction.emitAfterCommit({ kind: 'contact-changed', contact: contactFromRow(after) })
+  syncGroupsWithRegistration(deps, transaction, after)
+  return true
 }
 
 export function contactFromRow(row: ContactRow): Contact {

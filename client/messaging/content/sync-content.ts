@@ -1,6 +1,7 @@
 /** The contents by which a device gets what it has missed. They must be sent only to devices with the capability 0xF534. */
 
-import { expectTimestampMs } from '../../../proto/codec.js'
+import { expectLength, expectTimestampMs } from '../../../proto/codec.js'
+import { groupIdBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import type * as wire from '../../../proto/wire.js'
 import type { NumberRange } from './content-extensions.js'
@@ -10,6 +11,8 @@ import { malformedError } from './read-fields.js'
 
 /** The maximum number of entries in one answer, and of contents in its snapshot. */
 export const answerEntriesMax = 256
+/** The maximum number of groups that one answer lists. */
+export const answerGroupsMax = 64
 
 /** Asks for everything that the content's `report` does not list, and for a snapshot of the settings. */
 export interface GapRequestContent {
@@ -48,6 +51,8 @@ export interface GapAnswerContent {
   readonly snapshot: readonly Uint8Array[]
   /** Whether another request would bring more. */
   readonly hasMore: boolean
+  /** Other MLS groups that contain both devices. The recipient may have lost their Welcomes. */
+  readonly groupIds?: Uint8Array[]
 }
 
 /** Asks the user's other devices which of these messages were read there. */
@@ -67,6 +72,7 @@ export function gapAnswerToWire({
   parts,
   snapshot,
   hasMore,
+  groupIds = [],
 }: GapAnswerContent): wire.GapAnswer.$Properties {
   return {
     parts: parts.map((part) => ({
@@ -75,6 +81,7 @@ export function gapAnswerToWire({
     })),
     snapshot: [...snapshot],
     hasMore,
+    groupIds,
   }
 }
 
@@ -92,7 +99,15 @@ export function gapAnswerFromWire(answer: wire.GapAnswer.$Properties): GapAnswer
     answerEntriesMax
   )
     throw malformedError('Gap answer: too many entries.')
-  return { kind: 'gap-answer', parts, snapshot, hasMore: !!answer.hasMore }
+  const groupIds = (answer.groupIds ?? []).map((id) => expectLength(id, groupIdBytes, 'Group'))
+  if (groupIds.length > answerGroupsMax) throw malformedError('Gap answer: too many groups.')
+  return {
+    kind: 'gap-answer',
+    parts,
+    snapshot,
+    hasMore: !!answer.hasMore,
+    ...(groupIds.length > 0 && { groupIds }),
+  }
 }
 
 function entryFromWire(entry: wire.StreamEntry.$Properties): StreamEntry {

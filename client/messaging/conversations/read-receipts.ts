@@ -6,11 +6,13 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
+import { activeGroupOf } from '../groups/group-states.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import { readReceipts } from '../store/seen-records.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { deletedMessageOf } from './deleted-for-me.js'
 
 /**
@@ -66,4 +68,9 @@ export async function findReadAtMs(
   messageKey: string,
 ): Promise<number | undefined> {
   return (await readReceipts.get(transaction, bytesToHex(readReceiptIdOf(messageKey))))?.readAtMs
+}
+
+/** Whether our devices can no longer write to each other in a conversation. */
+export function isClosed(reading: RowReader, row: ConversationRow): boolean {
+  return row.standing === 'left' || activeGroupOf(reading, row) === undefined
 }

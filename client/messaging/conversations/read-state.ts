@@ -18,6 +18,7 @@ import { findEarlyUpdates } from './early-message-updates.js'
 import { startExpiryFromReadReceipt, startExpiryTimer } from './message-expiry.js'
 import {
   findReadAtMs,
+  isClosed,
   readIdOfRow,
   readReceiptIdOf,
   scheduleReadReceipt,
@@ -56,8 +57,30 @@ export async function handleReadReceipt(
   ids: readonly Uint8Array[],
   readAtMs: number,
 ): Promise<void> {
-  if (ids.length === 0) return
   const missing = new Set(ids.map((id) => bytesToHex(id)))
+  if (ids.length === 0) return
+  for (const id of missing) storeReadReceipt(transaction, id, readAtMs)
+  await markAsRead(deps, transaction, conversation, missing, readAtMs)
+  await startExpiryFromReadReceipt(transaction, conversation, ids, readAtMs)
+  // A receipt about a closed conversation arrives in another one.
+  for (const other of transaction.list('conversations')) {
+    if (
+      missing.size === ids.length &&
+      other.key !== conversation.key &&
+      isClosed(transaction, other)
+    )
+      await markAsRead(deps, transaction, other, missing, readAtMs)
+  }
+}
+
+/** Marks the unread messages whose read ids (hex) are in `missing`, and takes those ids out of it. */
+async function markAsRead(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  conversation: ConversationRow,
+  missing: Set<string>,
+  readAtMs: number,
+): Promise<void> {
   const unread = await readUnreadRows(transaction, conversation.key)
   const read: HistoryRow[] = []
   for (const { key } of unread) {
@@ -74,12 +97,10 @@ export async function handleReadReceipt(
     if (row?.kind !== 'note' || row.note === 'key-changed') continue
     if (missing.delete(bytesToHex(readIdOfRow(row))) || (row.place ?? 0) < lastPlace) read.push(row)
   }
-  await startExpiryFromReadReceipt(transaction, conversation, ids, readAtMs)
   for (const row of read) {
     transaction.remove('news', row.key)
     startExpiryTimer(transaction, (await transaction.get('history', row.key)) ?? row, readAtMs)
   }
-  for (const id of ids) storeReadReceipt(transaction, bytesToHex(id), readAtMs)
   if (read.length > 0) emitUnreadChanged(deps, transaction, conversation.key)
 }
 

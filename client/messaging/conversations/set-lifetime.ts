@@ -13,14 +13,11 @@ import {
   lifetimeSecondsMin,
   type MessageLifetime,
 } from '../content/message-lifetime.js'
-import { activeGroupOf, hasKey, loadMlsState } from '../groups/group-states.js'
+import { activeGroupOf } from '../groups/group-states.js'
 import { assertPermission } from '../groups/roles/permissions.js'
-import type { Member } from '../mls/group.js'
-import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
 import { acceptOrWithholdUpdate, type MessageContext } from '../receive/message-context.js'
 import { isFromFuture, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { queueMessageUpdate } from '../send/outgoing-message-updates.js'
-import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import { makePostponedWorkDueNow } from '../send/retry-now.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -72,7 +69,7 @@ export async function setLifetime(
     )
     const { lifetimeSinceMs: _, ...others } = row
     storeLifetimeAndNotify(deps, transaction, others, { seconds, setAtMs }, deps.name, 'set')
-    // Without an MLS group there is no recipient yet. The first message will carry the lifetime.
+    // Without an MLS group there is no recipient yet. The peer gets a snapshot when the group is created.
     if (row.groups.length === 0) return
     const amends = {
       what: 'lifetime',
@@ -161,33 +158,4 @@ export async function handleStatedLifetime(
   const updated = { ...row, lifetimeSinceMs }
   storeLifetimeAndNotify(deps, transaction, updated, lifetime, sender.name, source)
   await applyLifetimeSince(deps, transaction, key, lifetime, announcedAtMs)
-}
-
-/**
- * Sends the current lifetime to newly added devices, so that their first messages disappear like those of the other
- * members.
- */
-export async function sendLifetimeToNewDevices(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  key: string,
-  added: readonly Pick<Member, 'name' | 'deviceKey'>[],
-): Promise<void> {
-  const group = transaction.find('groups', key)
-  const lifetime = group && transaction.find('conversations', group.conversation)?.lifetime
-  if (group === undefined || lifetime === undefined || added.length === 0) return
-  const opened = await loadMlsState(deps, transaction, key)
-  const keys = added.map(({ deviceKey }) => deviceKey)
-  const supporting = group.members.filter(
-    ({ deviceKey, leafIndex }) =>
-      hasKey(keys, deviceKey) && announcesMessageUpdates(opened, leafIndex),
-  )
-  if (supporting.length === 0) return
-  const id = deps.random(messageIdBytes)
-  const content = { kind: 'lifetime', id, lifetime, isKnown: true } as const
-  await encryptAndQueueContent(deps, transaction, group, content, {
-    names: [...new Set(supporting.map(({ name }) => name))],
-    devices: supporting.map(({ deviceKey }) => deviceKey),
-    isExpendable: true,
-  })
 }

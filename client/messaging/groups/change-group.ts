@@ -7,7 +7,6 @@ import { assertNotSuspended } from '../contacts/suspended-names.js'
 import { formerNamesMax } from '../content/group-link-content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
-import { sendLifetimeToNewDevices } from '../conversations/set-lifetime.js'
 import {
   acceptSuccessor,
   gatherSuccessorMembers,
@@ -28,7 +27,6 @@ import type { Transaction } from '../store/transactions.js'
 import { announceAndQueueRemoval, notifyNameOfRemoval } from './announced-removals.js'
 import { keepAsMemberWithoutDevice } from './departures.js'
 import { activeGroupOf, memberNamesOf, requireGroupConversation } from './group-states.js'
-import { sendLinkState } from './join-links/group-link.js'
 import { queueLeaveNote } from './leave-notes.js'
 import { isMemberWithoutDevice, latestSuccessorKeyOf, recipientNamesWithOwn } from './membership.js'
 import { createDirectGroup } from './new-direct-conversation.js'
@@ -36,6 +34,7 @@ import { createMlsGroup, gatherKeyPackages } from './new-group.js'
 import { queueGroupChange } from './pending-changes.js'
 import { assertPermission, isAdmin, mayRecreateGroup } from './roles/permissions.js'
 import { initialRoleClaim } from './roles/role-changes.js'
+import { sendSharedSettings } from './shared-settings.js'
 
 /** Options for creating a group. */
 export interface GroupOptions {
@@ -284,8 +283,7 @@ export async function continueInNewMlsGroup(
     if (next && (lifetime || formerMembers)) {
       const kept = { ...(lifetime && { lifetime }), ...(formerMembers && { formerMembers }) }
       transaction.put('conversations', { ...next, ...kept })
-      await sendLifetimeToNewDevices(deps, transaction, group.key, group.members)
-      await sendLinkState(deps, transaction, group, group.members)
+      await sendSharedSettings(deps, transaction, group.key, group.members)
     }
     const note = { kind: 'group-note', note: 'recreated', text: reason } as const
     await encryptAndQueueContent(deps, transaction, current, {

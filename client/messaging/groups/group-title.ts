@@ -4,29 +4,26 @@ import type { Content } from '../content/content.js'
 import type { TitleVersion } from '../content/content-extensions.js'
 import { putConversationAndEmit } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
-import type { Member } from '../mls/group.js'
 import { describeGroup } from '../mls/group.js'
 import type { MessageContext } from '../receive/message-context.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { isFromFuture } from '../runtime/messenger-deps.js'
-import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { peekMlsState } from './group-states.js'
-import { hasPermission } from './roles/permissions.js'
 
 /** How far a title may be dated ahead. Without a limit, a member could set one that no later title replaces. */
 const titleAheadMsMax = 86_400_000
 
-/** Returns the content that passes on the group's title, if it has changed and our name may change it. */
+/** Returns the content that passes on the group's title, if it has changed. */
 export async function reportedTitleOf(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
 ): Promise<Content | undefined> {
   const row = transaction.find('conversations', group.conversation)
-  if (row?.kind !== 'group' || !hasPermission(group, deps.name, 'rename')) return undefined
+  if (row?.kind !== 'group') return undefined
   const setAtMs = await titleSetAtMs(deps, transaction, group, row)
   if (setAtMs === 0) return undefined
   return {
@@ -48,22 +45,6 @@ async function titleSetAtMs(
     row.titleSetAtMs ??
     Number(describeGroup(await peekMlsState(deps, transaction, key)).title !== row.title)
   )
-}
-
-/** Sends the title to newly added devices, whose Welcome has only the first one. */
-export async function sendTitleToNewDevices(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  key: string,
-  added: readonly Pick<Member, 'name' | 'deviceKey'>[],
-): Promise<void> {
-  const group = added.length > 0 && transaction.find('groups', key)
-  const content = group && (await reportedTitleOf(deps, transaction, group))
-  if (!content) return
-  await encryptAndQueueContent(deps, transaction, group, content, {
-    names: [...new Set(added.map(({ name }) => name))],
-    devices: added.map(({ deviceKey }) => deviceKey),
-  })
 }
 
 /** Handles a title from a member who may set it. A title of an older client has no version, and is dated by its arrival. */

@@ -23,6 +23,8 @@ export interface HomeMailboxDeps extends Omit<HomeSessionDeps, 'waiters'> {
   readonly isOnlyDevice: boolean
   readonly incoming: IncomingEnvelopes
   readonly onRead: NonNullable<MailboxOptions['onRead']>
+  /** Called when envelopes have left the queue without reaching this device's store. */
+  readonly onGap: () => void
   /** Returns the push setting, or undefined if the application has not set one. */
   readonly ring: () => PushSetting | undefined
 }
@@ -73,7 +75,7 @@ export class HomeMailbox {
     this.#deps = deps
     this.#published = new PublishedKeyPackages(node, deps.keyPackages, deps.context.clock)
     this.#contactTokens = new PublishedContactTokens(deps.words, node, deps.timings.wordsMs)
-    this.#position = deps.positions && new QueuePosition(node, deps.positions)
+    this.#position = deps.positions && new QueuePosition(node, deps.positions, deps.onGap)
     this.#reader = new MailboxReader({
       position: this.#position,
       incoming: deps.incoming,
@@ -170,6 +172,13 @@ export class HomeMailbox {
     this.#session.wake()
   }
 
+  /** Replaces the published key packages, because a device that was restored from a copy may lack their secrets. */
+  replaceKeyPackages(): void {
+    this.#published.mustReplace = true
+    this.#due.supplyMs = Math.min(this.#due.supplyMs, this.#nowMs)
+    this.#session.wake()
+  }
+
   onSuspensionChanged(): void {
     this.#session.onSuspensionChanged()
   }
@@ -221,7 +230,12 @@ export class HomeMailbox {
 
   // ------------------------------------------------------------ the schedule
 
-  async #scheduleTasksAfterLogin({ waiting, contactTokens }: LoginAnswer): Promise<void> {
+  async #scheduleTasksAfterLogin({
+    waiting,
+    contactTokens,
+    lastPosition,
+  }: LoginAnswer): Promise<void> {
+    if (waiting === 0 && lastPosition !== undefined) this.#position?.recordEmptyAt(lastPosition)
     this.#isEmpty &&= waiting === 0
     this.#due.fetchMs = 0
     // At the start of a run, the nodes have just reported the time. By a later login the computer may have slept, or

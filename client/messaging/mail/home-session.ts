@@ -258,7 +258,7 @@ export class HomeSession {
       deadline,
       (node, share) => {
         this.#work.onLoginAttempt({ isAfterFailure: this.#failures > 0 })
-        return loginAtNode(context, node, name, device, share, tokens)
+        return loginAtNode(context, node, name, device, share, tokens, { wantsPosition: true })
       },
       { isPatient },
     )

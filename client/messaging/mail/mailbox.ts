@@ -125,6 +125,9 @@ class OpenMailbox implements Mailbox {
     const ofDevice = { name, device, keyPackages, words, isOnlyDevice, isNameChangeRecent }
     const checkSuspension = () => this.#checkSuspension()
     this.#deps = {
+      onGap: () => {
+        for (const home of this.#homeMailboxes) home.replaceKeyPackages()
+      },
       ...ofDevice,
       context,
       incoming,

@@ -8,6 +8,8 @@ import { dayMs, keyPackagesMin, keyPackagesPerDayMax, keyPackagesTarget } from '
 export type PublishKeyPackages = (body: PublishKeyPackagesBody) => Promise<number>
 
 export class PublishedKeyPackages {
+  /** Whether the next publication replaces all packages that the node has. */
+  mustReplace = false
   readonly #node: Uint8Array
   readonly #supply: KeyPackageSupply
   readonly #clock: Clock
@@ -30,9 +32,15 @@ export class PublishedKeyPackages {
   async replenishIfLow(publish: PublishKeyPackages): Promise<void> {
     const lastResort = await this.#currentLastResort()
     const isNew = lastResort && this.#made === 0 && this.#supply.isNewAt?.(this.#node)
-    const first = isNew ? await this.#createWithinDailyQuota(keyPackagesTarget) : []
+    const replace =
+      this.mustReplace &&
+      lastResort !== undefined &&
+      this.#remainingDailyQuota() >= keyPackagesTarget
+    const first = isNew || replace ? await this.#createWithinDailyQuota(keyPackagesTarget) : []
     // Without a last-resort package there is no way to ask for the count, so a full batch is published.
-    const left = lastResort && (await publish(this.#publishRequestBody(first, lastResort)))
+    const left =
+      lastResort && (await publish({ ...this.#publishRequestBody(first, lastResort), replace }))
+    if (replace) this.mustReplace = false
     if (lastResort) await this.#supply.notePublished?.(this.#node, lastResort)
     if (left !== undefined && left >= keyPackagesMin) return
     const packages = await this.#createWithinDailyQuota(keyPackagesTarget - (left ?? 0))

@@ -1,6 +1,6 @@
 /**
  * Follows this device's position in its queue at one home node. Positions rise by one, so a position that a Fetch skips
- * belongs to an envelope that has expired or was evicted.
+ * belongs to an envelope that has expired, was evicted, or was fetched before this device was restored from a copy.
  */
 import type { ReadPositions } from './mail.js'
 
@@ -10,24 +10,39 @@ const gapMax = 100_000
 export class QueuePosition {
   readonly #node: Uint8Array
   readonly #store: ReadPositions
+  readonly #onGap: () => void
+  /** It is 0 while the node is known to have no queue for this device. */
   #last: number | undefined
   #hasGap = false
 
-  constructor(node: Uint8Array, store: ReadPositions) {
+  constructor(node: Uint8Array, store: ReadPositions, onGap: () => void = () => {}) {
+    this.#onGap = onGap
     this.#node = node
     this.#store = store
     this.#last = store.lastAt(node)
   }
 
   recordFetched(position: number): void {
-    const distance = position - (this.#last ?? Number.NEGATIVE_INFINITY)
-    if (distance > 1 && distance <= gapMax) this.#hasGap = true
+    const distance = position - (this.#last || Number.NEGATIVE_INFINITY)
+    if (distance > 1 && distance <= gapMax) this.#recordGap()
     if (distance > 0 || distance < -gapMax) this.#last = position
+  }
+
+  /** Records where an empty queue ends. That reveals the loss of its last envelopes, which no later one may follow. */
+  recordEmptyAt(position: number): void {
+    if (position <= (this.#last ?? -1)) return
+    if (this.#last !== undefined) this.#recordGap()
+    this.#last = position
+  }
+
+  #recordGap(): void {
+    this.#hasGap = true
+    this.#onGap()
   }
 
   /** Returns false if the push skips a position. Pushes get lost and overtake each other, so only a Fetch shows why. */
   recordPushed(position: number): boolean {
-    if (this.#last !== undefined && position > this.#last + 1) return false
+    if (this.#last && position > this.#last + 1) return false
     this.recordFetched(position)
     return true
   }

@@ -21,17 +21,18 @@ export function createReadPositions(deps: MessengerDeps): ReadPositions {
           // The first complete read creates the row, and the position is saved again after it.
           if (row === undefined) return
           const atMs = timeMs()
-          // One absence leaves a gap at each home node, which shows only with the next envelope from that node.
+          // One absence leaves a gap at each home node. An older node shows it only with its next envelope.
           const mustWarn = hasGap && !hasWarnedSince(transaction, row.last?.atMs ?? 0, atMs)
           transaction.put('homes', {
             ...row,
             last: { position, atMs },
             ...(mustWarn && { gapWarnedAtMs: atMs }),
           })
-          if (!mustWarn) return
+          if (!hasGap) return
           for (const { key } of transaction.list('streams'))
             probeAfterSignOfLoss(deps, transaction, key)
-          transaction.emitAfterCommit({ kind: 'warning', code: 'mailbox-gap', sentence })
+          if (mustWarn)
+            transaction.emitAfterCommit({ kind: 'warning', code: 'mailbox-gap', sentence })
         })
       } catch (error) {
         // A full disk must not end the session. The position is saved with the next acknowledgement.

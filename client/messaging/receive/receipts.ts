@@ -10,7 +10,13 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { receiptIdsMax } from '../../../proto/limits.js'
 import { queueProfileIfNeeded } from '../contacts/send-profile.js'
 import type { Content } from '../content/content.js'
-import { groupForSendingReceipts, hasKey, loadMlsState } from '../groups/group-states.js'
+import { isClosed } from '../conversations/read-receipts.js'
+import {
+  groupForSendingReceipts,
+  hasKey,
+  loadMlsState,
+  memberDevicesOf,
+} from '../groups/group-states.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { heldIdsMax, resendRequestsMax } from '../runtime/limits.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
@@ -18,6 +24,7 @@ import { jitteredBackoffMs, longestDelayMs, randomDelayMs } from '../runtime/tim
 import type { WorkQueue } from '../runtime/work-queues.js'
 import { queuePendingReactions } from '../send/outgoing-message-updates.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
+import { groupsForOwnDevices } from '../send/sync-own-devices.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -257,6 +264,20 @@ export async function flushReceipts(
   }
 }
 
+/** Returns the group in which a receipt travels. The user can still read a group that we are out of, and another one then reports that. */
+function carrierOf(
+  reading: RowReader,
+  { conversation, name, about }: PendingReceiptRow,
+): GroupRow | undefined {
+  const row = reading.find('conversations', conversation)
+  if (about !== 'read' || row === undefined || !isClosed(reading, row))
+    return groupForSendingReceipts(reading, conversation)
+  const ownLeavesIn = (group: GroupRow): number => memberDevicesOf(group, name).length
+  return groupsForOwnDevices(reading, conversation).sort(
+    (a, b) => ownLeavesIn(b) - ownLeavesIn(a),
+  )[0]
+}
+
 async function sendReceipt(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -267,7 +288,7 @@ async function sendReceipt(
   if (pending.about === 'wanted') return sendResendRequest(deps, transaction, pending)
   if (pending.about === 'reactions') return queuePendingReactions(deps, transaction, pending)
   transaction.remove('owed', key)
-  const group = groupForSendingReceipts(transaction, pending.conversation)
+  const group = carrierOf(transaction, pending)
   if (group === undefined || !(await canReceiveReceipt(deps, transaction, group, pending))) return
   const rest = pending.ids.slice(receiptIdsMax)
   if (rest.length > 0) transaction.put('owed', { ...pending, ids: rest })

@@ -1,18 +1,10 @@
-/**
- * Members silently drop a message whose epoch is too old. A device that writes before it has read the commits in its mailbox sends
- * such messages, and encrypts them again when it finds out. A message that was posted before a commit reaches its recipients
- * before that commit, and is not repeated.
- */
-import { decodeContent } from '../content/content.js'
 import { memberNamesOf } from '../groups/group-states.js'
-import { settingKinds } from '../groups/sent-settings.js'
 import { pastEpochsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { outdatedBeforeResyncMs } from '../runtime/timings.js'
-import { sentSettings } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { encryptAndQueueContent, queueHistoryRow } from './outgoing-messages.js'
+import { queueHistoryRow } from './outgoing-messages.js'
 
 /**
  * Returns the time from which our messages may have been posted after a commit. After a long absence that is earlier
@@ -22,25 +14,6 @@ import { encryptAndQueueContent, queueHistoryRow } from './outgoing-messages.js'
 export function behindSinceMs(reading: RowReader, group: string, arrivedAtMs: number): number {
   const resync = reading.find('doubts', group)
   return resync ? Math.min(arrivedAtMs, resync.sinceMs - outdatedBeforeResyncMs) : arrivedAtMs
-}
-
-export async function resendOutdatedSettings(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  key: string,
-  sinceMs: number,
-): Promise<void> {
-  for (const kind of settingKinds) {
-    const row = sentSettings.find(transaction, key, kind)
-    const group = transaction.find('groups', key)
-    if (row === undefined || group === undefined || !areEpochKeysDeleted(group, row)) continue
-    sentSettings.remove(transaction, key, kind)
-    if (row.atMs < sinceMs) continue
-    const names = row.setting.names.filter((name) => memberNamesOf(group).includes(name))
-    await encryptAndQueueContent(deps, transaction, group, decodeContent(row.setting.content), {
-      names,
-    })
-  }
 }
 
 export async function resendOutdatedMessages(

@@ -27,7 +27,6 @@ import {
 import { hasUncommittedRemoval } from '../groups/membership.js'
 import { queueGroupChange } from '../groups/pending-changes.js'
 import { hasLeftWithoutCommit, readerNamesOf } from '../groups/removed-senders.js'
-import { recordSentSetting } from '../groups/sent-settings.js'
 import { repeatOwnLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import type { MlsGroupHandle } from '../mls/group.js'
 import {
@@ -79,7 +78,6 @@ export async function encryptAndQueueContent(
     titleVersion,
     ...plain
   } = content
-  if (devices === undefined) recordSentSetting(deps, transaction, group, content, names)
   if (!(position || report || titleVersion))
     return encryptAndQueue(deps, transaction, group, content, addressing)
   const state = await peekMlsState(deps, transaction, group.key)

@@ -21,6 +21,7 @@ import type { Transaction } from '../store/transactions.js'
 import { queueForLaterEncryption } from './drafts.js'
 import { encryptAndQueueMessage, queueHistoryRow } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
+import { makePostponedWorkDueNow } from './retry-now.js'
 
 /** Whether the envelope carries a message that has resends left. */
 export function hasResendsLeft({ text, timesAgain = 0 }: OutboxRow): boolean {
@@ -290,4 +291,19 @@ export async function restartDirectConversation(
     const timesAgain = row.stage === 'waiting' ? row.timesAgain : (row.timesAgain ?? 0) + 1
     if (text !== undefined) queueForLaterEncryption(deps, transaction, text, timesAgain)
   }
+}
+
+/** Sends what has waited for a name's new key. If the name has also replaced all devices, nobody reads our direct conversation. */
+export async function resumeAfterKeyChange(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  name: string,
+): Promise<void> {
+  const conversation = transaction.find('conversations', directConversationKey(name))
+  const isUnread = conversation?.standing === 'open' && !activeGroupOf(transaction, conversation)
+  for (const key of isUnread ? conversation.groups : []) {
+    const group = transaction.find('groups', key)
+    if (group && !group.isSuperseded) await restartDirectConversation(deps, transaction, group)
+  }
+  makePostponedWorkDueNow(deps, transaction)
 }

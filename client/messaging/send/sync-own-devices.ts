@@ -45,8 +45,7 @@ export async function sendToOwnDevicesIn(
 }
 
 /**
- * Queues a content for each of our other devices, in any group that both are in. Direct conversations are preferred,
- * because the user may leave a group before the copies are sent.
+ * Queues a content for each of our other devices, in any group that both are in.
  * @returns The devices that get it in the conversation that it is about.
  */
 export async function sendToOwnDevices(
@@ -54,18 +53,10 @@ export async function sendToOwnDevices(
   transaction: Transaction,
   content: LocalDeletionContent | MarksContent,
 ): Promise<Uint8Array[]> {
-  const rankOf = ({ key, conversation }: GroupRow) =>
-    (transaction.find('doubts', key) === undefined ? 0 : 4) +
-    (conversation.startsWith('@') ? 0 : 2) +
-    (conversation === content.conversation ? 0 : 1)
-  const usable = transaction.list('groups').filter(({ isSuperseded, conversation }) => {
-    const standing = transaction.find('conversations', conversation)?.standing
-    return !isSuperseded && (standing === 'open' || standing === 'request')
-  })
   const inConversation: Uint8Array[] = []
   let lacking = otherOwnDevices(deps, transaction)
   let misses = 0
-  for (const group of usable.reverse().sort((a, b) => rankOf(a) - rankOf(b))) {
+  for (const group of groupsForOwnDevices(transaction, content.conversation)) {
     if (!group.members.some(({ deviceKey }) => hasKey(lacking, deviceKey))) continue
     const isOwnGroup = group.conversation === content.conversation
     // A device with an older client lacks the capability in every group, and loading a group's state is slow.
@@ -76,4 +67,20 @@ export async function sendToOwnDevices(
     lacking = lacking.filter((key) => !hasKey(told, key))
   }
   return inConversation
+}
+
+/**
+ * Returns the groups that can carry a content about a conversation to our other devices, the best first. Direct conversations
+ * are preferred, because the user may leave a group before the copies are sent.
+ */
+export function groupsForOwnDevices(reading: RowReader, about: string): GroupRow[] {
+  const rankOf = ({ key, conversation }: GroupRow) =>
+    (reading.find('doubts', key) === undefined ? 0 : 4) +
+    (conversation.startsWith('@') ? 0 : 2) +
+    (conversation === about ? 0 : 1)
+  const usable = reading.list('groups').filter(({ isSuperseded, conversation }) => {
+    const standing = reading.find('conversations', conversation)?.standing
+    return !isSuperseded && (standing === 'open' || standing === 'request')
+  })
+  return usable.reverse().sort((a, b) => rankOf(a) - rankOf(b))
 }

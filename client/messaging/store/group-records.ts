@@ -58,12 +58,6 @@ export const unansweredAbsences: GroupRecords = recordsOfKind('unconfirmed-absen
 /** When and in which epoch our leave note was last sent. */
 export const sentLeaveNotes: GroupRecords<{ readonly epoch?: number }> = recordsOfKind('left')
 
-/** The last setting that this device has sent, encoded, with its recipients. The id is the kind of setting. */
-export const sentSettings: GroupRecords<{
-  readonly epoch: number
-  readonly setting: { readonly content: Uint8Array; readonly names: readonly string[] }
-}> = recordsOfKind('sent')
-
 export interface KeptUpdate {
   readonly atMs: number
   readonly commit: Uint8Array

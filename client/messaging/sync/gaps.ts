@@ -4,10 +4,12 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Content } from '../content/content.js'
 import type { NumberRange, StreamPosition } from '../content/content-extensions.js'
 import { reportedRangesMax } from '../content/content-extensions.js'
+import { hasKey, memberDevicesOf } from '../groups/group-states.js'
 import type { Member } from '../mls/group.js'
 import { storedRangesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { longestDelayMs, probeIntervalMs, randomDelayMs, reorderingMs } from '../runtime/timings.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingRequest, Stream, StreamsRow } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { putJournalRow } from './journal.js'
@@ -172,5 +174,18 @@ export function probeAfterAbsence(
       absence: { sinceMs: Math.min(sinceMs, earlierMs), untilMs: deps.timeMs() },
     })
     probeAllMembers(deps, transaction, key)
+  }
+}
+
+/** Tells the devices that a commit has added again how far our stream is, because they may have lost all of it. */
+export function probeRejoinedDevices(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  before: GroupRow,
+  added: readonly Pick<Member, 'name' | 'deviceKey'>[],
+): void {
+  for (const { name, deviceKey } of added) {
+    if (hasKey(memberDevicesOf(before, name), deviceKey))
+      scheduleRequest(deps, transaction, before.conversation, name, { isProbe: true })
   }
 }

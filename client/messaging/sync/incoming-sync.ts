@@ -1,6 +1,7 @@
 /** Handles gap requests and their answers, after their sender's authority has been checked. */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import { devicesMax } from '../../../proto/limits.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { isSenderSuspended } from '../contacts/suspended-names.js'
 import type { Content } from '../content/content.js'
@@ -33,6 +34,7 @@ import {
 import { targetOf } from './journal.js'
 import { containsRange } from './number-ranges.js'
 import { scheduleAnswer } from './reports.js'
+import { requestUnknownGroups } from './shared-groups.js'
 import { isSetting } from './snapshot.js'
 import { findByDevice, putStream, streamOf, streamsRowOf, updateStreamsRow } from './streams.js'
 
@@ -67,7 +69,7 @@ export async function handleGapAnswer(
   deps: MessengerDeps,
   transaction: Transaction,
   context: Omit<MessageContext, 'conversation'>,
-  { parts, snapshot, hasMore, report }: GapAnswerContent & ContentExtensions,
+  { parts, snapshot, hasMore, report, groupIds = [] }: GapAnswerContent & ContentExtensions,
   apply: ApplyContent,
 ): Promise<void> {
   const {
@@ -84,7 +86,15 @@ export async function handleGapAnswer(
     const isByAuthor = part.name === sender.name && equalBytes(part.device, sender.deviceKey)
     if (isByAuthor) await applyPart(deps, transaction, context, part, apply)
     else if (isOwn) await applyForwardedPart(deps, transaction, context, part)
+    else if (part.name === sender.name && isStreamOfItsName(transaction, key, part)) {
+      const author = { ...context, sender: { ...sender, deviceKey: part.device } }
+      await applyPart(deps, transaction, author, { ...part, isReset: false }, apply)
+    }
   }
+  const isWelcome =
+    transaction.find('conversations', key)?.standing === 'open' &&
+    !transaction.find('contacts', sender.name)?.isBlocked
+  if (isOwn || isWelcome) await requestUnknownGroups(deps, transaction, sender, groupIds)
   if (report && !hasMore) recordCompleteAnswer(transaction, key, sender.deviceKey)
   const row = streamsRowOf(transaction, key)
   const stream = streamOf(row, sender)
@@ -107,6 +117,16 @@ export async function handleGapAnswer(
   // Another of our devices may have read or deleted the new messages, or may have the missing ones.
   if (row.nextIndex > before.nextIndex || (hasProgressed && hasExpectedGap(stream)))
     scheduleRequest(deps, transaction, key, deps.name, { isProbe: true })
+}
+
+/** Whether a device can be one of that name. Otherwise a member could hide the gaps in another's stream. */
+function isStreamOfItsName(reading: RowReader, key: string, { name, device }: StreamPart): boolean {
+  const { readers, streams } = streamsRowOf(reading, key)
+  const known = findByDevice(readers, device) ?? findByDevice(streams, device)
+  // A device that has come and gone during our absence has left no record.
+  return known
+    ? known.name === name
+    : streams.filter((one) => one.name === name).length < devicesMax
 }
 
 async function applyPart(

@@ -10,7 +10,7 @@ import { journalRowsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
-import type { JournalRow, Stream } from '../store/rows/stream-rows.js'
+import type { JournalRow, Setting, Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { refreshReaders } from './readers.js'
 import {
@@ -20,6 +20,13 @@ import {
   streamsRowOf,
   updateStreamsRow,
 } from './streams.js'
+
+/** The only note in a stream is the title. */
+const settingByKind: Partial<Record<Content['kind'], Setting>> = {
+  'group-note': 'rename',
+  lifetime: 'timer',
+  'group-link': 'manage',
+}
 
 /** Returns the position of a content that this device has sent before. */
 export async function findOwnPosition(
@@ -53,6 +60,10 @@ export async function appendToOwnStream(
     received: [{ first: 1, last: number, tag }],
   })
   putJournalRow(transaction, row.key, own, { ...position, content, atMs: deps.timeMs(), ownId: id })
+  const setting = settingByKind[content.kind]
+  const change = { atMs: deps.timeMs(), epoch: group.epoch }
+  if (setting)
+    updateStreamsRow(transaction, row.key, { ownChanges: { ...row.ownChanges, [setting]: change } })
   return position
 }
 

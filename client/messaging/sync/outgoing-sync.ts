@@ -9,6 +9,7 @@ import { showGapNote } from '../conversations/gap-notes.js'
 import { unreadListsOf } from '../conversations/read-state.js'
 import { activeGroupOf, hasKey } from '../groups/group-states.js'
 import { readerNamesOf } from '../groups/removed-senders.js'
+import { sharedSettingsOf } from '../groups/shared-settings.js'
 import {
   answerBytesMax,
   answerBytesPerDayMax,
@@ -28,7 +29,8 @@ import type { PendingAnswer, PendingRequest, StreamsRow } from '../store/rows/st
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasGap, hasUnansweredProbe } from './gaps.js'
 import { refreshReaders } from './readers.js'
-import { privateSettingsOf, sharedSettingsOf } from './snapshot.js'
+import { groupsSharedWith } from './shared-groups.js'
+import { privateSettingsOf } from './snapshot.js'
 import { selectStreamParts } from './stream-parts.js'
 import {
   findByDevice,
@@ -121,7 +123,7 @@ async function sendRequest(
   const isMissing =
     devices.length > 0 &&
     (isUnanswered ||
-      row.streams.some((stream) => (isOwn || hasKey(devices, stream.device)) && hasGap(stream)))
+      row.streams.some((stream) => (isOwn || stream.name === name) && hasGap(stream)))
   const requests = row.requests.filter((other) => other.name !== name)
   if (isMissing && attempts < resendRequestsMax) {
     const delayMs = jitteredBackoffMs(attempts, gapRequestAgainMs, timings.wantedMaxMs, random)
@@ -157,12 +159,15 @@ async function sendAnswer(
     reader,
     streams,
   )
-  if (!streams && !isOwn && parts.length === 0) return
   const settings = [
     ...(isOwn ? await privateSettingsOf(deps, transaction, row.key) : []),
-    ...(streams ? await sharedSettingsOf(deps, transaction, group) : []),
+    ...(streams || row.key.startsWith('@') ? await sharedSettingsOf(deps, transaction, group) : []),
   ].map(encodeContent)
+  if (!streams && !isOwn && parts.length + settings.length === 0) return
   const [snapshot = [], ...earlier] = batchesOf(settings, bytes)
+  // A content of the largest size leaves no room for the list.
+  const listsGroups = streams && !hasMore && bytes <= answerBytesMax
+  const groupIds = listsGroups ? groupsSharedWith(transaction, reader, group.key) : []
   await queueContents(
     deps,
     transaction,
@@ -173,7 +178,14 @@ async function sendAnswer(
       ...earlier.map(
         (batch): Content => ({ kind: 'gap-answer', parts: [], snapshot: batch, hasMore: false }),
       ),
-      { kind: 'gap-answer', parts, snapshot, hasMore, report: reportFor(deps, row, reader.name) },
+      {
+        kind: 'gap-answer',
+        parts,
+        snapshot,
+        hasMore,
+        groupIds,
+        report: reportFor(deps, row, reader.name),
+      },
     ],
   )
   if (isOwn) return

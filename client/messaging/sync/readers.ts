@@ -12,7 +12,8 @@ import { findByDevice, ownStreamOf, streamsRowOf, updateStreamsRow } from './str
 
 /**
  * Makes the readers match the devices of the group in which the conversation is written. A further device of a member gets
- * an answer without asking, because members learn of it late, and have not encrypted their latest messages for it.
+ * an answer without asking, because members learn of it late, and have not encrypted their latest messages for it. So does
+ * any new device of a direct conversation with a lifetime, which may join by a new MLS group instead of a commit.
  */
 export function updateReaders(
   deps: MessengerDeps,
@@ -38,8 +39,10 @@ export function updateReaders(
   const added = readers.filter((reader) => !row.readers.includes(reader))
   if (added.length === 0 && readers.length === row.readers.length) return
   const dueAtMs = deps.clock.nowMs()
+  const { kind, lifetime } = transaction.find('conversations', row.key) ?? {}
   const further = added.filter(
-    ({ listedAtMs }) => listedAtMs !== undefined && row.readers.length > 0,
+    ({ listedAtMs }) =>
+      (listedAtMs !== undefined && row.readers.length > 0) || (kind === 'pair' && lifetime),
   )
   const staying = new Set(readers.map(({ device }) => bytesToHex(device)))
   const streams = row.streams.map(({ acknowledged = {}, ...stream }) => ({

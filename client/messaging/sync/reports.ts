@@ -1,6 +1,7 @@
 /** Handles the cumulative receipts of other devices, and schedules the answers that they call for. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { devicesMax } from '../../../proto/limits.js'
 import type { StreamProgress, StreamReport } from '../content/content-extensions.js'
 import { noteOwnContentsLost } from '../conversations/gap-notes.js'
 import type { Member } from '../mls/group.js'
@@ -100,8 +101,7 @@ export function scheduleAnswer(
   const dueAtMs =
     findByDevice(answers, device)?.dueAtMs ??
     Math.max(deps.clock.nowMs(), reader.paidAtMs ?? 0) + syncDelayMs(deps, name)
-  const own = findByDevice(reported, deps.engine.deviceKey)
-  const streams = name === deps.name ? reported : [own ?? []].flat()
+  const streams = name === deps.name ? reported : reported.slice(-devicesMax)
   updateStreamsRow(transaction, key, {
     answers: [...withoutDevice(answers, device), { device, dueAtMs, streams }],
   })

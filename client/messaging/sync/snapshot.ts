@@ -3,7 +3,6 @@
  * send what, and the later of two settings wins, so a snapshot can do nothing that its sender could not do anyway.
  */
 
-import { messageIdBytes } from '../../../proto/limits.js'
 import type { Content, DecisionContent } from '../content/content.js'
 import { locallyDeletedMax } from '../content/own-device-content.js'
 import { recentlyDeletedForMe } from '../conversations/deleted-for-me.js'
@@ -19,32 +18,6 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 export function isSetting(content: Content): boolean {
   if (content.kind === 'group-note') return content.note === 'renamed'
   return ['lifetime', 'group-link', 'marks', 'decision', 'local-deletion'].includes(content.kind)
-}
-
-/** Returns the settings that all members share, as far as our name may change them. */
-export async function sharedSettingsOf(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  group: GroupRow,
-): Promise<Content[]> {
-  const {
-    lifetime,
-    door,
-    formerMembers: former = [],
-  } = transaction.find('conversations', group.conversation) ?? {}
-  const title = await reportedTitleOf(deps, transaction, group)
-  const contents: Content[] = title ? [title] : []
-  if (lifetime && hasPermission(group, deps.name, 'timer'))
-    contents.push({ kind: 'lifetime', id: deps.random(messageIdBytes), lifetime, isKnown: true })
-  if (door && hasPermission(group, deps.name, 'manage'))
-    contents.push({
-      kind: 'group-link',
-      id: door.id,
-      link: door.link,
-      setAtMs: door.setAtMs,
-      former,
-    })
-  return contents
 }
 
 /** Returns the settings that only the user's own devices may see. */

@@ -1,6 +1,6 @@
 /** Selects the contents that answer a gap request. This file alone decides which device may get which message. */
 
-import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import type { Content } from '../content/content.js'
 import { encodeContent } from '../content/content.js'
@@ -38,7 +38,7 @@ interface Selection {
 }
 
 /**
- * Returns as much of what a device lacks as fits one answer, the latest contents first. Another name gets only our own stream.
+ * Returns as much of what a device lacks as fits one answer, the latest contents first. Another name gets only the streams of our name.
  * @param reported Undefined for a new device, which has not asked.
  */
 export async function selectStreamParts(
@@ -72,6 +72,14 @@ export async function selectStreamParts(
     ])
       parts.push(await forwardedPart(selection, stream, findByDevice(reported, stream.device)))
   }
+  for (const stream of reader.name !== deps.name && reported
+    ? withoutDevice(row.streams, own.device)
+    : []) {
+    if (stream.name === deps.name)
+      parts.push(
+        await forwardedPart(selection, stream, findByDevice(reported ?? [], stream.device)),
+      )
+  }
   const { bytes, hasMore } = selection
   return {
     parts: parts.filter(({ entries, isReset }) => isReset || entries.length > 0),
@@ -86,7 +94,7 @@ async function ownPart(
   own: Stream,
   progress: StreamProgress | undefined,
 ): Promise<StreamPart> {
-  const { deps, transaction, key, reader } = selection
+  const { transaction, key, reader } = selection
   const isReset = progress !== undefined && !(await matchesJournal(transaction, key, own, progress))
   const acknowledged = own.acknowledged?.[bytesToHex(reader.device)] ?? 0
   const kept =
@@ -101,9 +109,7 @@ async function ownPart(
       isLost: gap.first <= own.highest - journalRowsMax,
     }
     for (const row of await readNextRows(selection, own, gap)) {
-      // A device that has acknowledged a content needs it again only after a restore. A thief must not get all of the past.
-      const isTooOld = rest.last <= acknowledged && row.atMs < deps.timeMs() - resendAgeMsMax
-      if (isTooOld || !wasReader(reader, row)) {
+      if (isTooOld(selection, own, row) || !wasReader(reader, row)) {
         rest = { ...rest, tag: row.tag, isLost: wasReader(reader, row) }
         break
       }
@@ -123,26 +129,30 @@ async function forwardedPart(
   progress: StreamProgress | undefined,
 ): Promise<StreamPart> {
   const entries: StreamEntry[] = []
+  const isOwn = selection.reader.name === selection.deps.name
   for (const gap of missingRanges(progress?.received ?? [], 1, stream.highest).reverse()) {
     for (const row of await readNextRows(selection, stream, gap)) {
-      // A setting is left to its author, whose snapshot the other device accepts even if our name may not change it.
-      if (row.target === undefined || !wasReader(selection.reader, row)) continue
+      if (!wasReader(selection.reader, row) || (!isOwn && isTooOld(selection, stream, row)))
+        continue
+      // A setting is left to its author's name, whose snapshot the other device accepts even if ours may not change it.
+      if (row.target === undefined && stream.name !== selection.deps.name) continue
       const message = await findTarget(selection, row)
       // The message would arrive without its mark.
       if (message?.isDoubtful || message?.isAfterRemoval) continue
       // The reaction still waits for its message here.
-      if (message === undefined && row.target.what === 'reaction') continue
+      if (message === undefined && row.target?.what === 'reaction') continue
       const arrivedAtMs = Math.floor(message?.arrivedAtMs ?? row.atMs)
       const changedAtMs = Math.ceil(
         Math.max(arrivedAtMs, ...Object.values(message?.arrivals ?? {})),
       )
       const entry = {
         ...(await entryOf(selection, stream, row, message)),
-        arrivedAtMs,
-        changedAtMs,
+        ...(isOwn && { arrivedAtMs, changedAtMs }),
       }
+      // Only the device that wrote a message knows for certain whom it was for.
+      if (!isOwn && message && !message.isDeleted && entry.content === undefined) continue
       if (!addEntry(selection, entries, entry)) break
-      if (message) await repeatReadReceipt(selection.deps, selection.transaction, message)
+      if (message && isOwn) await repeatReadReceipt(selection.deps, selection.transaction, message)
     }
   }
   if (entries.length > 0) selection.bytes += framingBytes + stream.name.length
@@ -155,6 +165,17 @@ async function readNextRows(
   gap: NumberRange,
 ): Promise<JournalRow[]> {
   return hasMore ? [] : readJournal(transaction, key, device, gap, 2 * answerEntriesMax)
+}
+
+/** A device that has acknowledged a content needs it again only after a restore. A thief must not get all of the past. */
+function isTooOld(
+  { deps, reader }: Selection,
+  { acknowledged = {} }: Stream,
+  { place = 0, atMs }: JournalRow,
+): boolean {
+  return (
+    place <= (acknowledged[bytesToHex(reader.device)] ?? 0) && atMs < deps.timeMs() - resendAgeMsMax
+  )
 }
 
 /** Whether a device was in the conversation, or listed by a member, when a content was sent. */
@@ -190,7 +211,7 @@ async function findTarget(
 
 async function entryOf(
   selection: Selection,
-  { name: author }: Stream,
+  { name: author, device }: Stream,
   row: JournalRow,
   message: HistoryRow | undefined,
 ): Promise<StreamEntry> {
@@ -201,10 +222,13 @@ async function entryOf(
   if (content === undefined || id === undefined) return empty
   const entry = { ...empty, content }
   if (reader.name !== deps.name) {
-    const delivery = deliveryTo(
-      await transaction.get('history', messageKeyOf(key, author, id)),
-      reader.name,
-    )
+    // Only the device that wrote an update has its row. Elsewhere, an edit counts as addressed to the readers of its message.
+    const isWrittenHere = equalBytes(device, deps.engine.deviceKey)
+    if (!isWrittenHere && row.target?.what !== 'version') return entry
+    const sent = isWrittenHere
+      ? await transaction.get('history', messageKeyOf(key, author, id))
+      : message
+    const delivery = deliveryTo(sent, reader.name)
     return delivery === undefined || delivery.state === 'failed' ? empty : entry
   }
   const deliveries = Object.entries(message?.deliveries ?? {})

@@ -1,4 +1,5 @@
 /** Tests sending envelopes through a real node, over an in-memory mixnet and in real time. */
+
 import { join } from 'node:path'
 import t from 'tap'
 import { connect, contextOf } from '../../../client/core/connect.js'
@@ -6,6 +7,7 @@ import { deadlineIn } from '../../../client/core/deadlines.js'
 import { type OpenCarrier, systemClock } from '../../../client/core/ports.js'
 import { createInMemoryKeys, createInMemoryStore } from '../../../client/core/store-in-memory.js'
 import { createMail } from '../../../client/messaging/mail/create-mail.js'
+import type { ReadPositions } from '../../../client/messaging/mail/mail.js'
 import { openMailbox } from '../../../client/messaging/mail/mailbox.js'
 import { mailboxTimings } from '../../../client/messaging/mail/timings.js'
 import {
@@ -85,26 +87,29 @@ async function openAs({ client, context, keys }: Person, name: string) {
   const device = await keys.signer(key)
   if (device === undefined) throw new Error('The key was made here')
   const taken: number[] = []
-  const mailbox = await openMailbox(
-    context,
-    {
-      name,
-      device,
-      take: async ({ messageId }) => {
-        taken.push(messageId[1] ?? 0)
+  let made = 0
+  const open = (positions?: ReadPositions) =>
+    openMailbox(
+      context,
+      {
+        name,
+        device,
+        ...(positions && { positions }),
+        take: async ({ messageId }) => {
+          taken.push(messageId[1] ?? 0)
+        },
+        keyPackages: {
+          lifetimeSeconds: 86_400,
+          make: async (count, { withLastResort = false } = {}) => ({
+            packages: Array.from({ length: count }, () => uint32BigEndianBytes(made++)),
+            ...(withLastResort && { lastResort: filled(9) }),
+          }),
+        },
       },
-      keyPackages: {
-        lifetimeSeconds: 86_400,
-        make: async (count, { withLastResort = false } = {}) => ({
-          packages: Array.from({ length: count }, (_, i) => uint32BigEndianBytes(i)),
-          ...(withLastResort && { lastResort: filled(9) }),
-        }),
-      },
-    },
-    within(),
-    { ...mailboxTimings, fetchMs: 400, pingMs: 400 },
-  )
-  return { device, mailbox, taken, homeNodes }
+      within(),
+      { ...mailboxTimings, fetchMs: 400, pingMs: 400 },
+    )
+  return { device, mailbox: await open(), open, taken, homeNodes, countMade: () => made }
 }
 
 t.test('delivers an envelope, and lets the sender query its state', async (t) => {
@@ -205,3 +210,39 @@ t.test('a node that no longer knows extensions still gets the envelope', async (
     decodeRequest(bytes).wantsReason ? Uint8Array.of(...bytes, 0) : bytes
   matches(t, await mail.post(testEnvelope('bob', 2), within()), { outcome: 'stored' })
 })
+
+t.test(
+  'a restored device learns of its gap from an empty mailbox, and replaces its key packages',
+  async (t) => {
+    const place = await realPlace(t)
+    const { mailbox, open, countMade } = await openBob(place)
+    await mailbox.close()
+    const { mail } = await place.enter()
+    const runFrom = async (position: number | undefined) => {
+      let saved = { position, hasGap: false }
+      const opened = await open({
+        lastAt: () => saved.position,
+        save: async (_node, last, { hasGap }) => {
+          saved = { position: last, hasGap }
+        },
+      })
+      await opened.fetch(within())
+      await opened.close()
+      return saved
+    }
+    t.strictSame(await runFrom(undefined), { position: 0, hasGap: false })
+    await mail.post(testEnvelope('bob', 1), within())
+    const first = await runFrom(0)
+    await mail.post(testEnvelope('bob', 2), within())
+    const second = await runFrom(first.position)
+    t.strictSame(
+      [first.hasGap, second.hasGap, await runFrom(second.position)],
+      [false, false, second],
+    )
+    for (const position of [0, first.position]) {
+      const next = uint32BigEndianBytes(countMade())
+      t.strictSame(await runFrom(position), { ...second, hasGap: true })
+      t.strictSame((await mail.takeKeyPackages('bob', within()))[0]?.package, next)
+    }
+  },
+)

@@ -3,7 +3,6 @@
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
 import { addSystemMessage } from '../../conversations/history.js'
-import { sendLifetimeToNewDevices } from '../../conversations/set-lifetime.js'
 import { keepLeafUpdate, pruneLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { resendToNewDevices } from '../../legacy/resend-to-new-devices.js'
 import { describeGroup, type Member, type MlsGroupHandle } from '../../mls/group.js'
@@ -13,20 +12,21 @@ import { syncNewOwnDevices } from '../../send/own-devices.js'
 import { resendToRejoined } from '../../send/resend.js'
 import { lastSlots } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
+import type { Setting } from '../../store/rows/stream-rows.js'
 import type { Transaction } from '../../store/transactions.js'
+import { probeRejoinedDevices } from '../../sync/gaps.js'
 import { refreshReaders } from '../../sync/readers.js'
 import { endUnauthorizedRemovals, repeatAnnouncements } from '../announced-removals.js'
 import { type DeviceRemovalReason, handleNamesWithoutDevices } from '../departures.js'
 import { loadMlsState, memberNamesOf } from '../group-states.js'
-import { sendTitleToNewDevices } from '../group-title.js'
 import type { Admission } from '../join-links/admissions.js'
 import { announceAdmissions, fulfilledJoinRequestsOf } from '../join-links/admissions.js'
-import { sendLinkState } from '../join-links/group-link.js'
 import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
 import { updateRemovalsAfterCommit } from '../removed-senders.js'
 import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
-import { type Action, hasPermission, isAdmin } from '../roles/permissions.js'
+import { hasPermission, isAdmin } from '../roles/permissions.js'
 import { applyRoleEffects } from '../roles/role-effects.js'
+import { hasChangedRecently, sendSharedSettings } from '../shared-settings.js'
 import { retainDroppedEpochs } from './retained-epochs.js'
 
 /** Keeps the keys and the slot that the group's stored state has and `next` lacks. Call it before saving `next`. */
@@ -79,16 +79,16 @@ export async function runStepsAfterCommit(
   if (isOwn) await announceAdmissions(deps, transaction, key, admissions)
   await refreshReaders(deps, transaction, after)
   // New devices accept a setting only from a member who may change it, so admins step in for other committers.
-  const mustSend = (action: Action): boolean =>
+  const mustSend = (setting: Setting): boolean =>
     isOwn ||
+    hasChangedRecently(deps, transaction, after.conversation, setting) ||
     (isAdmin(after, deps.name) &&
       !isAdmin(before, committer.name) &&
-      !hasPermission(after, committer.name, action))
-  if (mustSend('rename')) await sendTitleToNewDevices(deps, transaction, key, added)
+      !hasPermission(after, committer.name, setting))
   await resendToNewDevices(deps, transaction, before, after, added)
   await syncNewOwnDevices(deps, transaction, key, added)
-  if (mustSend('timer')) await sendLifetimeToNewDevices(deps, transaction, key, added)
-  if (mustSend('manage')) await sendLinkState(deps, transaction, after, added)
+  await sendSharedSettings(deps, transaction, key, added, mustSend)
+  probeRejoinedDevices(deps, transaction, before, added)
   await resendToRejoined(deps, transaction, before, added)
   markRejoinRequestsDone(deps, transaction, before, added)
   await repeatAnnouncements(deps, transaction, key)

@@ -12,11 +12,7 @@ import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages
 import { commitTriesMax } from '../../runtime/limits.js'
 import { type MessengerDeps, retryAtMs } from '../../runtime/messenger-deps.js'
 import { dropObsoleteWelcomes } from '../../send/invitations.js'
-import {
-  behindSinceMs,
-  resendOutdatedMessages,
-  resendOutdatedSettings,
-} from '../../send/outdated-messages.js'
+import { behindSinceMs, resendOutdatedMessages } from '../../send/outdated-messages.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { deviceRemovalReasonOf } from '../departures.js'
@@ -38,6 +34,7 @@ import { markStateStale, postponeResync } from '../resync/stale-groups.js'
 import { plantedDevicesAfter } from '../roles/device-upkeep.js'
 import { hasPermission } from '../roles/permissions.js'
 import { sendMissedRoles } from '../roles/role-effects.js'
+import { resendOutdatedSettings } from '../shared-settings.js'
 import { closeEpoch, runStepsAfterCommit } from './after-commit.js'
 import { openWinningCommit } from './commit-order.js'
 

@@ -186,7 +186,14 @@ async function mustRecreateDirect(
 ): Promise<boolean> {
   const isRefused = isNotHome(error)
   if (!(isRefused || isNodeUnresponsive(error))) return false
-  const turnMs = ownTurnIndex(group, '', []) * recreateTurnMs
+  const { goneMs, catchUpMs } = deps.timings
+  // A new MLS group costs the users nothing, so a device that cannot read this one does not wait for a day.
+  const newcomer = deps.transactions
+    .list('wishes')
+    .find((change) => change.group === group.key && ['add', 'renew'].includes(change.want))
+  const turnMs = newcomer
+    ? (ownTurnIndex(group, newcomer.name, []) + 1) * catchUpMs - goneMs
+    : ownTurnIndex(group, '', []) * recreateTurnMs
   const { homeNodes } = await deps.nameCache.lookUpAndNotify(
     group.creator,
     newRequestDeadline(deps),

@@ -17,21 +17,15 @@ import {
   type GroupLinkContent,
 } from '../../content/group-link-content.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
-import type { Member } from '../../mls/group.js'
 import type { MessageContext } from '../../receive/message-context.js'
 import { formerLinksMax } from '../../runtime/limits.js'
 import { isFromFuture, type MessengerDeps } from '../../runtime/messenger-deps.js'
-import {
-  encryptAndQueueContent,
-  encryptAndQueueSetting,
-  requireWritableGroup,
-} from '../../send/outgoing-messages.js'
+import { encryptAndQueueSetting, requireWritableGroup } from '../../send/outgoing-messages.js'
 import type {
   ConversationRow,
   JoinLinkState,
   StoredJoinLink,
 } from '../../store/rows/conversation-rows.js'
-import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { hasKey, memberNamesOf, requireGroupConversation } from '../group-states.js'
 import { assertPermission, hasPermission } from '../roles/permissions.js'
@@ -169,33 +163,4 @@ function revokedSecretsOf(
   const isOther = (one: Uint8Array, i: number) =>
     !(present && equalBytes(one, present.secret)) && !hasKey(secrets.slice(i + 1), one)
   return secrets.filter(isOther).slice(-formerLinksMax)
-}
-
-/** Sends the join link and the list of former members to newly added devices, which know neither. */
-export async function sendLinkState(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  { key, conversation }: GroupRow,
-  added: readonly Pick<Member, 'name' | 'deviceKey'>[],
-): Promise<void> {
-  const { door, formerMembers: former = [] } = transaction.find('conversations', conversation) ?? {}
-  const group = transaction.find('groups', key)
-  if (group === undefined || added.length === 0) return
-  if (door === undefined && former.length === 0) return
-  // Without a link the time is 1, so that any real link is newer.
-  const { id, link, setAtMs } = door ?? { id: deps.random(messageIdBytes), setAtMs: 1 }
-  const names = [...new Set(added.map(({ name }) => name))]
-  const supporting = await namesSupportingUpdates(deps, transaction, group, names)
-  if (supporting.length === 0) return
-  const devices = added.map(({ deviceKey }) => deviceKey)
-  await encryptAndQueueContent(
-    deps,
-    transaction,
-    group,
-    { kind: 'group-link', id, link, setAtMs, former },
-    {
-      names: supporting,
-      devices,
-    },
-  )
 }

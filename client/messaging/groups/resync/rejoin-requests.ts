@@ -22,12 +22,12 @@ import { handledRejoins } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasKey, loadMlsState, memberDevicesOf } from '../group-states.js'
-import { sendLinkState } from '../join-links/group-link.js'
 import { latestSuccessorKeyOf } from '../membership.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { joinedUnreplacedGroups, queueGroupChange } from '../pending-changes.js'
 import { readerNamesOf } from '../removed-senders.js'
 import { hasPermission } from '../roles/permissions.js'
+import { sendSharedSettings } from '../shared-settings.js'
 import { isStateCurrent } from './resync-state.js'
 
 export async function handleRejoinRequest(deps: MessengerDeps, message: Uint8Array): Promise<void> {
@@ -91,7 +91,7 @@ async function answerRejoinRequest(
   if (isSame) {
     const { conversation } = row
     // The join link may have changed while the device was away, and that message may have expired.
-    await sendLinkState(deps, transaction, row, [{ name, deviceKey }])
+    await sendSharedSettings(deps, transaction, key, [request], (setting) => setting === 'manage')
     // The flag gives the receipt the short delay, because the requester's changes wait for it.
     const receiptTarget = { conversation, sender: name, id: request.id, isUrgent: true }
     return scheduleReceipt(deps, transaction, receiptTarget)

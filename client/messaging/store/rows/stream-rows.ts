@@ -47,6 +47,9 @@ export interface PendingAnswer {
   readonly streams?: readonly StreamProgress[]
 }
 
+/** Names the title, the lifetime and the join link by the right that a member needs to change them. */
+export type Setting = 'rename' | 'timer' | 'manage'
+
 /** The streams of a conversation, including that of this device. The key is the conversation. */
 export interface StreamsRow extends Row {
   readonly streams: readonly Stream[]
@@ -57,6 +60,8 @@ export interface StreamsRow extends Row {
   readonly nextIndex: number
   /** The first number of our stream that was sent to all current readers. */
   readonly first: number
+  /** When this device last changed each setting, and the epoch in which it has sent the change. */
+  readonly ownChanges?: Partial<Record<Setting, { readonly atMs: number; readonly epoch: number }>>
   /** When the note about the current gap is due, and the key of its history row once it is shown. */
   readonly noteDueAtMs?: number | undefined
   readonly note?: string | undefined

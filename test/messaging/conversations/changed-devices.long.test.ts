@@ -1,0 +1,123 @@
+/** Tests that messages and settings reach a device although its name, its author or its folder has changed. */
+import t from 'tap'
+import {
+  backUp,
+  countGapNotes,
+  createSettledGroup,
+  day,
+  hour,
+  minute,
+  unreadTextsOf,
+  whileLosing,
+} from './gaps.js'
+import { createWorld, Device, openUser, register } from './people.js'
+
+t.test(
+  "the author's other device fills a gap, but not with what a newcomer must not read",
+  async (t) => {
+    const { world, clock, alice, phone, laptop, key } = await createSettledGroup(1)
+    const early = await laptop.messenger.sendGroup(key, 'early')
+    const dave = await openUser(world, 'dave')
+    await alice.messenger.invite(key, ['dave'])
+    await clock.pass(minute)
+    await dave.messenger.acceptRequest(key)
+    await clock.pass(2 * hour)
+    await dave.messenger.close()
+    await laptop.messenger.edit(early.key, 'still early')
+    const late = await laptop.messenger.sendGroup(key, 'late')
+    await clock.pass(minute)
+    await laptop.messenger.edit(late.key, 'later')
+    await clock.pass(hour)
+    await laptop.messenger.close()
+    await clock.pass(16 * day)
+    await dave.open()
+    await clock.pass(3 * hour)
+    t.strictSame([await dave.texts(key), await countGapNotes(dave, key)], [['later'], 0])
+    t.equal((await phone.messenger.message(late.key))?.deliveries?.dave?.isConfirmed, true)
+  },
+)
+
+t.test('a restored device finds the chats that began after its copy was made', async (t) => {
+  const { clock, alice, bob, key } = await createSettledGroup(2)
+  const restore = await backUp(bob)
+  const later = await alice.messenger.createGroup('Later', ['bob'])
+  await alice.messenger.sendGroup(later, 'in a group')
+  await alice.messenger.send('bob', 'directly')
+  await alice.messenger.sendGroup(key, 'one')
+  await clock.pass(2 * hour)
+  await restore()
+  await alice.messenger.sendGroup(key, 'two')
+  await clock.pass(6 * hour)
+  t.strictSame(
+    [await bob.texts(key), await bob.texts(later), await bob.texts('@alice')],
+    [['one', 'two'], ['in a group'], ['directly']],
+  )
+})
+
+t.test(
+  'a message to a name that has just been recovered follows when its key is accepted',
+  async (t) => {
+    const { world, clock, alice, bob } = await createSettledGroup(3)
+    await alice.messenger.send('bob', 'before')
+    await clock.pass(2 * hour)
+    await whileLosing(bob, () => alice.messenger.send('bob', 'unread'))
+    await bob.messenger.close()
+    const recovered = new Device(world, 'bob')
+    register(world, 'bob', [recovered], 2)
+    await recovered.open()
+    await clock.pass(hour)
+    t.equal(alice.messenger.contacts().find(({ name }) => name === 'bob')?.state, 'changed')
+    t.strictSame(await recovered.texts('@alice'), [])
+    await alice.messenger.accept('bob')
+    await clock.pass(minute)
+    t.strictSame(await recovered.texts('@alice'), ['unread'])
+  },
+)
+
+t.test('a newcomer gets a title that its inviter has not seen', async (t) => {
+  const { world, clock, alice, bob, key } = await createSettledGroup(4)
+  await whileLosing(alice, () => bob.messenger.rename(key, 'Runs'))
+  const dave = await openUser(world, 'dave')
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(minute)
+  t.equal(dave.messenger.conversation(key)?.title, 'Runs')
+})
+
+t.test('reading a group after being removed from it counts on the other device', async (t) => {
+  const { clock, alice, phone, laptop, key } = await createSettledGroup(5)
+  await phone.messenger.send('bob', 'hello')
+  const last = await alice.messenger.sendGroup(key, 'goodbye')
+  await clock.pass(minute)
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(hour)
+  t.strictSame(await unreadTextsOf(laptop), ['goodbye'])
+  await phone.messenger.noteShown([last.key])
+  await clock.pass(hour)
+  t.strictSame(await unreadTextsOf(laptop), [])
+})
+
+t.test('a new device joins a direct chat within the hour while its sequencer is off', async (t) => {
+  const { world, clock, alice, bob } = await createSettledGroup(6)
+  await alice.messenger.send('bob', 'before')
+  await clock.pass(2 * hour)
+  world.office.silent.add('alice')
+  const tablet = new Device(world, 'bob')
+  register(world, 'bob', [bob, tablet], 2)
+  await tablet.open()
+  await alice.messenger.send('bob', 'since')
+  await clock.pass(hour)
+  t.strictSame(await tablet.texts('@alice'), ['since'])
+})
+
+t.test('a timer that is set while the first message waits reaches its recipient', async (t) => {
+  const world = createWorld(7)
+  const [alice, bob] = [await openUser(world, 'alice'), await openUser(world, 'bob')]
+  world.office.isDown = true
+  const { key } = await alice.messenger.send('bob', 'stays')
+  await alice.messenger.setLifetime('@bob', day)
+  world.office.isDown = false
+  await world.clock.pass(hour)
+  t.equal(bob.messenger.conversation('@alice')?.lifetimeMs, day)
+  const row = await bob.memory.get('history', key.replace('@bob', '@alice'))
+  t.strictSame([row?.text, row?.endsAtMs], ['stays', undefined])
+})
