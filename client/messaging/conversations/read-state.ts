@@ -172,12 +172,16 @@ export async function handleUnreadList(
   await makeOwnCopiesDueWithin(deps, transaction, 0)
 }
 
-/** Sends the read receipt for a message again, if it had one. A transferred message is not unread, but may not have been read. */
+/** Sends the read receipt for a message again, if it was read. A transferred message is not unread, but may not have been read. */
 export async function repeatReadReceipt(
   deps: MessengerDeps,
   transaction: Transaction,
   row: HistoryRow,
+  atMs: number = deps.clock.nowMs(),
 ): Promise<void> {
-  if ((await findReadAtMs(transaction, row.key)) !== undefined)
-    scheduleReadReceipt(deps, transaction, row, deps.clock.nowMs())
+  if (row.direction === 'out') return
+  const isRead =
+    (!row.isBrought && !(await transaction.get('news', row.key))) ||
+    (await findReadAtMs(transaction, row.key)) !== undefined
+  if (isRead) scheduleReadReceipt(deps, transaction, row, atMs)
 }

@@ -20,11 +20,11 @@ import {
 } from '../conversations/message-expiry.js'
 import { withVersionIfNew } from '../conversations/message-versions.js'
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
-import { applyEarlyRead } from '../conversations/read-state.js'
+import { applyEarlyRead, repeatReadReceipt } from '../conversations/read-state.js'
 import { handleStatedLifetime } from '../conversations/set-lifetime.js'
 import { hasPermission } from '../groups/roles/permissions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
-import { releaseCopiesAfterReply } from '../send/own-copies.js'
+import { nextCopyDueAtMs, releaseCopiesAfterReply } from '../send/own-copies.js'
 import { markWithheldBy } from '../send/withheld-messages.js'
 import type { Delivery, HistoryRow, MessageVersion } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -84,6 +84,10 @@ export async function handleText(
   if (!isOwn)
     for (const receiptTarget of receiptTargets) scheduleReceipt(deps, transaction, receiptTarget)
   if (before !== undefined) {
+    // A device that we have added since then gets this message for the first time.
+    const { devicesSinceMs = 0 } = transaction.find('contacts', deps.name) ?? {}
+    if (before.arrivedAtMs < devicesSinceMs)
+      await repeatReadReceipt(deps, transaction, before, nextCopyDueAtMs(deps, transaction))
     const isNewVersion =
       edited && !(isEdit && (await isEditStoredAsMessage(transaction, context, id)))
     if (isNewVersion) {

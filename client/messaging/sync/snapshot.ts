@@ -6,12 +6,9 @@
 import type { Content, DecisionContent } from '../content/content.js'
 import { locallyDeletedMax } from '../content/own-device-content.js'
 import { recentlyDeletedForMe } from '../conversations/deleted-for-me.js'
-import { reportedTitleOf } from '../groups/group-title.js'
-import { hasPermission } from '../groups/roles/permissions.js'
 import { snapshotBlocksMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { marksContentOf } from '../send/send-marks.js'
-import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
 /** Whether a snapshot may contain this content. */

@@ -121,3 +121,24 @@ t.test('a timer that is set while the first message waits reaches its recipient'
   const row = await bob.memory.get('history', key.replace('@bob', '@alice'))
   t.strictSame([row?.text, row?.endsAtMs], ['stays', undefined])
 })
+
+t.test('an old message that an edit brings to a new device stays read', async (t) => {
+  const { world, clock, alice, bob, key } = await createSettledGroup(8)
+  const [read, unread] = [
+    await alice.messenger.sendGroup(key, 'a'),
+    await alice.messenger.sendGroup(key, 'b'),
+  ]
+  await clock.pass(hour)
+  await bob.memory.commit([{ table: 'news', remove: read.key }])
+  const tablet = new Device(world, 'bob')
+  register(world, 'bob', [bob, tablet], 2)
+  await tablet.open()
+  await clock.pass(7 * hour)
+  await alice.messenger.edit(read.key, 'read')
+  await alice.messenger.edit(unread.key, 'unread')
+  await clock.pass(hour)
+  t.strictSame(
+    [await tablet.texts(key), await unreadTextsOf(tablet)],
+    [['read', 'unread'], ['unread']],
+  )
+})

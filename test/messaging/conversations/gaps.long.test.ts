@@ -280,7 +280,12 @@ t.test(
     await clock.pass(minute)
     await whileLosing(laptop, async () => {
       // A history transfer stores messages without unread marks.
-      await phone.memory.commit([{ table: 'news', remove: transferred.key }])
+      const row = await phone.memory.get('history', transferred.key)
+      if (row === undefined) throw new Error('The phone lacks the message.')
+      await phone.memory.commit([
+        { table: 'news', remove: row.key },
+        { table: 'history', put: { ...row, isBrought: true } },
+      ])
       await phone.messenger.noteShown([brief.key])
       await alice.messenger.setLifetime(key, 0)
     })
