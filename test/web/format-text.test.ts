@@ -44,7 +44,7 @@ t.test('system messages are full sentences, also when they are about the reader'
   t.equal(told('removed', 'carla', ['ann']), 'carla removed you.')
   t.equal(told('messages-lost', 'ann'), 'Some messages may be missing on this device.')
   t.equal(told('messages-lost', 'bob'), 'Some messages from bob may be missing.')
-  t.match(told('messages-lost', 'ann', ['ann']), /restored .* that you sent may be missing/)
+  t.match(told('messages-lost', 'ann', ['ann']), /that you sent may be missing: .* restored/)
   t.equal(
     told('left', 'carla', ['carla'], 'no-device'),
     'carla no longer has a device in this group.',

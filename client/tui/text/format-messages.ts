@@ -281,6 +281,6 @@ export function splitSafetyNumber(number: string): string[] {
 
 function describeOwnGap(names: readonly string[], because: string): string {
   return names.length > 0
-    ? 'This device seems to have been restored from an older copy. Some messages that you sent may be missing.'
+    ? 'Some messages that you sent may be missing: a device of yours seems to have been restored from an older copy.'
     : `Some messages may be missing on this device${because}.`
 }

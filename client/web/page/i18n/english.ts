@@ -396,7 +396,7 @@ export const english = {
         : `New messages disappear after ${time}${source}.`
     },
     restored:
-      'This device seems to have been restored from an older copy. Some messages that you sent may be missing.',
+      'Some messages that you sent may be missing: a device of yours seems to have been restored from an older copy.',
     lost: (who: Actor) =>
       who === undefined
         ? 'Some messages may be missing on this device.'

@@ -382,7 +382,7 @@ export const german: Translations = {
         : `Neue Nachrichten verschwinden${source} nach ${dative(time)}.`
     },
     restored:
-      'Dieses Gerät wurde anscheinend aus einer älteren Kopie wiederhergestellt. Vielleicht fehlen Nachrichten, die du gesendet hast.',
+      'Vielleicht fehlen Nachrichten, die du gesendet hast: Ein Gerät von dir wurde anscheinend aus einer älteren Kopie wiederhergestellt.',
     lost: (who) =>
       who === undefined
         ? 'Auf diesem Gerät fehlen vielleicht Nachrichten.'

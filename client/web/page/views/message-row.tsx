@@ -80,7 +80,7 @@ export function MessageRow(props: MessageRowProps) {
   if (message.kind === 'note') {
     const note = systemMessageText(message, ownName)
     return (
-      <li class="note">
+      <li class={message.note === 'messages-lost' ? 'note gap' : 'note'}>
         {checkbox(note)}
         {note}
       </li>
