@@ -24,7 +24,7 @@ export {
   type TextSpan,
 } from '../messaging/content/text-formatting.js'
 export { mediaTypeOf } from '../messaging/files/media-type.js'
-export type { Action } from '../messaging/groups/roles/permissions.js'
+export type { Action } from '../messaging/membership/permissions.js'
 export { memberRights } from '../messaging/mls/roles.js'
 export { isTrafficMode, trafficModes } from '../mixnet/traffic-modes.js'
 export { HomeError } from '../store/errors.js'

@@ -2,6 +2,25 @@
 
 import { backgroundDeadline } from '../core/deadlines.js'
 import { ClientError } from '../core/errors.js'
+import { deleteForMe } from './account/delete-for-me.js'
+import { setArchived, setConversationMarks } from './account/marks.js'
+import { type ProfileChange, readOwnProfile, saveAndSyncOwnProfile } from './account/own-profile.js'
+import { recordRead } from './account/read-state.js'
+import {
+  acceptMessageRequest,
+  blockName,
+  dismissMessageRequest,
+  unblockName,
+} from './account/requests-and-blocking.js'
+import { deleteConversationOnOwnDevices } from './actions/delete-conversation.js'
+import { deleteForAll, editOwnMessage, setOwnReaction } from './actions/edit-react-delete.js'
+import {
+  type MessageInput,
+  retryFailedMessage,
+  sendDirectMessage,
+  sendGroupMessage,
+} from './actions/send-message.js'
+import { setLifetime, validateLifetimeToSeconds } from './actions/set-lifetime.js'
 import {
   acceptContactKeyChange,
   contactFromRow,
@@ -9,27 +28,17 @@ import {
   safetyNumberWith,
   syncOwnDevices,
 } from './contacts/contacts.js'
-import {
-  type ProfileChange,
-  readOwnProfile,
-  saveAndSyncOwnProfile,
-} from './contacts/own-profile.js'
 import { listVisibleProfiles, readVisiblePicture } from './contacts/visible-profiles.js'
 import type { AttachedFile } from './content/attached-file.js'
 import type { AlbumPart } from './content/message-presentation.js'
 import { validateGroupTitle } from './content/sendable-text.js'
 import { conversationOf } from './conversations/conversation-view.js'
-import { deleteConversationOnOwnDevices } from './conversations/delete-conversation.js'
-import { deleteForMe } from './conversations/delete-for-me.js'
 import { messageFromRow, recordUploadState } from './conversations/history.js'
-import { setArchived, setConversationMarks } from './conversations/marks.js'
 import {
   currentTimeForExpiry,
   hasExpired,
   startExpiryAfterUpload,
 } from './conversations/message-expiry.js'
-import { recordRead } from './conversations/read-state.js'
-import { setLifetime, validateLifetimeToSeconds } from './conversations/set-lifetime.js'
 import type { ConversationMarks, Message } from './events.js'
 import * as grouping from './groups/change-group.js'
 import { hasCurrentDevices } from './groups/check-direct-devices.js'
@@ -45,14 +54,8 @@ import {
   parseJoinLink,
   sendJoinRequest,
 } from './groups/join-links/outgoing-join-requests.js'
-import { latestSuccessorKeyOf } from './groups/membership.js'
 import { queueRoleChange, type RoleChange } from './groups/roles/role-changes.js'
-import {
-  acceptMessageRequest,
-  blockName,
-  dismissMessageRequest,
-  unblockName,
-} from './receive/requests-and-blocking.js'
+import { latestSuccessorKeyOf } from './membership/membership.js'
 import { historyPageMax } from './runtime/limits.js'
 import {
   directConversationKey,
@@ -62,16 +65,9 @@ import {
 } from './runtime/messenger-deps.js'
 import { stepWithLookups } from './runtime/step-with-lookups.js'
 import { queryUnconfirmedDeliveries } from './send/delivery-tracking.js'
-import { deleteForAll, editOwnMessage, setOwnReaction } from './send/edit-react-delete.js'
 import { makeOwnCopiesDueWithin } from './send/own-copies.js'
 import { requestCopiesFromOwnDevices } from './send/request-copies.js'
 import { resumeAfterKeyChange } from './send/resend.js'
-import {
-  type MessageInput,
-  retryFailedMessage,
-  sendDirectMessage,
-  sendGroupMessage,
-} from './send/send-message.js'
 import type { TextsOptions } from './store/bare-texts.js'
 import type { HistoryRow, Upload } from './store/rows/history-rows.js'
 import {

@@ -10,6 +10,8 @@ import type { SignatureVerifier, Signer } from '../../proto/signatures/signature
 import { remainingMs, resultWithinTimeout } from '../core/deadlines.js'
 import type { Opener } from '../core/hpke.js'
 import type { Clock, RandomBytes } from '../core/ports.js'
+import { createHistoryTransferState, type HasTransfers } from './account/history-transfers.js'
+import type { ProfileChange } from './account/own-profile.js'
 import {
   createContactMethods,
   createGroupMethods,
@@ -20,9 +22,6 @@ import {
 } from './calls.js'
 import { createOwnTokenStore } from './contacts/contact-tokens.js'
 import { applyRetirement } from './contacts/late-removals.js'
-import type { ProfileChange } from './contacts/own-profile.js'
-import { syncSuspensions } from './contacts/sync-suspensions.js'
-import { createHistoryTransferState, type HasTransfers } from './conversations/history-transfers.js'
 import { makeAllExpiryChecksDue } from './conversations/message-expiry.js'
 import type {
   Contact,
@@ -40,6 +39,7 @@ import type { LinkChange } from './groups/join-links/group-link.js'
 import { createKeyPackageSupply } from './groups/key-packages.js'
 import { initializeLastRead, recordMailboxRead } from './groups/resync/absence.js'
 import type { RoleChange } from './groups/roles/role-changes.js'
+import { syncSuspensions } from './groups/sync-suspensions.js'
 import { handleLookupResult } from './groups/unchecked-members.js'
 import type { HomeState, Mail, Mailbox, MailboxOptions } from './mail/mail.js'
 import { createDeviceMlsEngine } from './mls/engine.js'

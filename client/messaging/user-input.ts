@@ -4,6 +4,7 @@ import { RefusedError } from '../../proto/errors.js'
 import { messageIdBytes, systemMessageLengthMax } from '../../proto/limits.js'
 import { parseTypedName } from '../../proto/names/names.js'
 import { ClientError } from '../core/errors.js'
+import type { MessageInput } from './actions/send-message.js'
 import type { AttachedFile } from './content/attached-file.js'
 import { encodeContent } from './content/content.js'
 import { isSingleEmoji, qualifyEmoji } from './content/emoji.js'
@@ -11,7 +12,6 @@ import { type AlbumPart, expectAlbumPart } from './content/message-presentation.
 import { sanitizeFileName } from './content/safe-file-name.js'
 import { expectSendable } from './content/sendable-text.js'
 import { expectShowableText } from './content/showable.js'
-import type { MessageInput } from './send/send-message.js'
 import type { Upload } from './store/rows/history-rows.js'
 
 /**

@@ -20,7 +20,6 @@ import { resyncDueTimes, runResync } from './groups/resync/stale-groups.js'
 import { adminSuccessionDueTimes, runAdminSuccession } from './groups/roles/role-changes.js'
 import { acceptJoinedSuccessors, successorOfferDueTimes } from './legacy/successors.js'
 import { runWaitingMessages, waitingMessageDueTimes } from './receive/inbox.js'
-import { receiptDueTimes, sendDueReceipt } from './receive/receipts.js'
 import {
   errorMessageOf,
   type MessengerDeps,
@@ -32,6 +31,7 @@ import { randomBelow } from './runtime/timings.js'
 import { type WorkQueue, WorkQueues } from './runtime/work-queues.js'
 import { addressAnnouncementDueTimes, runAddressAnnouncement } from './send/direct-mode.js'
 import { outboxDueTimes, processNextOutboxRow } from './send/outbox.js'
+import { receiptDueTimes, sendDueReceipt } from './send/receipts.js'
 import { isDiskFullError } from './store/transactions.js'
 import { runSync, syncDueTimes } from './sync/outgoing-sync.js'
 

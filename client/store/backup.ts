@@ -8,7 +8,7 @@ import { deviceKeysOrOwnerKey } from '../core/names/own-keys.js'
 import { wasDeleted } from '../messaging/conversations/deleted-for-me.js'
 import { hasExpired } from '../messaging/conversations/message-expiry.js'
 import { storedMarksOf } from '../messaging/conversations/stored-marks.js'
-import { membershipSeenByOwnDevices } from '../messaging/groups/awaited-groups.js'
+import { membershipSeenByOwnDevices } from '../messaging/membership/awaited-groups.js'
 import type { MessageStore } from '../messaging/store/message-store.js'
 import { iteratePartitionDescending } from '../messaging/store/row-pages.js'
 import type {

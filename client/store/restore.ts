@@ -13,7 +13,7 @@ import {
   unreadIndexCompleteMarker,
   unreadRowOf,
 } from '../messaging/conversations/unread-messages.js'
-import { awaitedGroup } from '../messaging/groups/awaited-groups.js'
+import { awaitedGroup } from '../messaging/membership/awaited-groups.js'
 import type { RowChange } from '../messaging/store/message-store.js'
 import type { ConversationRow } from '../messaging/store/rows/conversation-rows.js'
 import type { Delivery, HistoryRow } from '../messaging/store/rows/history-rows.js'

@@ -6,7 +6,7 @@ import {
   overstated,
   understated,
   withRange,
-} from '../../client/messaging/sync/number-ranges.js'
+} from '../../client/messaging/streams/number-ranges.js'
 
 const range = (first: number, last = first): NumberRange => ({ first, last, tag: last })
 const numbersOf = (ranges: readonly NumberRange[]) =>

@@ -21,6 +21,10 @@ export const checks: readonly CheckCommand[] = [
     name: 'cluster/rules uses neither DOM nor Node.js',
     args: [tsc, '-p', 'cluster/rules/tsconfig.json'],
   },
+  {
+    name: 'client/messaging imports only lower layers',
+    args: ['dist/tools/test-runner/messaging-layers.js'],
+  },
 ]
 
 export function runCheck({ name, args }: CheckCommand): Promise<FileOrCheckResult> {

@@ -2,7 +2,7 @@
  * Helpers with which user interfaces inspect the roles of a group. The messenger enforces the roles (`permissions.ts`).
  */
 import type { GroupRoles } from '../../messaging/events.js'
-import type { Action } from '../../messaging/groups/roles/permissions.js'
+import type { Action } from '../../messaging/membership/permissions.js'
 
 /** A conversation, of which only the roles are needed. */
 export interface WithRoles {

@@ -6,10 +6,10 @@ import {
   asEndedTransferRow,
   progressOf,
   transferKey,
-} from '../../messaging/conversations/transfer-rows.js'
+} from '../../messaging/account/transfer-rows.js'
 import type { HistoryProgress, MessengerEvent } from '../../messaging/events.js'
 import { estimateRemainingMs, type TransferStart } from '../../messaging/files/progress.js'
-import { hasKey } from '../../messaging/groups/group-states.js'
+import { hasKey } from '../../messaging/membership/group-states.js'
 import { errorMessageOf } from '../../messaging/runtime/messenger-deps.js'
 import type { TransferRow } from '../../messaging/store/rows/history-rows.js'
 import type { HistorySize } from '../interface/devices.js'

@@ -3,9 +3,9 @@
 import type {
   TransferredContact,
   TransferredConversation,
-} from '../../messaging/conversations/import-history.js'
+} from '../../messaging/account/import-history.js'
 import { storedMarksOf } from '../../messaging/conversations/stored-marks.js'
-import { membershipSeenByOwnDevices } from '../../messaging/groups/awaited-groups.js'
+import { membershipSeenByOwnDevices } from '../../messaging/membership/awaited-groups.js'
 import type { MessageStore } from '../../messaging/store/message-store.js'
 import type {
   Delivery,

@@ -9,7 +9,7 @@ import type {
   TransferredContact,
   TransferredConversation,
   TransferredHistory,
-} from '../../messaging/conversations/import-history.js'
+} from '../../messaging/account/import-history.js'
 import { messageKeyOf } from '../../messaging/runtime/messenger-deps.js'
 import { positionInPartition } from '../../messaging/store/positions.js'
 import type { HistoryRow } from '../../messaging/store/rows/history-rows.js'

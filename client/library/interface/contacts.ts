@@ -1,5 +1,5 @@
 import type { CallOptions } from '../../core/connect.js'
-import type { ProfileChange } from '../../messaging/contacts/own-profile.js'
+import type { ProfileChange } from '../../messaging/account/own-profile.js'
 import type { Contact, OwnProfile, Profile } from '../../messaging/events.js'
 import type { SendOptions, SentMessage } from './messages.js'
 

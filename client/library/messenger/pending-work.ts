@@ -2,7 +2,7 @@
  * Tracks what a messenger still has to send. Before a command exits, it waits until each item has been tried once, so
  * that its receipts are sent, along with anything that an earlier command could not send.
  */
-import { isWithheldAwaitingAcceptance } from '../../messaging/receive/receipts.js'
+import { isWithheldAwaitingAcceptance } from '../../messaging/send/receipts.js'
 import type { MessageStore, RowChange, Table } from '../../messaging/store/message-store.js'
 import type { PendingReceiptRow } from '../../messaging/store/rows/queue-rows.js'
 import type { Row } from '../../messaging/store/rows/row.js'

@@ -1,8 +1,8 @@
 /** Checks that the user may write to the members of a conversation. */
 
 import { ClientError } from '../../core/errors.js'
-import { activeGroupOf } from '../groups/group-states.js'
-import { readerNamesOf } from '../groups/removed-senders.js'
+import { activeGroupOf } from '../membership/group-states.js'
+import { readerNamesOf } from '../membership/removed-senders.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { assertKeysTrusted } from './contacts.js'

@@ -7,7 +7,7 @@
  * unlisted.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { hasKey, loadMlsState } from '../groups/group-states.js'
+import { hasKey, loadMlsState } from '../membership/group-states.js'
 import type { Member, MlsGroupHandle } from '../mls/group.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'

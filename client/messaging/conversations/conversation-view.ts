@@ -6,7 +6,7 @@ import {
   memberDevicesOf,
   memberNamesOf,
   namesWithOlderClients,
-} from '../groups/group-states.js'
+} from '../membership/group-states.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 

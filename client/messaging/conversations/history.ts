@@ -10,6 +10,7 @@ import { sanitizeFileName } from '../content/safe-file-name.js'
 import type { EditedText, Message } from '../events.js'
 import { historyPageMax } from '../runtime/limits.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import { lastEdit } from '../store/message-versions.js'
 import type {
   Delivery,
   HistoryRow,
@@ -22,7 +23,6 @@ import { deliveryAfterReport, deliveryFieldsOf, type Reporter } from './delivery
 import { consumeEarlyUpdates } from './early-message-updates.js'
 import { isDeletedGroup, unhideConversation } from './hidden-conversations.js'
 import { copyExpiryMs, putWithExpiry, unreadExpiryMs } from './message-expiry.js'
-import { lastEdit } from './message-versions.js'
 import { nonEmptyReactionsSorted } from './reactions.js'
 import { unreadRowOf } from './unread-messages.js'
 

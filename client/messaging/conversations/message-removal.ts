@@ -5,7 +5,7 @@ import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { updatedMessageKeyOf, updatesPartitionOf } from '../store/update-rows.js'
-import { clearJournal } from '../sync/streams.js'
+import { clearJournal } from '../streams/streams.js'
 
 const allPositions = Number.MAX_SAFE_INTEGER
 const positionsPerMs = 1_000

@@ -1,5 +1,5 @@
 /** Dates messages in a way on which all our devices agree, so that they delete or archive the same ones. */
-import { mlsGroupRowKeysOf } from '../groups/group-states.js'
+import { mlsGroupRowKeysOf } from '../membership/group-states.js'
 import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import {

@@ -6,7 +6,7 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
-import { activeGroupOf } from '../groups/group-states.js'
+import { activeGroupOf } from '../membership/group-states.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'

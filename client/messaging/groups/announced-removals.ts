@@ -7,21 +7,13 @@
 
 import { describeReason } from '../../../proto/reasons.js'
 import { addSystemMessage } from '../conversations/history.js'
-import { supportsAnnouncedRemovals } from '../mls/leaf-capabilities.js'
-import { changesPerGroupMax } from '../runtime/limits.js'
-import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
-import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
-import { type ContentSendOptions, encryptAndQueueContent } from '../send/outgoing-messages.js'
-import type { AnnouncedRemoval, GroupRow } from '../store/rows/group-rows.js'
-import type { Transaction } from '../store/transactions.js'
-import { loadMlsState, memberDevicesOf, memberNamesOf } from './group-states.js'
+import { loadMlsState, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import {
   hasUncommittedRemoval,
   isMemberWithoutDevice,
   latestSuccessorKeyOf,
   recipientNamesWithOwn,
-} from './membership.js'
-import { applyOwnRemoval } from './own-removal.js'
+} from '../membership/membership.js'
 import {
   dropPendingAdditions,
   giveUpChange,
@@ -31,9 +23,17 @@ import {
   pendingChangeRowKey,
   queueGroupChange,
   syncGroupsWithRegistration,
-} from './pending-changes.js'
-import { hasLeftWithoutCommit } from './removed-senders.js'
-import { hasPermission } from './roles/permissions.js'
+} from '../membership/pending-changes.js'
+import { hasPermission } from '../membership/permissions.js'
+import { hasLeftWithoutCommit } from '../membership/removed-senders.js'
+import { supportsAnnouncedRemovals } from '../mls/leaf-capabilities.js'
+import { changesPerGroupMax } from '../runtime/limits.js'
+import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
+import { type ContentSendOptions, encryptAndQueueContent } from '../send/outgoing-messages.js'
+import type { AnnouncedRemoval, GroupRow } from '../store/rows/group-rows.js'
+import type { Transaction } from '../store/transactions.js'
+import { applyOwnRemoval } from './own-removal.js'
 
 export interface RemovalAnnouncement {
   /** The name that is removed. */

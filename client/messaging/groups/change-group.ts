@@ -1,4 +1,4 @@
-/** Implements the user's group operations, such as inviting and leaving. `roles/permissions.ts` checks the user's role. */
+/** Implements the user's group operations, such as inviting and leaving. `../membership/permissions.ts` checks the user's role. */
 
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
@@ -13,7 +13,18 @@ import {
   namesForSuccessorGroup,
   sequencerGoneReason,
 } from '../legacy/successors.js'
-import { flushReceipts } from '../receive/receipts.js'
+import {
+  activeGroupOf,
+  memberNamesOf,
+  requireGroupConversation,
+} from '../membership/group-states.js'
+import {
+  isMemberWithoutDevice,
+  latestSuccessorKeyOf,
+  recipientNamesWithOwn,
+} from '../membership/membership.js'
+import { queueGroupChange } from '../membership/pending-changes.js'
+import { assertPermission, isAdmin, mayRecreateGroup } from '../membership/permissions.js'
 import { isFromFuture, type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import {
@@ -21,18 +32,15 @@ import {
   encryptAndQueueSetting,
   requireWritableGroup,
 } from '../send/outgoing-messages.js'
+import { flushReceipts } from '../send/receipts.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { announceAndQueueRemoval, notifyNameOfRemoval } from './announced-removals.js'
 import { keepAsMemberWithoutDevice } from './departures.js'
-import { activeGroupOf, memberNamesOf, requireGroupConversation } from './group-states.js'
 import { queueLeaveNote } from './leave-notes.js'
-import { isMemberWithoutDevice, latestSuccessorKeyOf, recipientNamesWithOwn } from './membership.js'
 import { createDirectGroup } from './new-direct-conversation.js'
 import { createMlsGroup, gatherKeyPackages } from './new-group.js'
-import { queueGroupChange } from './pending-changes.js'
-import { assertPermission, isAdmin, mayRecreateGroup } from './roles/permissions.js'
 import { initialRoleClaim } from './roles/role-changes.js'
 import { sendSharedSettings } from './shared-settings.js'
 

@@ -3,12 +3,12 @@
  * a while.
  */
 
+import { activeGroupOf, hasKey, memberDevicesOf } from '../membership/group-states.js'
 import {
   directConversationKey,
   type MessengerDeps,
   newRequestDeadline,
 } from '../runtime/messenger-deps.js'
-import { activeGroupOf, hasKey, memberDevicesOf } from './group-states.js'
 
 /**
  * Whether the direct conversation with `peer` contains exactly the devices that both registrations list. Looks up the

@@ -9,14 +9,18 @@
 
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { addSystemMessage } from '../conversations/history.js'
+import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
+import {
+  isRemovalQueued,
+  syncGroupsWithRegistration,
+  unseenSequence,
+} from '../membership/pending-changes.js'
+import { removedAtMs } from '../membership/removed-senders.js'
 import { supportsAnnouncedRemovals } from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { hasKey, memberDevicesOf, memberNamesOf } from './group-states.js'
-import { isRemovalQueued, syncGroupsWithRegistration, unseenSequence } from './pending-changes.js'
-import { removedAtMs } from './removed-senders.js'
 import { isUnconfirmedAfterAbsence } from './resync/unconfirmed-absence.js'
 
 /** The reason why a commit removed devices. */

@@ -1,8 +1,8 @@
 /** Removes an MLS group that this device has left or replaced. */
 
+import { dropUnsettledCommitRows } from '../membership/group-states.js'
 import type { Transaction } from '../store/transactions.js'
-import { endStreams } from '../sync/streams.js'
-import { dropUnsettledCommitRows } from './group-states.js'
+import { endStreams } from '../streams/streams.js'
 
 /** Removes all rows of an MLS group. The history of its conversation stays. */
 export function removeMlsGroupRows(transaction: Transaction, key: string): void {

@@ -1,17 +1,17 @@
 /** Keeps the title of a group alike on all devices. The later title wins, regardless of the order of arrival. */
 
+import type { MessageContext } from '../account/message-context.js'
 import type { Content } from '../content/content.js'
 import type { TitleVersion } from '../content/content-extensions.js'
 import { putConversationAndEmit } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
+import { peekMlsState } from '../membership/group-states.js'
 import { describeGroup } from '../mls/group.js'
-import type { MessageContext } from '../receive/message-context.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { isFromFuture } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { peekMlsState } from './group-states.js'
 
 /** How far a title may be dated ahead. Without a limit, a member could set one that no later title replaces. */
 const titleAheadMsMax = 86_400_000

@@ -7,6 +7,7 @@ import { explainError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { resendInNewDirectGroup } from '../legacy/resend-to-new-devices.js'
+import { activeGroupOf, mlsGroupRowKeysOf } from '../membership/group-states.js'
 import { pairGroupsMax } from '../runtime/limits.js'
 import {
   directConversationKey,
@@ -22,10 +23,9 @@ import { draftsOf, encryptOldestDrafts, isOutboxFull, runGroupDrafts } from '../
 import { nextUnreachableRetry, retryDueAtOf, shouldWaitForUser } from '../send/unreachable-names.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { probeAllMembers } from '../sync/gaps.js'
-import { refreshReaders } from '../sync/readers.js'
+import { probeAllMembers } from '../streams/gaps.js'
+import { refreshReaders } from '../streams/readers.js'
 import { removeMlsGroupRows } from './group-removal.js'
-import { activeGroupOf, mlsGroupRowKeysOf } from './group-states.js'
 import { createMlsGroup, gatherKeyPackages } from './new-group.js'
 
 export function draftDueTimes(deps: MessengerDeps): WorkQueue[] {

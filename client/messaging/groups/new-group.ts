@@ -11,6 +11,8 @@ import { ClientError } from '../../core/errors.js'
 import { pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import { adaptTextForOlderClients } from '../content/older-client-text.js'
 import type { RecipientInfo } from '../mail/mail.js'
+import { hasKey, memberDevicesOf, saveMlsStateAndRow } from '../membership/group-states.js'
+import { queueGroupChange } from '../membership/pending-changes.js'
 import { createPendingMlsCommit } from '../mls/committing.js'
 import { createGroup, wipeGroupSecrets } from '../mls/group.js'
 import { type OpenedKeyPackage, openKeyPackage } from '../mls/key-packages.js'
@@ -22,8 +24,6 @@ import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
 import { assertHasMailbox } from '../send/unreachable-names.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { hasKey, memberDevicesOf, saveMlsStateAndRow } from './group-states.js'
-import { queueGroupChange } from './pending-changes.js'
 
 /** A device that can be added to a group, with its key package. */
 export interface AddableDevice {

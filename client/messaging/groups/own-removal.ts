@@ -12,13 +12,13 @@ import {
 } from '../content/removal-notice.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
-import { flushReceipts } from '../receive/receipts.js'
+import { hasPermission, isUnansweredAfterAbsence } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
+import { flushReceipts } from '../send/receipts.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { removeMlsGroupRows } from './group-removal.js'
-import { hasPermission, isUnansweredAfterAbsence } from './roles/permissions.js'
 
 /**
  * Drops the MLS group and marks its conversation as removed.

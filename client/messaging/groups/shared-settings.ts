@@ -3,6 +3,9 @@
 import { messageIdBytes } from '../../../proto/limits.js'
 import { supportsMessageUpdates } from '../contacts/update-support.js'
 import type { Content } from '../content/content.js'
+import { hasKey, memberNamesOf, peekMlsState } from '../membership/group-states.js'
+import { hasPermission } from '../membership/permissions.js'
+import { readerNamesOf } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -11,11 +14,8 @@ import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Setting } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { streamsRowOf, updateStreamsRow } from '../sync/streams.js'
-import { hasKey, memberNamesOf, peekMlsState } from './group-states.js'
+import { streamsRowOf, updateStreamsRow } from '../streams/streams.js'
 import { reportedTitleOf } from './group-title.js'
-import { readerNamesOf } from './removed-senders.js'
-import { hasPermission } from './roles/permissions.js'
 
 /** Returns the settings that all members share, as far as our name may change them. */
 export async function sharedSettingsOf(

@@ -7,13 +7,13 @@
 import { applyContactRegistration, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import { recordDevicesListed } from '../contacts/late-removals.js'
 import type { RecipientInfo } from '../mail/mail.js'
+import { hasKey, memberDevicesOf } from '../membership/group-states.js'
+import { syncGroupsWithRegistration } from '../membership/pending-changes.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { takeOverMessages } from '../send/take-over-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { hasKey, memberDevicesOf } from './group-states.js'
-import { syncGroupsWithRegistration } from './pending-changes.js'
 
 function uncheckedDeviceKeysOf(group: GroupRow, name: string): Uint8Array[] {
   return memberDevicesOf(group, name).filter((key) => hasKey(group.unchecked ?? [], key))

@@ -4,20 +4,20 @@
  */
 
 import { hasKeyChanged } from '../contacts/contacts.js'
+import { hasKey, memberDevicesOf } from '../membership/group-states.js'
+import {
+  hasPermission,
+  isAdmin,
+  isResyncUnanswered,
+  isUnansweredAfterAbsence,
+} from '../membership/permissions.js'
+import { removedAtMs } from '../membership/removed-senders.js'
 import type { GroupDescription } from '../mls/group.js'
 import { areSameSettings } from '../mls/roles.js'
 import { isOnLaterBranch } from '../mls/sequencer-move.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
-import { hasKey, memberDevicesOf } from './group-states.js'
-import { removedAtMs } from './removed-senders.js'
-import {
-  hasPermission,
-  isAdmin,
-  isResyncUnanswered,
-  isUnansweredAfterAbsence,
-} from './roles/permissions.js'
 
 /**
  * How far a Welcome is trusted. With `renewal`, it is accepted only because it keeps the roles, and its sender may not

@@ -9,10 +9,18 @@ import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { pruneLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { resendInNewDirectGroup } from '../legacy/resend-to-new-devices.js'
+import {
+  dropUnsettledCommitRows,
+  hasKey,
+  mlsGroupRowKeysOf,
+  saveMlsStateAndRow,
+} from '../membership/group-states.js'
+import { syncGroupsWithRegistration, unseenSequence } from '../membership/pending-changes.js'
+import { hasPermission, recordNewAdmins } from '../membership/permissions.js'
+import { clearRemovalsOfMembers } from '../membership/removed-senders.js'
 import { describeGroup, type GroupDescription, type Member } from '../mls/group.js'
 import { type JoinResult, joinGroup } from '../mls/joining.js'
 import { isOnLaterBranch } from '../mls/sequencer-move.js'
-import { requestResendOfWithheld } from '../receive/receipts.js'
 import {
   conversationsMax,
   historyPageMax,
@@ -20,25 +28,20 @@ import {
   requestsPerInviterMax,
 } from '../runtime/limits.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { declineInvitation } from '../send/decline-invitation.js'
+import { requestResendOfWithheld } from '../send/receipts.js'
 import { restartDirectConversation } from '../send/resend.js'
 import { retryDraftsNow } from '../send/retry-now.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { KeyPackageRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { probeAllMembers } from '../sync/gaps.js'
-import { refreshReaders } from '../sync/readers.js'
+import { probeAllMembers } from '../streams/gaps.js'
+import { refreshReaders } from '../streams/readers.js'
 import { retryWaitingMessages } from './commits/after-commit.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
 import { repeatChangesOfLostBranch } from './commits/sequencer-moves.js'
-import { declineInvitation } from './decline-invitation.js'
 import { forgetDepartedNames } from './departures.js'
 import { removeMlsGroupRows } from './group-removal.js'
-import {
-  dropUnsettledCommitRows,
-  hasKey,
-  mlsGroupRowKeysOf,
-  saveMlsStateAndRow,
-} from './group-states.js'
 import {
   endFulfilledJoinRequest,
   hasRequestedToJoin,
@@ -46,12 +49,9 @@ import {
 } from './join-links/outgoing-join-requests.js'
 import { consumeKeyPackage } from './key-packages.js'
 import { queueLeaveNote } from './leave-notes.js'
-import { syncGroupsWithRegistration, unseenSequence } from './pending-changes.js'
-import { clearRemovalsOfMembers } from './removed-senders.js'
 import { requestAnotherWelcome } from './resync/refused-welcomes.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
 import { isUnconfirmedAfterAbsence } from './resync/unconfirmed-absence.js'
-import { hasPermission, recordNewAdmins } from './roles/permissions.js'
 import { trustInWelcome } from './welcome-trust.js'
 
 /**

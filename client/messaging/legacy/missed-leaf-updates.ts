@@ -13,8 +13,8 @@
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
-import { memberDevicesOf } from '../groups/group-states.js'
-import { hasUncommittedRemoval, recipientNamesWithOwn } from '../groups/membership.js'
+import { memberDevicesOf } from '../membership/group-states.js'
+import { hasUncommittedRemoval, recipientNamesWithOwn } from '../membership/membership.js'
 import type { Member } from '../mls/group.js'
 import { keptUpdatesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'

@@ -1,5 +1,5 @@
 /** Finds out whether our state of a group is current where older nodes or clients cannot be asked directly. */
-import { isOnlyLeafUpdatePending, queueGroupChange } from '../groups/pending-changes.js'
+import { isOnlyLeafUpdatePending, queueGroupChange } from '../membership/pending-changes.js'
 import { historyPageMax, membersAskedAtOnceMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { queueHistoryRow } from '../send/outgoing-messages.js'

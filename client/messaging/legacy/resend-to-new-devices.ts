@@ -6,7 +6,7 @@
  * conversation is recreated, which may have happened for such a device.
  */
 
-import { hasKey, memberDevicesOf, memberNamesOf } from '../groups/group-states.js'
+import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
 import { resentMessagesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -14,7 +14,7 @@ import { queueHistoryRow } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { updatesPartitionOf } from '../store/update-rows.js'
-import { streamsRowOf } from '../sync/streams.js'
+import { streamsRowOf } from '../streams/streams.js'
 
 /**
  * Resends our recent messages to each member that a commit has given a further device.

@@ -18,17 +18,17 @@ import {
   recordAnnouncedRemoval,
 } from '../groups/announced-removals.js'
 import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
+import { type AddableDevice, fetchKeyPackagesOf, gatherKeyPackages } from '../groups/new-group.js'
 import {
   hasUncommittedRemoval,
   latestSuccessorKeyOf,
   recipientNamesWithOwn,
-} from '../groups/membership.js'
-import { type AddableDevice, fetchKeyPackagesOf, gatherKeyPackages } from '../groups/new-group.js'
+} from '../membership/membership.js'
 import {
   isRemovalQueued,
   queueGroupChange,
   syncGroupsWithRegistration,
-} from '../groups/pending-changes.js'
+} from '../membership/pending-changes.js'
 import type { Member } from '../mls/group.js'
 import { changesPerGroupMax } from '../runtime/limits.js'
 import { isRetryable, type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'

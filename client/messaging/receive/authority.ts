@@ -7,14 +7,9 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Content } from '../content/content.js'
 import { isValidTitle } from '../content/group-title.js'
 import { settingAheadMsMax } from '../conversations/stored-marks.js'
-import { hasKey, memberDevicesOf } from '../groups/group-states.js'
-import { removedAtMs, unlistedAtMs } from '../groups/removed-senders.js'
-import {
-  type Action,
-  hasPermission,
-  isAdmin,
-  mayRecreateGroup,
-} from '../groups/roles/permissions.js'
+import { hasKey, memberDevicesOf } from '../membership/group-states.js'
+import { type Action, hasPermission, isAdmin, mayRecreateGroup } from '../membership/permissions.js'
+import { removedAtMs, unlistedAtMs } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { removalGraceMs } from '../runtime/timings.js'

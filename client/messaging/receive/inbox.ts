@@ -27,10 +27,10 @@ import { isKeyOverdue, isMissingCommits } from '../groups/resync/missed-commits.
 import { handleRejoinRequest } from '../groups/resync/rejoin-requests.js'
 import { seekCommitsWithoutLog } from '../groups/resync/stale-groups.js'
 import { requestRejoinFromOwnDevices } from '../groups/resync/unknown-groups.js'
-import { isCommitAllowed } from '../groups/roles/permissions.js'
 import { handleRefusedCommit } from '../groups/roles/role-effects.js'
 import { handleWelcome } from '../groups/welcomes.js'
 import type { ReceivedEnvelope as Arrived } from '../mail/mail.js'
+import { isCommitAllowed } from '../membership/permissions.js'
 import { type ReceivedCommit, readMessageHeader } from '../mls/messages.js'
 import { waitingTriesMin } from '../runtime/limits.js'
 import {
@@ -47,7 +47,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { WaitingRow } from '../store/rows/queue-rows.js'
 import { markEnvelopeSeen, seenEnvelopes } from '../store/seen-records.js'
 import type { Transaction } from '../store/transactions.js'
-import { scheduleRequest } from '../sync/gaps.js'
+import { scheduleRequest } from '../streams/gaps.js'
 import { handleApplicationMessage } from './incoming-messages.js'
 import {
   deferMessage,

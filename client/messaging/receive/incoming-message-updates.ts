@@ -1,17 +1,21 @@
 /** Handles incoming reactions and deletions. `incoming-texts.ts` handles edits. */
 
+import {
+  acceptOrWithholdUpdate,
+  type MessageContext,
+  receiptTargetOf,
+} from '../account/message-context.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import type { DeletionContent, ReactionContent } from '../content/content.js'
 import { findEarlyUpdates, storeEarlyUpdates } from '../conversations/early-message-updates.js'
 import { putChangedMessage } from '../conversations/history.js'
 import { eraseDeletedMessage } from '../conversations/message-removal.js'
-import { tombstoneOf } from '../conversations/message-versions.js'
 import { mergeReactionIfNewer } from '../conversations/reactions.js'
-import { mayAdminsDelete } from '../groups/roles/permissions.js'
+import { mayAdminsDelete } from '../membership/permissions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import { scheduleReceipt } from '../send/receipts.js'
+import { tombstoneOf } from '../store/message-versions.js'
 import type { Transaction } from '../store/transactions.js'
-import { acceptOrWithholdUpdate, type MessageContext, receiptTargetOf } from './message-context.js'
-import { scheduleReceipt } from './receipts.js'
 
 export async function handleReaction(
   deps: MessengerDeps,

@@ -4,9 +4,18 @@
  */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { handleContactProfile } from '../contacts/contact-profile-copies.js'
+import { handleContactProfile } from '../account/contact-profile-copies.js'
+import { handleLocalDeletion } from '../account/delete-for-me.js'
+import { handleTransferMessage } from '../account/history-transfers.js'
+import { mergeMarks } from '../account/marks.js'
+import { type MessageContext, receiptTargetOf } from '../account/message-context.js'
+import { announceUpdateSupport } from '../account/own-devices.js'
+import { handleUnreadList } from '../account/read-state.js'
+import { handleProfile } from '../account/receive-profile.js'
+import { applyOwnDeviceDecision } from '../account/requests-and-blocking.js'
+import { handleConversationCleared } from '../actions/delete-conversation.js'
+import { handleLifetime } from '../actions/set-lifetime.js'
 import { storeContactToken } from '../contacts/contact-tokens.js'
-import { handleProfile } from '../contacts/receive-profile.js'
 import { recordUpdateSupport } from '../contacts/update-support.js'
 import {
   type Content,
@@ -26,29 +35,31 @@ import {
 import type { OwnDeviceContent } from '../content/own-device-content.js'
 import type { SyncContent } from '../content/sync-content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
-import { handleConversationCleared } from '../conversations/delete-conversation.js'
-import { handleLocalDeletion } from '../conversations/delete-for-me.js'
 import { reviewGaps } from '../conversations/gap-notes.js'
 import { addSystemMessage } from '../conversations/history.js'
-import { handleTransferMessage } from '../conversations/history-transfers.js'
-import { mergeMarks } from '../conversations/marks.js'
-import { handleUnreadList } from '../conversations/read-state.js'
-import { handleLifetime } from '../conversations/set-lifetime.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
-import { memberDevicesOf, memberNamesOf, saveGroupAfterMessage } from '../groups/group-states.js'
 import { handleTitle } from '../groups/group-title.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
-import { dropPendingAdditions, ownTurnIndex, queueGroupChange } from '../groups/pending-changes.js'
-import { recordRemovedDevices, removedAtMs } from '../groups/removed-senders.js'
 import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
 import { isSenderVerified } from '../groups/unchecked-members.js'
 import { confirmLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { takeSuccessorAnswer } from '../legacy/missed-successors.js'
 import { recordSuccessorOffer, sequencerGoneReason } from '../legacy/successors.js'
+import {
+  memberDevicesOf,
+  memberNamesOf,
+  saveGroupAfterMessage,
+} from '../membership/group-states.js'
+import {
+  dropPendingAdditions,
+  ownTurnIndex,
+  queueGroupChange,
+} from '../membership/pending-changes.js'
+import { recordRemovedDevices, removedAtMs } from '../membership/removed-senders.js'
 import {
   announcesMessageUpdates,
   isEarlyClient,
@@ -57,28 +68,20 @@ import {
 import type { ReceiveResult } from '../mls/messages.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { stopTrackingDeviceWelcome } from '../send/invitations.js'
-import { announceUpdateSupport } from '../send/own-devices.js'
+import { scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
 import { failMessagesToLeaver } from '../send/resend.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { recordArrival, recordHead } from '../sync/gaps.js'
-import {
-  awaitsTrustedKey,
-  handleGapAnswer,
-  handleGapRequest,
-  wasShown,
-} from '../sync/incoming-sync.js'
-import { hasRejoinedSince, updateReaders } from '../sync/readers.js'
+import { recordArrival, recordHead } from '../streams/gaps.js'
+import { hasRejoinedSince, updateReaders } from '../streams/readers.js'
 import { handleReport } from '../sync/reports.js'
 import type { Verdict } from './authority.js'
 import { checkSenderMaySendContent, checkSenderOfUnreadable } from './authority.js'
 import { handleDeletion, handleReaction } from './incoming-message-updates.js'
 import { handleReceipt, handleTextState } from './incoming-receipts.js'
+import { awaitsTrustedKey, handleGapAnswer, handleGapRequest, wasShown } from './incoming-sync.js'
 import { handleText } from './incoming-texts.js'
-import { type MessageContext, receiptTargetOf } from './message-context.js'
-import { scheduleRefusedReceipt, withholdMessage } from './receipts.js'
-import { applyOwnDeviceDecision } from './requests-and-blocking.js'
 import { dropIfSenderSuspended } from './suspended-senders.js'
 
 type MembershipNote = Exclude<GroupNoteContent, { note: 'renamed' }>

@@ -1,19 +1,20 @@
 /** Handles the reports of recipients about our messages, and those of our other devices. */
 
-import {
-  recordProfileConfirmed,
-  resendProfileToOwnDevice,
-  resendRequestedProfile,
-} from '../contacts/send-profile.js'
+import type { MessageContext } from '../account/message-context.js'
+import { handleReadReceipt } from '../account/read-state.js'
 import type { TextStateContent } from '../content/content.js'
 import { storeEarlyReceipt } from '../conversations/early-receipts.js'
 import { startOwnExpiry } from '../conversations/message-expiry.js'
-import { handleReadReceipt } from '../conversations/read-state.js'
-import { memberDevicesOf } from '../groups/group-states.js'
+import { memberDevicesOf } from '../membership/group-states.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
 import { handleOwnDeviceInUse } from '../send/own-copies.js'
+import {
+  recordProfileConfirmed,
+  resendProfileToOwnDevice,
+  resendRequestedProfile,
+} from '../send/send-profile.js'
 import {
   handleResendRequest,
   handleWithheldOrRefused,
@@ -21,7 +22,6 @@ import {
 } from '../send/withheld-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import type { MessageContext } from './message-context.js'
 
 /**
  * Marks our messages as delivered to the sender of a receipt. Only the recipient itself can confirm a delivery for

@@ -1,5 +1,13 @@
 /** Handles an incoming text message or an edit of one. */
 
+import {
+  countMessageUnlessWithheld,
+  type MessageContext,
+  receiptTargetOf,
+} from '../account/message-context.js'
+import { applyEarlyRead, repeatReadReceipt } from '../account/read-state.js'
+import { markRequestAccepted } from '../account/requests-and-blocking.js'
+import { handleStatedLifetime } from '../actions/set-lifetime.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { authorshipFieldsOf, recordIfBackdated } from '../contacts/late-removals.js'
 import { suspensionOf } from '../contacts/suspended-names.js'
@@ -18,23 +26,15 @@ import {
   copyExpiryMs,
   startExpiryOnReply,
 } from '../conversations/message-expiry.js'
-import { withVersionIfNew } from '../conversations/message-versions.js'
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
-import { applyEarlyRead, repeatReadReceipt } from '../conversations/read-state.js'
-import { handleStatedLifetime } from '../conversations/set-lifetime.js'
-import { hasPermission } from '../groups/roles/permissions.js'
+import { hasPermission } from '../membership/permissions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { nextCopyDueAtMs, releaseCopiesAfterReply } from '../send/own-copies.js'
+import { scheduleReceipt, scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
 import { markWithheldBy } from '../send/withheld-messages.js'
+import { withVersionIfNew } from '../store/message-versions.js'
 import type { Delivery, HistoryRow, MessageVersion } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import {
-  countMessageUnlessWithheld,
-  type MessageContext,
-  receiptTargetOf,
-} from './message-context.js'
-import { scheduleReceipt, scheduleRefusedReceipt, withholdMessage } from './receipts.js'
-import { markRequestAccepted } from './requests-and-blocking.js'
 
 export async function handleText(
   deps: MessengerDeps,

@@ -5,7 +5,7 @@ import { dayMs } from '../../../proto/basics/days.js'
 import type { ReadPositions } from '../mail/mail.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { isDiskFullError, type Transaction } from '../store/transactions.js'
-import { probeAfterSignOfLoss } from '../sync/gaps.js'
+import { probeAfterSignOfLoss } from '../streams/gaps.js'
 
 const sentence =
   'Some messages may be missing: a home node deleted them before this device could fetch them.'

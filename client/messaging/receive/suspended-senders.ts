@@ -5,8 +5,8 @@
 import { isSenderSuspended } from '../contacts/suspended-names.js'
 import type { Content } from '../content/content.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { rememberForRequest } from '../send/receipts.js'
 import type { Transaction } from '../store/transactions.js'
-import { rememberForRequest } from './receipts.js'
 
 /** The kinds of content that their sender can resend by id. */
 const resendableKinds: readonly Content['kind'][] = [

@@ -6,7 +6,7 @@
 import { explain } from '../../../proto/reasons.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { recordDeliveryReport } from '../conversations/history.js'
-import { hasOnlyUnlistedDevices, isMemberWithoutDevice } from '../groups/membership.js'
+import { hasOnlyUnlistedDevices, isMemberWithoutDevice } from '../membership/membership.js'
 import { hasOutboxExpired, type MessengerDeps } from '../runtime/messenger-deps.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'

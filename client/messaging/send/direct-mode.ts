@@ -7,7 +7,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { suspensionOf } from '../contacts/suspended-names.js'
-import { activeGroupOf, memberDevicesOf } from '../groups/group-states.js'
+import { activeGroupOf, memberDevicesOf } from '../membership/group-states.js'
 import {
   clampDueTime,
   directConversationKey,

@@ -5,9 +5,8 @@
  */
 
 import { explain } from '../../../proto/reasons.js'
-import { queueProfileIfNeeded } from '../contacts/send-profile.js'
 import { recordDeliveryReport } from '../conversations/history.js'
-import { activeGroupOf, memberNamesOf } from '../groups/group-states.js'
+import { activeGroupOf, memberNamesOf } from '../membership/group-states.js'
 import { draftsAtOnceMax, envelopesPerGroupMax } from '../runtime/limits.js'
 import { type MessengerDeps, queueTimeMs } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
@@ -16,6 +15,7 @@ import type { DraftRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { encryptAndQueueMessage } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
+import { queueProfileIfNeeded } from './send-profile.js'
 import { hasOwnQueue } from './unreachable-names.js'
 
 /**

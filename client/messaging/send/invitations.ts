@@ -7,14 +7,14 @@
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { describeReason } from '../../../proto/reasons.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
-import { hasKey, loadMlsState, memberDevicesOf } from '../groups/group-states.js'
+import { mayLackWelcome } from '../membership/device-upkeep.js'
+import { hasKey, loadMlsState, memberDevicesOf } from '../membership/group-states.js'
 import {
   joinedUnreplacedGroups,
   ownTurnIndex,
   queueGroupChange,
-} from '../groups/pending-changes.js'
-import { mayLackWelcome } from '../groups/roles/device-upkeep.js'
-import { hasPermission } from '../groups/roles/permissions.js'
+} from '../membership/pending-changes.js'
+import { hasPermission } from '../membership/permissions.js'
 import type { Member } from '../mls/group.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { historyPageMax } from '../runtime/limits.js'

@@ -1,4 +1,4 @@
-import { memberNamesOf } from '../groups/group-states.js'
+import { memberNamesOf } from '../membership/group-states.js'
 import { pastEpochsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { outdatedBeforeResyncMs } from '../runtime/timings.js'

@@ -1,5 +1,5 @@
 /** Sends message updates (reactions, edits and deletions) in the same way as messages. */
-import { activeGroupOf } from '../groups/group-states.js'
+import { activeGroupOf } from '../membership/group-states.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { PendingReceiptRow } from '../store/rows/queue-rows.js'

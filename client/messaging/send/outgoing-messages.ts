@@ -13,7 +13,7 @@ import { toFallbackText, withoutPresentation } from '../content/fallback-content
 import { adaptContentForOlderClients } from '../content/older-client-text.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { removeDeliveryStates } from '../conversations/message-updates.js'
-import { lastEdit } from '../conversations/message-versions.js'
+import { repeatOwnLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import {
   activeGroupOf,
   hasKey,
@@ -23,11 +23,10 @@ import {
   namesWithOlderClients,
   peekMlsState,
   saveGroupAfterMessage,
-} from '../groups/group-states.js'
-import { hasUncommittedRemoval } from '../groups/membership.js'
-import { queueGroupChange } from '../groups/pending-changes.js'
-import { hasLeftWithoutCommit, readerNamesOf } from '../groups/removed-senders.js'
-import { repeatOwnLeafUpdates } from '../legacy/missed-leaf-updates.js'
+} from '../membership/group-states.js'
+import { hasUncommittedRemoval } from '../membership/membership.js'
+import { queueGroupChange } from '../membership/pending-changes.js'
+import { hasLeftWithoutCommit, readerNamesOf } from '../membership/removed-senders.js'
 import type { MlsGroupHandle } from '../mls/group.js'
 import {
   groupAcceptsFullText,
@@ -37,12 +36,13 @@ import {
 import { encryptApplicationMessage } from '../mls/messages.js'
 import { messagesPerLeafKeyMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { lastEdit } from '../store/message-versions.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { appendToOwnStream, findOwnPosition, messageFieldsOf } from '../sync/journal.js'
-import { reportFor, streamsRowOf, supportingDevicesOf } from '../sync/streams.js'
+import { appendToOwnStream, findOwnPosition, messageFieldsOf } from '../streams/journal.js'
+import { reportFor, streamsRowOf, supportingDevicesOf } from '../streams/streams.js'
 import { type OutgoingMessage, sealAndQueueEnvelopes } from './outgoing-envelopes.js'
 
 export interface ContentSendOptions {

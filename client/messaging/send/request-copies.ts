@@ -3,7 +3,7 @@
  * elsewhere.
  */
 
-import { activeGroupOf, hasKey, loadMlsState } from '../groups/group-states.js'
+import { activeGroupOf, hasKey, loadMlsState } from '../membership/group-states.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { requestCopyGroupsSearchedMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'

@@ -3,7 +3,7 @@
  * reachable again or the user is waiting.
  */
 
-import { isOnlyLeafUpdatePending } from '../groups/pending-changes.js'
+import { isOnlyLeafUpdatePending } from '../membership/pending-changes.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { AwaitsRecipient } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'

@@ -3,7 +3,7 @@
 import type { MarksContent } from '../content/own-device-content.js'
 import { knownUntilMs } from '../conversations/message-times.js'
 import { marksOf } from '../conversations/stored-marks.js'
-import { hasKey } from '../groups/group-states.js'
+import { hasKey } from '../membership/group-states.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'

@@ -4,7 +4,7 @@ import type {
   MarksContent,
   OwnDeviceContent,
 } from '../content/own-device-content.js'
-import { hasKey, loadMlsState } from '../groups/group-states.js'
+import { hasKey, loadMlsState } from '../membership/group-states.js'
 import { supportsAlbumsAndSync } from '../mls/leaf-capabilities.js'
 import { ownDeviceGroupsSearchedMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'

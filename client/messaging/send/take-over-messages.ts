@@ -4,9 +4,9 @@
  * copies.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { activeGroupOf, hasKey } from '../groups/group-states.js'
 import type { RecipientInfo } from '../mail/mail.js'
 import { isLaterRegistration } from '../mail/registration-order.js'
+import { activeGroupOf, hasKey } from '../membership/group-states.js'
 import { historyPageMax, takenOverMessagesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { resendAgeMsMax } from '../runtime/timings.js'

@@ -6,7 +6,7 @@
 import { explain } from '../../../proto/reasons.js'
 import { deliveryFromReceipt } from '../conversations/early-receipts.js'
 import { deliveryTo, readHistoryRows, recordDeliveryReport } from '../conversations/history.js'
-import { groupForSendingReceipts } from '../groups/group-states.js'
+import { groupForSendingReceipts } from '../membership/group-states.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'

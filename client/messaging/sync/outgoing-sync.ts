@@ -1,15 +1,15 @@
 /** The background work that sends gap requests and their answers. Each conversation has one queue. */
 
 import { dayMs } from '../../../proto/basics/days.js'
+import { unreadListsOf } from '../account/read-state.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { suspensionOf } from '../contacts/suspended-names.js'
 import type { Content } from '../content/content.js'
 import { encodeContent } from '../content/content.js'
 import { showGapNote } from '../conversations/gap-notes.js'
-import { unreadListsOf } from '../conversations/read-state.js'
-import { activeGroupOf, hasKey } from '../groups/group-states.js'
-import { readerNamesOf } from '../groups/removed-senders.js'
 import { sharedSettingsOf } from '../groups/shared-settings.js'
+import { activeGroupOf, hasKey } from '../membership/group-states.js'
+import { readerNamesOf } from '../membership/removed-senders.js'
 import {
   answerBytesMax,
   answerBytesPerDayMax,
@@ -27,11 +27,8 @@ import { makeOwnCopiesDueWithin } from '../send/own-copies.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingAnswer, PendingRequest, StreamsRow } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { hasGap, hasUnansweredProbe } from './gaps.js'
-import { refreshReaders } from './readers.js'
-import { groupsSharedWith } from './shared-groups.js'
-import { privateSettingsOf } from './snapshot.js'
-import { selectStreamParts } from './stream-parts.js'
+import { hasGap, hasUnansweredProbe } from '../streams/gaps.js'
+import { refreshReaders } from '../streams/readers.js'
 import {
   findByDevice,
   reportFor,
@@ -39,7 +36,10 @@ import {
   supportingDevicesOf,
   updateStreamsRow,
   withoutDevice,
-} from './streams.js'
+} from '../streams/streams.js'
+import { groupsSharedWith } from './shared-groups.js'
+import { privateSettingsOf } from './snapshot.js'
+import { selectStreamParts } from './stream-parts.js'
 
 interface Task {
   readonly dueAtMs: number

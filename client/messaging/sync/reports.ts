@@ -11,9 +11,9 @@ import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
 import type { Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { probeAfterSignOfLoss, recordHead, syncDelayMs } from './gaps.js'
-import { readJournal } from './journal.js'
-import { containsRange, doTagsAgree, missingRanges } from './number-ranges.js'
+import { probeAfterSignOfLoss, recordHead, syncDelayMs } from '../streams/gaps.js'
+import { readJournal } from '../streams/journal.js'
+import { containsRange, doTagsAgree, missingRanges } from '../streams/number-ranges.js'
 import {
   findByDevice,
   ownStreamOf,
@@ -21,7 +21,7 @@ import {
   streamsRowOf,
   updateStreamsRow,
   withoutDevice,
-} from './streams.js'
+} from '../streams/streams.js'
 
 /** Confirms the messages that a report covers, even if their own receipts were lost. */
 export async function handleReport(

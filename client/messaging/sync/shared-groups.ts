@@ -5,10 +5,10 @@
 
 import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
 import { answerGroupsMax } from '../content/sync-content.js'
-import { groupForSendingReceipts, hasKey, memberDevicesOf } from '../groups/group-states.js'
-import { joinedUnreplacedGroups } from '../groups/pending-changes.js'
-import { readerNamesOf } from '../groups/removed-senders.js'
 import { queueRequestWithoutState } from '../groups/resync/unknown-groups.js'
+import { groupForSendingReceipts, hasKey, memberDevicesOf } from '../membership/group-states.js'
+import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
+import { readerNamesOf } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { Reader } from '../store/rows/stream-rows.js'

@@ -2,6 +2,7 @@
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
+import { repeatReadReceipt } from '../account/read-state.js'
 import type { Content } from '../content/content.js'
 import { encodeContent } from '../content/content.js'
 import type { NumberRange, StreamProgress } from '../content/content-extensions.js'
@@ -10,7 +11,6 @@ import { answerEntriesMax } from '../content/sync-content.js'
 import { hasReceipt } from '../conversations/delivery-states.js'
 import { deliveryTo } from '../conversations/history.js'
 import { hasExpired } from '../conversations/message-expiry.js'
-import { repeatReadReceipt } from '../conversations/read-state.js'
 import { answerBytesMax, journalRowsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
@@ -18,10 +18,16 @@ import { resendAgeMsMax } from '../runtime/timings.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { JournalRow, Reader, Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { readJournal, rebuildContent } from './journal.js'
-import { missingRanges } from './number-ranges.js'
+import { readJournal, rebuildContent } from '../streams/journal.js'
+import { missingRanges } from '../streams/number-ranges.js'
+import {
+  findByDevice,
+  ownStreamOf,
+  streamOf,
+  streamsRowOf,
+  withoutDevice,
+} from '../streams/streams.js'
 import { matchesJournal } from './reports.js'
-import { findByDevice, ownStreamOf, streamOf, streamsRowOf, withoutDevice } from './streams.js'
 
 /** An upper bound of the bytes that an entry or a part needs apart from its content and recipients. */
 const framingBytes = 64

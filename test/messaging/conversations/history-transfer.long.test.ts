@@ -6,8 +6,8 @@ import {
   encodeAndCompressPart,
   encodeMessageLine,
 } from '../../../client/library/history/part-format.js'
-import type { TransferredHistory } from '../../../client/messaging/conversations/import-history.js'
-import { transferKey } from '../../../client/messaging/conversations/transfer-rows.js'
+import type { TransferredHistory } from '../../../client/messaging/account/import-history.js'
+import { transferKey } from '../../../client/messaging/account/transfer-rows.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
 import { createWorld, Device, openUser, register, type World } from './people.js'

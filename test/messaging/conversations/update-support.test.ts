@@ -1,6 +1,6 @@
 /** Tests how clients learn which devices support reactions, edits and files when the group's leaves do not show it. */
 import t from 'tap'
-import { hasKey } from '../../../client/messaging/groups/group-states.js'
+import { hasKey } from '../../../client/messaging/membership/group-states.js'
 import { createWorld, Device, openUser, register } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './released-messenger.js'
 

@@ -9,6 +9,7 @@ import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import { ClientError } from '../../../core/errors.js'
 import { decodeInner } from '../../content/inner-message.js'
 import { openEnvelope } from '../../envelope/envelope.js'
+import { dropUnsettledCommitRows } from '../../membership/group-states.js'
 import { deriveEpochKeyPair } from '../../mls/epoch-key.js'
 import { decodeGroup, type MlsGroupHandle } from '../../mls/group.js'
 import type { ReceivedCommit } from '../../mls/messages.js'
@@ -23,7 +24,6 @@ import type {
   UnprovenCommitRow,
 } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { dropUnsettledCommitRows } from '../group-states.js'
 
 /**
  * Seals a commit for the sequencer. The envelope is addressed to the group's creator, whose devices receive the commit

@@ -7,6 +7,19 @@ import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { describeReason } from '../../../../proto/reasons.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
 import { announceSuccessorToNewDevices } from '../../legacy/successors.js'
+import { plantedDevicesAfter } from '../../membership/device-upkeep.js'
+import {
+  dropUnsettledCommitRows,
+  hasKey,
+  loadMlsState,
+  memberDevicesOf,
+  memberNamesOf,
+  saveMlsStateAndRow,
+} from '../../membership/group-states.js'
+import { founderOf } from '../../membership/membership.js'
+import { giveUpChange, syncGroupsWithRegistration } from '../../membership/pending-changes.js'
+import { hasPermission } from '../../membership/permissions.js'
+import { recordRemovedDevices } from '../../membership/removed-senders.js'
 import type { MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
@@ -17,22 +30,9 @@ import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { deviceRemovalReasonOf } from '../departures.js'
 import { removeMlsGroupRows } from '../group-removal.js'
-import {
-  dropUnsettledCommitRows,
-  hasKey,
-  loadMlsState,
-  memberDevicesOf,
-  memberNamesOf,
-  saveMlsStateAndRow,
-} from '../group-states.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
-import { founderOf } from '../membership.js'
 import { applyOwnRemoval } from '../own-removal.js'
-import { giveUpChange, syncGroupsWithRegistration } from '../pending-changes.js'
-import { recordRemovedDevices } from '../removed-senders.js'
 import { markStateStale, postponeResync } from '../resync/stale-groups.js'
-import { plantedDevicesAfter } from '../roles/device-upkeep.js'
-import { hasPermission } from '../roles/permissions.js'
 import { sendMissedRoles } from '../roles/role-effects.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
 import { closeEpoch, runStepsAfterCommit } from './after-commit.js'

@@ -5,6 +5,9 @@
  *
  * `../resync/commit-log.ts` helps members who were away for longer than their mailboxes kept the commit.
  */
+
+import { activeGroupOf, loadMlsState } from '../../membership/group-states.js'
+import { joinedUnreplacedGroups, queueGroupChange } from '../../membership/pending-changes.js'
 import { supportsStreams } from '../../mls/leaf-capabilities.js'
 import { clampDueTime, type MessengerDeps } from '../../runtime/messenger-deps.js'
 import {
@@ -18,9 +21,7 @@ import {
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-import { updateReaders } from '../../sync/readers.js'
-import { activeGroupOf, loadMlsState } from '../group-states.js'
-import { joinedUnreplacedGroups, queueGroupChange } from '../pending-changes.js'
+import { updateReaders } from '../../streams/readers.js'
 import { isUpToDate } from '../resync/absence.js'
 
 type Schedule = NonNullable<GroupRow['leafUpdate']>

@@ -10,6 +10,10 @@ import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
 import { isSafeToApply } from '../../legacy/probes.js'
+import { hasKey, loadMlsState, saveMlsStateAndRow } from '../../membership/group-states.js'
+import { founderOf, hasUncommittedRemoval } from '../../membership/membership.js'
+import { giveUpChange, isOnlyLeafUpdatePending } from '../../membership/pending-changes.js'
+import { isCommitAllowed } from '../../membership/permissions.js'
 import {
   createPendingMlsCommit,
   describeDuplicateKey,
@@ -37,15 +41,11 @@ import type {
 } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { isOnlyUnlisted } from '../departures.js'
-import { hasKey, loadMlsState, saveMlsStateAndRow } from '../group-states.js'
-import { founderOf, hasUncommittedRemoval } from '../membership.js'
 import { type AddableDevice, deviceKeysByName, fetchKeyPackagesOf } from '../new-group.js'
-import { giveUpChange, isOnlyLeafUpdatePending } from '../pending-changes.js'
 import { isUpToDate } from '../resync/absence.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { askAboutAbsence, markStateStale, mayCommit } from '../resync/stale-groups.js'
 import { removeAbsenceRecord } from '../resync/unconfirmed-absence.js'
-import { isCommitAllowed } from '../roles/permissions.js'
 import {
   filterAllowedChanges,
   isRoleChange,

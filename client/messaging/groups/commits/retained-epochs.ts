@@ -6,6 +6,7 @@
  * row in `states`, and a record that says since when.
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
+import { loadMlsState } from '../../membership/group-states.js'
 import type { MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceiveResult } from '../../mls/messages.js'
 import { decryptInPastEpoch, epochsDroppedBetween } from '../../mls/past-epochs.js'
@@ -14,7 +15,6 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { retainedEpochMarginMs, retainedEpochMsMax } from '../../runtime/timings.js'
 import { retainedEpochs } from '../../store/group-records.js'
 import type { Transaction } from '../../store/transactions.js'
-import { loadMlsState } from '../group-states.js'
 
 const keyOf = (group: string, epoch: number | string): string => `${group}/retained-epoch/${epoch}`
 

@@ -3,6 +3,9 @@
  * members, roles and join link. `../../mls/sequencer-move.ts` explains how rival moves end.
  */
 import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { loadMlsState, memberNamesOf, saveMlsStateAndRow } from '../../membership/group-states.js'
+import { queueGroupChange } from '../../membership/pending-changes.js'
+import { hasPermission, isAdmin, isCommitAllowed } from '../../membership/permissions.js'
 import { createPendingMlsCommit } from '../../mls/committing.js'
 import { encodeGroup } from '../../mls/group.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
@@ -20,10 +23,7 @@ import { unrecordedMoves } from '../../store/group-records.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { announceAndQueueRemoval } from '../announced-removals.js'
-import { loadMlsState, memberNamesOf, saveMlsStateAndRow } from '../group-states.js'
 import { pickSequencer } from '../new-group.js'
-import { queueGroupChange } from '../pending-changes.js'
-import { hasPermission, isAdmin, isCommitAllowed } from '../roles/permissions.js'
 import { commitSlotOf, sealForSequencer } from './commit-order.js'
 
 /**

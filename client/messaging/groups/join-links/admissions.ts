@@ -3,16 +3,16 @@
  * others once its commit has won. The others' `added` note names that member, with or without the rule.
  */
 
+import type { MessageContext } from '../../account/message-context.js'
 import { namesSupportingUpdates } from '../../contacts/update-support.js'
 import type { GroupEntry, JoinRequestContent } from '../../content/group-link-content.js'
 import { putChangedMessage } from '../../conversations/history.js'
-import type { MessageContext } from '../../receive/message-context.js'
+import { memberNamesOf } from '../../membership/group-states.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { encryptAndQueueContent } from '../../send/outgoing-messages.js'
 import type { StoredJoinRequest } from '../../store/rows/conversation-rows.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-import { memberNamesOf } from '../group-states.js'
 
 /**
  * The number of rows that are searched for the `added` note. The rule follows its commit at once, so the note is among

@@ -10,6 +10,7 @@ import {
 } from '../../../../proto/invites/group-link.js'
 import { linkSecretBytes, messageIdBytes } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
+import type { MessageContext } from '../../account/message-context.js'
 import { namesSupportingUpdates } from '../../contacts/update-support.js'
 import {
   formerNamesMax,
@@ -17,7 +18,8 @@ import {
   type GroupLinkContent,
 } from '../../content/group-link-content.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
-import type { MessageContext } from '../../receive/message-context.js'
+import { hasKey, memberNamesOf, requireGroupConversation } from '../../membership/group-states.js'
+import { assertPermission, hasPermission } from '../../membership/permissions.js'
 import { formerLinksMax } from '../../runtime/limits.js'
 import { isFromFuture, type MessengerDeps } from '../../runtime/messenger-deps.js'
 import { encryptAndQueueSetting, requireWritableGroup } from '../../send/outgoing-messages.js'
@@ -27,8 +29,6 @@ import type {
   StoredJoinLink,
 } from '../../store/rows/conversation-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { hasKey, memberNamesOf, requireGroupConversation } from '../group-states.js'
-import { assertPermission, hasPermission } from '../roles/permissions.js'
 
 /** A change to the join link of a group. */
 export interface LinkChange {

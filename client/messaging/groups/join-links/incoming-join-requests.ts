@@ -8,6 +8,7 @@
 
 import { RefusedError } from '../../../../proto/errors.js'
 import { ClientError } from '../../../core/errors.js'
+import type { MessageContext } from '../../account/message-context.js'
 import { assertKeysTrusted, hasKeyChanged } from '../../contacts/contacts.js'
 import { isSenderSuspended, suspensionOf } from '../../contacts/suspended-names.js'
 import { namesSupportingUpdates } from '../../contacts/update-support.js'
@@ -20,8 +21,16 @@ import {
   provesLinkSecret,
 } from '../../content/join-request.js'
 import { putConversationAndEmit } from '../../conversations/conversation-view.js'
+import {
+  activeGroupOf,
+  hasKey,
+  loadMlsState,
+  memberNamesOf,
+  requireGroupConversation,
+} from '../../membership/group-states.js'
+import { queueGroupChange } from '../../membership/pending-changes.js'
+import { assertPermission, hasPermission } from '../../membership/permissions.js'
 import { acceptsSignedRequests } from '../../mls/leaf-capabilities.js'
-import type { MessageContext } from '../../receive/message-context.js'
 import { joinRequestsMax, joinRequestsPerDayMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
@@ -43,15 +52,6 @@ import type {
 } from '../../store/rows/conversation-rows.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-import {
-  activeGroupOf,
-  hasKey,
-  loadMlsState,
-  memberNamesOf,
-  requireGroupConversation,
-} from '../group-states.js'
-import { queueGroupChange } from '../pending-changes.js'
-import { assertPermission, hasPermission } from '../roles/permissions.js'
 
 const dayMs = 86_400_000
 

@@ -8,6 +8,7 @@ import { RefusedError } from '../../../../proto/errors.js'
 import { type GroupLink, groupFingerprintOf } from '../../../../proto/invites/group-link.js'
 import { messageIdBytes } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
+import { sendDecisionToOwnDevices } from '../../account/own-devices.js'
 import {
   decodeJoinRefusal,
   encodeJoinRequest,
@@ -22,7 +23,6 @@ import { type MessengerDeps, newRequestDeadline } from '../../runtime/messenger-
 import { joinRequestSpacingMs, joinRequestUnansweredAfterMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
-import { sendDecisionToOwnDevices } from '../../send/own-devices.js'
 import type { ConversationRow, JoiningRow } from '../../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 

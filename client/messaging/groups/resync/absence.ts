@@ -3,12 +3,12 @@
  * whether a group has moved on, so all its groups are resynced (`stale-groups.ts`).
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
+import { joinedUnreplacedGroups } from '../../membership/pending-changes.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { absenceClockSkewMsMax, absenceRecordIntervalMs } from '../../runtime/timings.js'
-import { probeAfterAbsence } from '../../sync/gaps.js'
+import { probeAfterAbsence } from '../../streams/gaps.js'
 import { deleteObsoleteEpochs } from '../commits/retained-epochs.js'
 import { groupsLeftSince } from '../leave-notes.js'
-import { joinedUnreplacedGroups } from '../pending-changes.js'
 import { startResync } from './stale-groups.js'
 
 /** The key of the row that stands for all home nodes, for the time before reads were recorded per node. */

@@ -6,12 +6,12 @@
 import { equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { epochAuthenticatorBytes, messageIdBytes } from '../../../../proto/limits.js'
 import { encodeRejoinRequest } from '../../content/rejoin-request.js'
+import { loadMlsState } from '../../membership/group-states.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
 import { resyncGroupsSearchedMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import type { Transaction } from '../../store/transactions.js'
-import { loadMlsState } from '../group-states.js'
 
 /**
  * The attempts to decrypt the group's oldest message after which our other devices are asked: some minutes after its

@@ -5,6 +5,28 @@
 import { describeReason } from '../../../../proto/reasons.js'
 import { ClientError } from '../../../core/errors.js'
 import { assertKeysTrusted } from '../../contacts/contacts.js'
+import { isOwnUpkeepJustified } from '../../membership/device-upkeep.js'
+import {
+  hasKey,
+  memberDevicesOf,
+  memberNamesOf,
+  requireGroupConversation,
+} from '../../membership/group-states.js'
+import { founderOf } from '../../membership/membership.js'
+import {
+  type GroupChange,
+  giveUpChange,
+  joinedUnreplacedGroups,
+  pendingChangeRowKey,
+  queueGroupChange,
+} from '../../membership/pending-changes.js'
+import {
+  adminSuccessorOf,
+  assertPermission,
+  hasPermission,
+  isAdmin,
+  isCommitAllowed,
+} from '../../membership/permissions.js'
 import {
   areSameSettings,
   type Device,
@@ -20,28 +42,6 @@ import type { WorkQueue } from '../../runtime/work-queues.js'
 import { requireWritableGroup } from '../../send/outgoing-messages.js'
 import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-import {
-  hasKey,
-  memberDevicesOf,
-  memberNamesOf,
-  requireGroupConversation,
-} from '../group-states.js'
-import { founderOf } from '../membership.js'
-import {
-  type GroupChange,
-  giveUpChange,
-  joinedUnreplacedGroups,
-  pendingChangeRowKey,
-  queueGroupChange,
-} from '../pending-changes.js'
-import { isOwnUpkeepJustified } from './device-upkeep.js'
-import {
-  adminSuccessorOf,
-  assertPermission,
-  hasPermission,
-  isAdmin,
-  isCommitAllowed,
-} from './permissions.js'
 
 /** A change to the roles of a group. Omitted fields leave the roles as they are. */
 export interface RoleChange {

@@ -2,6 +2,10 @@
 
 import { describeReason } from '../../../../proto/reasons.js'
 import { addSystemMessage } from '../../conversations/history.js'
+import { hasKey, memberNamesOf } from '../../membership/group-states.js'
+import { queueGroupChange, syncGroupsWithRegistration } from '../../membership/pending-changes.js'
+import { isAdmin } from '../../membership/permissions.js'
+import { removedAtMs } from '../../membership/removed-senders.js'
 import type { Member } from '../../mls/group.js'
 import type { ReceivedCommit } from '../../mls/messages.js'
 import { memberRights } from '../../mls/roles.js'
@@ -9,10 +13,6 @@ import { changesPerGroupMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { hasKey, memberNamesOf } from '../group-states.js'
-import { queueGroupChange, syncGroupsWithRegistration } from '../pending-changes.js'
-import { removedAtMs } from '../removed-senders.js'
-import { isAdmin } from './permissions.js'
 
 /** Adds notes about changed roles. A new admin catches up on the changes that only admins may make. */
 export function applyRoleEffects(

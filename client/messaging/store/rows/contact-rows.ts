@@ -12,7 +12,7 @@ export interface ContactRow extends Row {
   readonly ownerKey: Uint8Array
   /**
    * The sequence number of the contact's registration, or -1 if this device has not seen one
-   * (`../groups/pending-changes.ts`).
+   * (`../../membership/pending-changes.ts`).
    */
   readonly sequence: number
   /** Takes precedence over `sequence` (`../../mail/registration-order.ts`). */
@@ -23,7 +23,7 @@ export interface ContactRow extends Row {
   /** For our own name, when another of our devices last said that it is in use, by the nodes' clocks. */
   readonly attendedAtMs?: number
   /**
-   * When devices were recently removed from the registration, by device key in hex (`../groups/removed-senders.ts`).
+   * When devices were recently removed from the registration, by device key in hex (`../../membership/removed-senders.ts`).
    */
   readonly unlistedAtMs?: Readonly<Record<string, number>>
   /** The devices in `unlistedAtMs` that may have been lost at any earlier time. */
@@ -43,7 +43,7 @@ export interface ContactRow extends Row {
   readonly isBlocked?: boolean
   /** When the user last blocked or unblocked the contact, on any device, by the nodes' clocks. */
   readonly blockedAtMs?: number
-  /** The name's suspension, as last seen by this messenger (`../contacts/sync-suspensions.ts`). */
+  /** The name's suspension, as last seen by this messenger (`../../groups/sync-suspensions.ts`). */
   readonly suspension?: Suspension
   /** The time of the order that has lifted the name's last suspension. */
   readonly liftedAtMs?: number
@@ -51,7 +51,7 @@ export interface ContactRow extends Row {
   readonly keyChange?: KeyChange | undefined
   /**
    * The devices whose client supports reactions, edits, deletions, lifetimes and attachments
-   * (`../contacts/update-support.ts`).
+   * (`../../contacts/update-support.ts`).
    */
   readonly reactingDevices?: readonly Uint8Array[]
   /**

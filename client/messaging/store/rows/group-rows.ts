@@ -39,15 +39,15 @@ export interface GroupRow extends Row {
   readonly olderDevices?: readonly Uint8Array[]
   /**
    * The keys of member devices that only our inviter vouches for, and that were not looked up yet
-   * (`../groups/unchecked-members.ts`).
+   * (`../../groups/unchecked-members.ts`).
    */
   readonly unchecked?: readonly Uint8Array[]
-  /** Those of them that a member has added under another member's name (`../groups/roles/device-upkeep.ts`). */
+  /** Those of them that a member has added under another member's name (`../../membership/device-upkeep.ts`). */
   readonly planted?: readonly Uint8Array[]
   /** Present if the clients of all devices let any member maintain devices, and can move to another sequencer. */
   readonly upkeep?: Upkeep | undefined
   readonly removals?: readonly AnnouncedRemoval[]
-  /** The members that temporarily have no device in the group (`../groups/departures.ts`). */
+  /** The members that temporarily have no device in the group (`../../groups/departures.ts`). */
   readonly awaited?: readonly string[]
   /** Whether another member has sent a message in the group. */
   readonly isConfirmed: boolean
@@ -60,7 +60,7 @@ export interface GroupRow extends Row {
   /** The number of messages that this device has encrypted since it last renewed its keys. */
   readonly encrypted: number
   /**
-   * When this device next replaces its leaf key (`../groups/commits/leaf-updates.ts`). Until `isReady`, it waits for a
+   * When this device next replaces its leaf key (`../../groups/commits/leaf-updates.ts`). Until `isReady`, it waits for a
    * message from another name.
    */
   readonly leafUpdate?: { readonly dueAtMs: number; readonly isReady: boolean }
@@ -124,7 +124,7 @@ export interface GroupChangeRow extends Row {
   readonly group: string
   /**
    * The kind of change. `refresh` renews our keys. `renew` removes a device that has fallen behind and adds it again,
-   * in one commit. The last five change roles (`../groups/roles/role-changes.ts`); with `allow` and `restrict`, `name`
+   * in one commit. The last five change roles (`../../groups/roles/role-changes.ts`); with `allow` and `restrict`, `name`
    * is a right.
    */
   readonly want:

@@ -181,7 +181,7 @@ export interface HistoryRow extends Row, Presentation {
   readonly endsAtMs?: number
   /**
    * Set if the row is not a message, but our own update of one. It has an id and deliveries like a message, so that it
-   * is delivered as reliably. Such rows have a partition of their own (`../conversations/message-updates.ts`).
+   * is delivered as reliably. Such rows have a partition of their own (`../../conversations/message-updates.ts`).
    */
   readonly amends?: UpdateTarget
 }
@@ -189,7 +189,7 @@ export interface HistoryRow extends Row, Presentation {
 /** A record of any kind in `../seen-records.ts`. The position is its sequence number. */
 export interface SeenRow extends Row {
   /**
-   * The reactions to, or the deletion of, a message that has not arrived yet (`../conversations/early-message-updates.ts`).
+   * The reactions to, or the deletion of, a message that has not arrived yet (`../../conversations/early-message-updates.ts`).
    */
   readonly reactions?: Reactions
   readonly isDeleted?: boolean
@@ -198,13 +198,13 @@ export interface SeenRow extends Row {
 }
 
 /**
- * Marks a received message as unread (`../conversations/unread-messages.ts`). The key is that of its history row, the
+ * Marks a received message as unread (`../../conversations/unread-messages.ts`). The key is that of its history row, the
  * partition is its conversation, and `news` is the table's stored name.
  */
 export interface UnreadRow extends Row {}
 
 /**
- * Schedules the expiry of a disappearing message (`../conversations/message-expiry.ts`). The key is that of its history row,
+ * Schedules the expiry of a disappearing message (`../../conversations/message-expiry.ts`). The key is that of its history row,
  * the partition is its conversation, and `endings` is the table's stored name.
  */
 export interface ExpiryRow extends Row {}
@@ -248,7 +248,7 @@ export interface TransferRounds {
   readonly toldTimes: number
 }
 
-/** A history transfer to or from another of our devices. `../conversations/transfer-rows.ts` defines the key. */
+/** A history transfer to or from another of our devices. `../../account/transfer-rows.ts` defines the key. */
 export interface TransferRow extends Row {
   readonly direction: 'in' | 'out'
   /** The key of the other device. */

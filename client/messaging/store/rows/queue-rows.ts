@@ -105,7 +105,7 @@ export interface PendingReceiptRow extends Row {
    * - `deleted`: as `wanted-later`, but the user has deleted the conversation, so later messages are a new request.
    * - `suspended`: the messages are requested when the sender's suspension is lifted. 0.3.0 stored these as `deleted`.
    * - `reactions`: `ids` are our own reactions, which an earlier version has delayed. They are sent at once.
-   * - `read`: a read receipt for our other devices (`../conversations/read-receipts.ts`).
+   * - `read`: a read receipt for our other devices (`../../conversations/read-receipts.ts`).
    */
   readonly about?:
     | 'held'

@@ -1,12 +1,13 @@
 /** Passes the profile of a contact on to a new device of ours. The contact itself sends it only with its next message. */
+
+import { hasKeyChanged } from '../contacts/contacts.js'
+import { isAcceptedContact } from '../contacts/visible-profiles.js'
 import type { ContactProfileContent } from '../content/own-device-content.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { sendToOwnDevicesIn } from '../send/sync-own-devices.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { hasKeyChanged } from './contacts.js'
 import { storeProfileUnlessOutdated } from './receive-profile.js'
-import { isAcceptedContact } from './visible-profiles.js'
 
 /** Queues the profile of the peer for devices of ours that were just added to a direct conversation. */
 export async function sendContactProfile(

@@ -5,7 +5,8 @@
  */
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { activeGroupOf, hasKey, loadMlsState } from '../groups/group-states.js'
+import { hasKeyChanged } from '../contacts/contacts.js'
+import { activeGroupOf, hasKey, loadMlsState } from '../membership/group-states.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
 import { profileGroupsSearchedMax } from '../runtime/limits.js'
 import {
@@ -13,12 +14,11 @@ import {
   type MessengerDeps,
   messageKeyOf,
 } from '../runtime/messenger-deps.js'
-import { encryptAndQueueContent } from '../send/outgoing-messages.js'
-import { sendMarksIfNeeded } from '../send/send-marks.js'
 import type { SentProfile, StoredProfile } from '../store/rows/contact-rows.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { hasKeyChanged } from './contacts.js'
+import { encryptAndQueueContent } from './outgoing-messages.js'
+import { sendMarksIfNeeded } from './send-marks.js'
 
 /**
  * Queues our profile behind a message or receipt that we send in a conversation. It goes to those devices of the peer,

@@ -3,24 +3,24 @@
  * for commits use only the group's agreed state and the commit itself. The one exception is the succession of admins, which
  * also depends on who has left and on registrations, and happens only when no admin is there any more.
  */
-import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
-import { RefusedError } from '../../../../proto/errors.js'
-import { ClientError } from '../../../core/errors.js'
-import { decodeRejoinRequest } from '../../content/rejoin-request.js'
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { RefusedError } from '../../../proto/errors.js'
+import { ClientError } from '../../core/errors.js'
+import { decodeRejoinRequest } from '../content/rejoin-request.js'
 import {
   areSameSettings,
   type CommitSummary,
   type Device,
   type MemberRight,
   type Roles,
-} from '../../mls/roles.js'
-import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import { adminsSince } from '../../store/group-records.js'
-import type { GroupRow } from '../../store/rows/group-rows.js'
-import type { RowReader, Transaction } from '../../store/transactions.js'
-import { hasKey } from '../group-states.js'
-import { removedAtMs } from '../removed-senders.js'
+} from '../mls/roles.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { adminsSince } from '../store/group-records.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { isSuccessionTampered, isUpkeepAllowed } from './device-upkeep.js'
+import { hasKey } from './group-states.js'
+import { removedAtMs } from './removed-senders.js'
 
 /**
  * An action that needs permission. `manage` is only for admins, and covers removing members, changing roles or the

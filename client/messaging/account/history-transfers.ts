@@ -6,11 +6,11 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { HistoryContent } from '../content/content.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
-import { checkReachability, type Reachability, sendTransferMessage } from '../send/own-devices.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { TransferRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import type { TransferredHistory } from './import-history.js'
+import { checkReachability, type Reachability, sendTransferMessage } from './own-devices.js'
 import { asEndedTransferRow, putTransferAndEmitProgress, transferKey } from './transfer-rows.js'
 
 export interface TransferChange {

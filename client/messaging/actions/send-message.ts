@@ -2,9 +2,9 @@
 
 import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
+import { acceptRowAndRequestWithheld } from '../account/requests-and-blocking.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { assertNotBlocked } from '../contacts/recipients.js'
-import { queueProfileIfNeeded } from '../contacts/send-profile.js'
 import { assertNotSuspended, checkForLifts } from '../contacts/suspended-names.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import { type Presentation, presentationOf } from '../content/message-presentation.js'
@@ -13,22 +13,22 @@ import {
   nextSendTimeMs,
   recordDeliveryReport,
 } from '../conversations/history.js'
-import { lastEdit } from '../conversations/message-versions.js'
-import { activeGroupOf } from '../groups/group-states.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
-import { readerNamesOf } from '../groups/removed-senders.js'
-import { acceptRowAndRequestWithheld } from '../receive/requests-and-blocking.js'
+import { activeGroupOf } from '../membership/group-states.js'
+import { readerNamesOf } from '../membership/removed-senders.js'
 import { unsentMax } from '../runtime/limits.js'
 import {
   directConversationKey,
   type MessengerDeps,
   messageKeyOf,
 } from '../runtime/messenger-deps.js'
+import { countUnsentMessages, mustQueueAsDraft, queueForLaterEncryption } from '../send/drafts.js'
+import { encryptAndQueueMessage, requireWritableGroup } from '../send/outgoing-messages.js'
+import { makePostponedWorkDueNow } from '../send/retry-now.js'
+import { queueProfileIfNeeded } from '../send/send-profile.js'
+import { lastEdit } from '../store/message-versions.js'
 import type { Delivery, HistoryRow, Upload } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { countUnsentMessages, mustQueueAsDraft, queueForLaterEncryption } from './drafts.js'
-import { encryptAndQueueMessage, requireWritableGroup } from './outgoing-messages.js'
-import { makePostponedWorkDueNow } from './retry-now.js'
 
 export interface MessageInput extends Presentation {
   readonly text: string
@@ -74,7 +74,7 @@ async function putOwnMessage(
 
 /**
  * Sends a message to one name. It is encrypted at once if the direct conversation has an MLS group, and otherwise
- * becomes a draft (`./drafts.ts`).
+ * becomes a draft (`../send/drafts.ts`).
  */
 export function sendDirectMessage(
   deps: MessengerDeps,

@@ -1,10 +1,10 @@
 /** Defines the context of an incoming message, and decides whether the message is stored or withheld. */
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { type ReceiptTarget, scheduleReceipt, withholdMessage } from '../send/receipts.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { type ReceiptTarget, scheduleReceipt, withholdMessage } from './receipts.js'
 import { countAgainstQuota } from './requests-and-blocking.js'
 
 /** The group, conversation, sender and arrival time of an incoming message. */
@@ -17,7 +17,7 @@ export interface MessageContext {
   /** The sorted names that can decrypt the message. */
   readonly audience: readonly string[]
   readonly arrivedAtMs: number
-  /** True if the message arrived shortly after the sender's device was removed (`authority.ts`). */
+  /** True if the message arrived shortly after the sender's device was removed (`../receive/authority.ts`). */
   readonly isAfterRemoval?: boolean
   /** True if the message came in the answer to a gap request. */
   readonly fillsGap?: boolean

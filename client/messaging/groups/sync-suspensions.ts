@@ -1,13 +1,17 @@
 /** Applies a suspension or a lift to the stored contacts, groups and messages. */
-import { joinedUnreplacedGroups, syncGroupsWithRegistration } from '../groups/pending-changes.js'
-import { startResync } from '../groups/resync/stale-groups.js'
-import { requestResendOfWithheld } from '../receive/receipts.js'
+
+import { contactFromRow } from '../contacts/contacts.js'
+import { suspensionFieldsOf } from '../contacts/suspended-names.js'
+import {
+  joinedUnreplacedGroups,
+  syncGroupsWithRegistration,
+} from '../membership/pending-changes.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { requestResendOfWithheld } from '../send/receipts.js'
 import { revertToUnconfirmed } from '../send/resend.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { contactFromRow } from './contacts.js'
-import { suspensionFieldsOf } from './suspended-names.js'
+import { startResync } from './resync/stale-groups.js'
 
 /** Brings the contacts in line with the verified suspensions, including those that were learned while the messenger was closed. */
 export async function syncSuspensions(

@@ -4,19 +4,19 @@
  */
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
-import { sendContactProfile } from '../contacts/contact-profile-copies.js'
-import { resendProfileToOwnDevice } from '../contacts/send-profile.js'
 import type { DecisionContent, HistoryContent } from '../content/content.js'
-import { groupForSendingReceipts, hasKey, loadMlsState } from '../groups/group-states.js'
+import { groupForSendingReceipts, hasKey, loadMlsState } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
 import { announcesMessageUpdates, supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { ownDeviceGroupsSearchedMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { encryptAndQueueContent } from '../send/outgoing-messages.js'
+import { sendMarksIfNeeded } from '../send/send-marks.js'
+import { resendProfileToOwnDevice } from '../send/send-profile.js'
+import { otherOwnDevices } from '../send/sync-own-devices.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { encryptAndQueueContent } from './outgoing-messages.js'
-import { sendMarksIfNeeded } from './send-marks.js'
-import { otherOwnDevices } from './sync-own-devices.js'
+import { sendContactProfile } from './contact-profile-copies.js'
 
 /**
  * Tells our newly added devices at once if the conversation is still a request or its peer is blocked. A device that

@@ -3,28 +3,28 @@
  * reopens it with an empty history.
  */
 
-import type { DecisionContent } from '../content/content.js'
-import { leaveGroupAndPredecessors } from '../groups/change-group.js'
+import { sendDecisionToOwnDevices } from '../account/own-devices.js'
 import {
   dismissMessageRequest,
   handleDeclinedElsewhere,
   markRequestAccepted,
-} from '../receive/requests-and-blocking.js'
-import { deletedMessageIdsMax, historyPageMax } from '../runtime/limits.js'
-import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { sendDecisionToOwnDevices } from '../send/own-devices.js'
-import type { HistoryRow } from '../store/rows/history-rows.js'
-import type { Transaction } from '../store/transactions.js'
-import { endStreams } from '../sync/streams.js'
-import { rememberDeletedMessages } from './early-message-updates.js'
-import { requireConversation } from './hidden-conversations.js'
-import { clearHistory } from './message-removal.js'
+} from '../account/requests-and-blocking.js'
+import type { DecisionContent } from '../content/content.js'
+import { rememberDeletedMessages } from '../conversations/early-message-updates.js'
+import { requireConversation } from '../conversations/hidden-conversations.js'
+import { clearHistory } from '../conversations/message-removal.js'
 import {
   knownUntilMs,
   messageTimeMs,
   recentStartPosition,
   rowsPossiblyArrivedAfter,
-} from './message-times.js'
+} from '../conversations/message-times.js'
+import { leaveGroupAndPredecessors } from '../groups/change-group.js'
+import { deletedMessageIdsMax, historyPageMax } from '../runtime/limits.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { HistoryRow } from '../store/rows/history-rows.js'
+import type { Transaction } from '../store/transactions.js'
+import { endStreams } from '../streams/streams.js'
 
 /**
  * Deletes a conversation on this device and tells our other devices to do the same. A group is left first.

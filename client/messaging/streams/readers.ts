@@ -1,7 +1,7 @@
 /** Tracks since when each device of a conversation reads it. That limits what the device can request. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { groupForSendingReceipts, hasKey, peekMlsState } from '../groups/group-states.js'
+import { groupForSendingReceipts, hasKey, peekMlsState } from '../membership/group-states.js'
 import type { Member, MlsGroupHandle } from '../mls/group.js'
 import { supportsStreams } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'

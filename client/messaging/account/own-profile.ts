@@ -7,19 +7,19 @@ import {
   profilePixelsMax,
 } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
-import { stripProfilePicture } from '../content/profile-picture.js'
-import type { OwnProfile } from '../events.js'
-import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import type { ConversationRow } from '../store/rows/conversation-rows.js'
-import type { Transaction } from '../store/transactions.js'
 import {
   type DisplayNameProblem,
   findDisplayNameProblem,
   findLookAlike,
   normalizeDisplayName,
-} from './display-names.js'
+} from '../contacts/display-names.js'
+import { stripProfilePicture } from '../content/profile-picture.js'
+import type { OwnProfile } from '../events.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { sendProfileToOwnDevices } from '../send/send-profile.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
+import type { Transaction } from '../store/transactions.js'
 import { storeProfileUnlessOutdated } from './receive-profile.js'
-import { sendProfileToOwnDevices } from './send-profile.js'
 
 /** A change to the user's own profile. Omitted fields keep their values. */
 export interface ProfileChange {

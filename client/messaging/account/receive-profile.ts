@@ -1,16 +1,17 @@
 /** Handles incoming profiles: those of contacts, and our own when another of our devices has changed it. */
+
+import { hasKeyChanged } from '../contacts/contacts.js'
+import { deleteDisplayNameAndPicture } from '../contacts/drop-profile.js'
 import type { ProfileContent } from '../content/content.js'
 import { isLaterProfile } from '../content/profile.js'
 import type { Member } from '../mls/group.js'
-import { rememberForRequest, scheduleReceipt, stopRequestingResend } from '../receive/receipts.js'
 import { strangerProfilesMax } from '../runtime/limits.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
+import { rememberForRequest, scheduleReceipt, stopRequestingResend } from '../send/receipts.js'
+import { recordProfileConfirmed } from '../send/send-profile.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { hasKeyChanged } from './contacts.js'
-import { deleteDisplayNameAndPicture } from './drop-profile.js'
-import { recordProfileConfirmed } from './send-profile.js'
 
 /** Stores a profile, unless a newer one is stored already. */
 export function storeProfileUnlessOutdated(

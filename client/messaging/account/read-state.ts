@@ -1,9 +1,21 @@
-/** Keeps the user's devices in agreement on which messages have been read. `read-receipts.ts` has the receipts' format. */
+/** Keeps the user's devices in agreement on which messages have been read. `../conversations/read-receipts.ts` has the receipts' format. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { DeletedMessage } from '../content/own-device-content.js'
 import { locallyDeletedMax } from '../content/own-device-content.js'
 import type { UnreadListContent } from '../content/sync-content.js'
+import { conversationOf } from '../conversations/conversation-view.js'
+import { messageFromKey } from '../conversations/deleted-for-me.js'
+import { findEarlyUpdates } from '../conversations/early-message-updates.js'
+import { startExpiryFromReadReceipt, startExpiryTimer } from '../conversations/message-expiry.js'
+import {
+  findReadAtMs,
+  isClosed,
+  readIdOfRow,
+  readReceiptIdOf,
+  scheduleReadReceipt,
+  storeReadReceipt,
+} from '../conversations/read-receipts.js'
 import { historyPageMax, syncedUnreadMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
@@ -12,18 +24,6 @@ import { otherOwnDevices, sendToOwnDevices } from '../send/sync-own-devices.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow, UnreadRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { conversationOf } from './conversation-view.js'
-import { messageFromKey } from './deleted-for-me.js'
-import { findEarlyUpdates } from './early-message-updates.js'
-import { startExpiryFromReadReceipt, startExpiryTimer } from './message-expiry.js'
-import {
-  findReadAtMs,
-  isClosed,
-  readIdOfRow,
-  readReceiptIdOf,
-  scheduleReadReceipt,
-  storeReadReceipt,
-} from './read-receipts.js'
 
 /** Records that the user has read messages on this device: starts their timers, and tells our other devices. */
 export async function recordRead(deps: MessengerDeps, keys: readonly string[]): Promise<void> {

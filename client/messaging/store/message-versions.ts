@@ -4,7 +4,7 @@
  */
 import { compareBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageVersionsMax } from '../runtime/limits.js'
-import type { HistoryRow, MessageVersion } from '../store/rows/history-rows.js'
+import type { HistoryRow, MessageVersion } from './rows/history-rows.js'
 
 /** Returns the versions of a message, oldest first. The original may be missing, because an edit can overtake it. */
 export function versionsOf({

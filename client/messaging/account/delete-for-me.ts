@@ -5,18 +5,18 @@ import {
   type LocalDeletionContent,
   locallyDeletedMax,
 } from '../content/own-device-content.js'
-import { historyPageMax } from '../runtime/limits.js'
-import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
-import { sendToOwnDevices } from '../send/sync-own-devices.js'
-import type { HistoryRow } from '../store/rows/history-rows.js'
-import type { Transaction } from '../store/transactions.js'
 import {
   deletedMessageOf,
   isRememberedAsDeleted,
   rememberDeletedForMe,
   sameEventMs,
-} from './deleted-for-me.js'
-import { removeMessages } from './message-removal.js'
+} from '../conversations/deleted-for-me.js'
+import { removeMessages } from '../conversations/message-removal.js'
+import { historyPageMax } from '../runtime/limits.js'
+import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import { sendToOwnDevices } from '../send/sync-own-devices.js'
+import type { HistoryRow } from '../store/rows/history-rows.js'
+import type { Transaction } from '../store/transactions.js'
 
 const positionsPerMs = 1_000
 /**

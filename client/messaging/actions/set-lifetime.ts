@@ -4,6 +4,7 @@
  */
 import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
+import { acceptOrWithholdUpdate, type MessageContext } from '../account/message-context.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { requireRecipients } from '../contacts/recipients.js'
 import {
@@ -13,18 +14,17 @@ import {
   lifetimeSecondsMin,
   type MessageLifetime,
 } from '../content/message-lifetime.js'
-import { activeGroupOf } from '../groups/group-states.js'
-import { assertPermission } from '../groups/roles/permissions.js'
-import { acceptOrWithholdUpdate, type MessageContext } from '../receive/message-context.js'
+import { conversationOf } from '../conversations/conversation-view.js'
+import { addSystemMessage, nextSendTimeMs } from '../conversations/history.js'
+import { applyLifetimeSince } from '../conversations/message-expiry.js'
+import { putMessageUpdate } from '../conversations/message-updates.js'
+import { activeGroupOf } from '../membership/group-states.js'
+import { assertPermission } from '../membership/permissions.js'
 import { isFromFuture, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { queueMessageUpdate } from '../send/outgoing-message-updates.js'
 import { makePostponedWorkDueNow } from '../send/retry-now.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { conversationOf } from './conversation-view.js'
-import { addSystemMessage, nextSendTimeMs } from './history.js'
-import { applyLifetimeSince } from './message-expiry.js'
-import { putMessageUpdate } from './message-updates.js'
 
 /**
  * Validates a lifetime in milliseconds and returns it in seconds.

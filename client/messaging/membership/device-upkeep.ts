@@ -5,12 +5,12 @@
  * The rule for commits therefore only limits the damage: admins are exempt, and every name keeps a device. Each member then
  * compares the result with the registration, and repairs it with the same right.
  */
-import type { ReceivedCommit } from '../../mls/messages.js'
-import type { Device } from '../../mls/roles.js'
-import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
-import type { RowReader } from '../../store/transactions.js'
-import { hasKey, memberDevicesOf } from '../group-states.js'
-import { removedAtMs } from '../removed-senders.js'
+import type { ReceivedCommit } from '../mls/messages.js'
+import type { Device } from '../mls/roles.js'
+import type { GroupChangeRow, GroupRow } from '../store/rows/group-rows.js'
+import type { RowReader } from '../store/transactions.js'
+import { hasKey, memberDevicesOf } from './group-states.js'
+import { removedAtMs } from './removed-senders.js'
 
 /** Whether any member may change the devices of a name. A forged device of an admin would have the admin's role. */
 function isOpenToUpkeep(group: GroupRow, name: string): boolean {

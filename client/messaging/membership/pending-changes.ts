@@ -1,5 +1,5 @@
 /**
- * Queues changes to groups in the table `wishes`. `./commits/own-commits.ts` turns them into commits, one after the
+ * Queues changes to groups in the table `wishes`. `../groups/commits/own-commits.ts` turns them into commits, one after the
  * other.
  */
 

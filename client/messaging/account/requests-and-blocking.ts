@@ -5,15 +5,13 @@
  */
 import { ClientError } from '../../core/errors.js'
 import { contactFromRow, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
-import { removeRejectedContactProfile } from '../contacts/receive-profile.js'
 import type { DecisionContent } from '../content/content.js'
 import { putConversationAndEmit } from '../conversations/conversation-view.js'
 import { rememberDeletedMessages } from '../conversations/early-message-updates.js'
 import { readHistoryRows } from '../conversations/history.js'
 import { clearHistory, emitRemoved } from '../conversations/message-removal.js'
 import type { Contact } from '../events.js'
-import { declineInvitation } from '../groups/decline-invitation.js'
-import { mlsGroupRowKeysOf } from '../groups/group-states.js'
+import { mlsGroupRowKeysOf } from '../membership/group-states.js'
 import {
   allRequestsCharactersMax,
   firstCharactersMax,
@@ -22,16 +20,18 @@ import {
 } from '../runtime/limits.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
-import { sendDecisionToOwnDevices } from '../send/own-devices.js'
-import type { ConversationRow } from '../store/rows/conversation-rows.js'
-import type { HistoryRow } from '../store/rows/history-rows.js'
-import type { RowReader, Transaction } from '../store/transactions.js'
+import { declineInvitation } from '../send/decline-invitation.js'
 import {
   hasWithheldMessagesFrom,
   markWithheldDeleted,
   pauseWithheldRequests,
   requestResendOfWithheld,
-} from './receipts.js'
+} from '../send/receipts.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
+import type { HistoryRow } from '../store/rows/history-rows.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { sendDecisionToOwnDevices } from './own-devices.js'
+import { removeRejectedContactProfile } from './receive-profile.js'
 
 /**
  * Counts a message against the quota of a message request.

@@ -8,7 +8,6 @@
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { receiptIdsMax } from '../../../proto/limits.js'
-import { queueProfileIfNeeded } from '../contacts/send-profile.js'
 import type { Content } from '../content/content.js'
 import { isClosed } from '../conversations/read-receipts.js'
 import {
@@ -16,19 +15,20 @@ import {
   hasKey,
   loadMlsState,
   memberDevicesOf,
-} from '../groups/group-states.js'
+} from '../membership/group-states.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { heldIdsMax, resendRequestsMax } from '../runtime/limits.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { jitteredBackoffMs, longestDelayMs, randomDelayMs } from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
-import { queuePendingReactions } from '../send/outgoing-message-updates.js'
-import { encryptAndQueueContent } from '../send/outgoing-messages.js'
-import { groupsForOwnDevices } from '../send/sync-own-devices.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { reportFor, streamsRowOf } from '../sync/streams.js'
+import { reportFor, streamsRowOf } from '../streams/streams.js'
+import { queuePendingReactions } from './outgoing-message-updates.js'
+import { encryptAndQueueContent } from './outgoing-messages.js'
+import { queueProfileIfNeeded } from './send-profile.js'
+import { groupsForOwnDevices } from './sync-own-devices.js'
 
 /** A received message that needs a receipt. */
 export interface ReceiptTarget {

@@ -6,6 +6,10 @@ import {
   type MarksContent,
   markNames,
 } from '../content/own-device-content.js'
+import { putConversationAndEmit } from '../conversations/conversation-view.js'
+import { requireConversation } from '../conversations/hidden-conversations.js'
+import { messageTimeMs } from '../conversations/message-times.js'
+import { archiveModes, marksOf, winningMarks, withMarks } from '../conversations/stored-marks.js'
 import type { ConversationMarks } from '../events.js'
 import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -13,10 +17,6 @@ import { marksContentOf } from '../send/send-marks.js'
 import { sendToOwnDevices } from '../send/sync-own-devices.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { putConversationAndEmit } from './conversation-view.js'
-import { requireConversation } from './hidden-conversations.js'
-import { messageTimeMs } from './message-times.js'
-import { archiveModes, marksOf, winningMarks, withMarks } from './stored-marks.js'
 
 /**
  * Archives or unarchives a conversation.

@@ -2,8 +2,8 @@
 
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { randomBelow } from '../runtime/timings.js'
-import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { Transaction } from '../store/transactions.js'
+import { encryptAndQueueContent } from './outgoing-messages.js'
 
 /**
  * Sends the leave note. The group's keys are kept until our removal is committed, so that members who write meanwhile

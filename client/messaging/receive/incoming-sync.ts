@@ -2,6 +2,7 @@
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { devicesMax } from '../../../proto/limits.js'
+import type { MessageContext } from '../account/message-context.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { isSenderSuspended } from '../contacts/suspended-names.js'
 import type { Content } from '../content/content.js'
@@ -14,15 +15,12 @@ import type {
   StreamPart,
 } from '../content/sync-content.js'
 import { recordCompleteAnswer } from '../conversations/gap-notes.js'
-import { queueGroupChange } from '../groups/pending-changes.js'
+import { queueGroupChange } from '../membership/pending-changes.js'
 import type { Member } from '../mls/group.js'
-import { handleDeletion, handleReaction } from '../receive/incoming-message-updates.js'
-import { handleText } from '../receive/incoming-texts.js'
-import type { MessageContext } from '../receive/message-context.js'
-import { isReceiptPending } from '../receive/receipts.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
+import { isReceiptPending } from '../send/receipts.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import {
   hasExpectedGap,
@@ -30,13 +28,21 @@ import {
   hasUnansweredProbe,
   recordArrival,
   scheduleRequest,
-} from './gaps.js'
-import { targetOf } from './journal.js'
-import { containsRange } from './number-ranges.js'
-import { scheduleAnswer } from './reports.js'
-import { requestUnknownGroups } from './shared-groups.js'
-import { isSetting } from './snapshot.js'
-import { findByDevice, putStream, streamOf, streamsRowOf, updateStreamsRow } from './streams.js'
+} from '../streams/gaps.js'
+import { targetOf } from '../streams/journal.js'
+import { containsRange } from '../streams/number-ranges.js'
+import {
+  findByDevice,
+  putStream,
+  streamOf,
+  streamsRowOf,
+  updateStreamsRow,
+} from '../streams/streams.js'
+import { scheduleAnswer } from '../sync/reports.js'
+import { requestUnknownGroups } from '../sync/shared-groups.js'
+import { isSetting } from '../sync/snapshot.js'
+import { handleDeletion, handleReaction } from './incoming-message-updates.js'
+import { handleText } from './incoming-texts.js'
 
 /**
  * Checks and applies a content as if the answer's sender had sent it alone, and returns whether it was accepted.
