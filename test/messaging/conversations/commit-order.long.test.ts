@@ -143,6 +143,8 @@ for (const changes of [2, unprovenCommitsMax, unprovenCommitsMax + 1]) {
       bringBack()
       await place.clock.pass(hourMs)
       t.strictSame(await carol.texts(key), ['Hello all'])
+      // Carol's first leaf update comes at a random time in that hour, and is itself checked ten minutes later.
+      await place.clock.pass(hourMs)
       t.strictSame(await carol.memory.all('unproven'), [], 'each of them was asked about')
       for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
     },

@@ -179,7 +179,8 @@ t.test(
     const dave = await openUser(place, 'dave')
     await dave.messenger.close()
     const group = await alice.messenger.createGroup('Walks', ['dave'])
-    await clock.pass(390 * dayMs)
+    // The message must outlast the last Welcome. An earlier one is resent with it, and either may be found expired first.
+    await clock.pass(400 * dayMs)
     t.strictSame(alice.messenger.conversation(group)?.members, ['dave'])
     t.strictSame(alice.warnings(), [])
     t.ok(office.accepted.length < 3 * 30, `${office.accepted.length} letters`)
