@@ -1,10 +1,10 @@
 /** Finds out whether our state of a group is current where older nodes or clients cannot be asked directly. */
-import { isOnlyLeafUpdatePending, queueGroupChange } from '../membership/pending-changes.js'
+import { queueGroupChange } from '../membership/pending-changes.js'
 import { historyPageMax, membersAskedAtOnceMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { queueHistoryRow } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
-import type { RowReader, Transaction } from '../store/transactions.js'
+import type { Transaction } from '../store/transactions.js'
 
 /**
  * Queues an empty commit, because every sequencer answers a claim for a taken slot with the commit that holds it. The
@@ -16,15 +16,6 @@ export function probeWithEmptyCommit(
   key: string,
 ): void {
   queueGroupChange(deps, transaction, key, { want: 'refresh', name: deps.name })
-}
-
-/**
- * Whether to apply our commit although the group seems to be in a later epoch. Unless this device was away, the
- * messages that suggest so are probably forged, and the members will follow the commit. If they do not, an empty commit
- * has at least not shown the user a change that never happened.
- */
-export function isSafeToApply(reading: RowReader, key: string): boolean {
-  return !reading.find('doubts', key)?.isAfterAbsence && isOnlyLeafUpdatePending(reading, key)
 }
 
 /**

@@ -90,7 +90,7 @@ export function leafUpdateDueTimes(deps: MessengerDeps): WorkQueue[] {
   })
 }
 
-/** Hands the update to `own-commits.ts`, which schedules the next one. An update that is given up is tried again after a day. */
+/** Hands the update to `own-commits.ts`. Its commit schedules the next one. An update that is given up is tried again after a day. */
 export async function runLeafUpdate(deps: MessengerDeps, key: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     const group = transaction.find('groups', key)

@@ -27,7 +27,7 @@ import { pickSequencer } from '../new-group.js'
 import { commitSlotOf, sealForSequencer } from './commit-order.js'
 
 /**
- * Makes a move our pending commit. `own-commits.ts` applies it without a slot, and then commits the changes that have waited.
+ * Makes a move our pending commit. `post-commit.ts` applies it without a slot, and then commits the changes that have waited.
  * @returns False if our role forbids it, or we have no other node to offer.
  * @throws LookupNeeded
  */

@@ -1,0 +1,163 @@
+/** Creates our commit for some pending changes of a group, and stores it until `post-commit.ts` has found it a slot. */
+
+import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { groupDevicesMax } from '../../../../proto/limits.js'
+import { ClientError } from '../../../core/errors.js'
+import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
+import { hasKey, loadMlsState, saveMlsStateAndRow } from '../../membership/group-states.js'
+import { founderOf } from '../../membership/membership.js'
+import { giveUpChange } from '../../membership/pending-changes.js'
+import { isCommitAllowed } from '../../membership/permissions.js'
+import {
+  createPendingMlsCommit,
+  describeDuplicateKey,
+  type MembershipChange,
+} from '../../mls/committing.js'
+import { encodeGroup } from '../../mls/group.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import type { GroupChangeRow, GroupRow, LeafRow } from '../../store/rows/group-rows.js'
+import type { Transaction } from '../../store/transactions.js'
+import { isOnlyUnlisted } from '../departures.js'
+import type { AddableDevice } from '../new-group.js'
+import {
+  filterAllowedChanges,
+  isRoleChange,
+  isRoleChangeDone,
+  roleClaimForNextCommit,
+} from '../roles/role-changes.js'
+import { hasUnconfirmedCommit, sealForSequencer } from './commit-order.js'
+
+/**
+ * Creates and stores a commit for the changes. Changes that the group already reflects are dropped, and may leave
+ * nothing to commit.
+ */
+export async function createPendingCommit(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  wanted: readonly GroupChangeRow[],
+  gathered: readonly AddableDevice[],
+): Promise<void> {
+  const row = transaction.find('groups', key)
+  if (row === undefined || transaction.find('pendings', key) !== undefined) return
+  if (hasUnconfirmedCommit(transaction, key)) return
+  // Our role may have changed while the key packages were fetched.
+  const changes = filterAllowedChanges(deps, transaction, row, wanted)
+  const addable = gathered.filter((one) =>
+    changes.some(
+      (change) =>
+        doesChangeTargetLeaf('add', change, one) || doesChangeTargetLeaf('renew', change, one),
+    ),
+  )
+  // A device that is re-added has its old leaf removed in the same commit.
+  const isRenewed = (leaf: LeafRow) =>
+    changes.some((change) => doesChangeTargetLeaf('renew', change, leaf)) &&
+    addable.some((one) => equalBytes(one.deviceKey, leaf.deviceKey))
+  const remove = row.members
+    .filter((leaf) => leaf.leafIndex !== row.ownLeaf)
+    .filter(
+      (leaf) =>
+        isRenewed(leaf) || changes.some((change) => doesChangeTargetLeaf('remove', change, leaf)),
+    )
+  const removed = remove.map(({ leafIndex }) => leafIndex)
+  const staying = row.members.filter((leaf) => !isRenewed(leaf))
+  const keys = staying.map(({ deviceKey }) => deviceKey)
+  const isFirst = ({ deviceKey }: AddableDevice, i: number) =>
+    addable.findIndex((one) => equalBytes(one.deviceKey, deviceKey)) === i
+  const group = await loadMlsState(deps, transaction, key)
+  const added = addable.filter((one, i) => {
+    if (hasKey(keys, one.deviceKey) || !isFirst(one, i)) return false
+    const fault = describeDuplicateKey(group, one.package, removed)
+    if (fault !== undefined) giveUpChangesFor(deps, transaction, changes, one, fault)
+    return fault === undefined
+  })
+  const isIdle = (change: GroupChangeRow) =>
+    isRoleChange(change)
+      ? isRoleChangeDone(row, deps.name, change)
+      : needsNoCommit(change, added, remove)
+  for (const change of changes.filter(isIdle)) transaction.remove('wishes', change.key)
+  if (changes.every(isIdle)) return
+  const claim = roleClaimForNextCommit(row, deps.name, changes)
+  if (
+    !isCommitAllowed(deps, transaction, row, { sender: deps.name, added, removed: remove, claim })
+  ) {
+    throw new ClientError('invalid-input', 'The group would have no admin.')
+  }
+  if (staying.length + added.length > groupDevicesMax) {
+    // The devices that a member lists must not make the other changes fail with them.
+    const others = changes.filter(
+      ({ want, deviceKey }) => want !== 'add' || deviceKey === undefined,
+    )
+    if (others.length > 0 && others.length < changes.length)
+      return createPendingCommit(deps, transaction, key, others, gathered)
+    throw new ClientError('invalid-input', {
+      code: 'group-too-large',
+      limit: String(groupDevicesMax),
+    })
+  }
+  const unlisted = remove
+    .filter((leaf) => isOnlyUnlisted(transaction, row, leaf))
+    .map(({ leafIndex }) => leafIndex)
+  const contents: MembershipChange = {
+    ...(added.length > 0 && { add: added.map((one) => one.package) }),
+    ...(remove.length > 0 && { remove: removed, unlisted }),
+    claim,
+    founder: founderOf(transaction, row),
+  }
+  const made = await createPendingMlsCommit(deps.engine, group, contents)
+  for (const { name } of added) pinOwnerKeyIfNewContact(deps, transaction, name)
+  saveMlsStateAndRow(transaction, made.current, row)
+  transaction.put('pendings', {
+    key,
+    epoch: row.epoch,
+    commit: made.commit,
+    next: encodeGroup(made.next),
+    ...(made.welcome && { welcome: made.welcome }),
+    ...(await sealForSequencer(deps, transaction, row, made.current, made.commit)),
+    added: added.map(({ name, deviceKey }) => ({ name, deviceKey })),
+    ...(unlisted.length > 0 && { unlisted }),
+    attempts: 0,
+    dueAtMs: deps.clock.nowMs(),
+  })
+}
+
+/** Gives up the changes that add one device. The other devices are still added. */
+function giveUpChangesFor(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  changes: readonly GroupChangeRow[],
+  one: AddableDevice,
+  reason: string,
+): void {
+  for (const change of changes) {
+    if (doesChangeTargetLeaf('add', change, one)) giveUpChange(deps, transaction, change, reason)
+  }
+}
+
+function doesChangeTargetLeaf(
+  want: GroupChangeRow['want'],
+  change: GroupChangeRow,
+  leaf: { readonly name: string; readonly deviceKey: Uint8Array },
+): boolean {
+  return change.want === want && matchesDevice(leaf, change.name, change.deviceKey)
+}
+
+/** Whether the change contributes nothing to the commit. */
+function needsNoCommit(
+  change: GroupChangeRow,
+  added: readonly AddableDevice[],
+  removed: GroupRow['members'],
+): boolean {
+  if (change.want === 'refresh') return false
+  const leaves = change.want === 'remove' ? removed : added
+  return !leaves.some((leaf) => matchesDevice(leaf, change.name, change.deviceKey))
+}
+
+/** Whether a leaf is the given device of a name or, without `deviceKey`, any of its devices. */
+export function matchesDevice(
+  leaf: { readonly name: string; readonly deviceKey: Uint8Array },
+  name: string,
+  deviceKey: Uint8Array | undefined,
+): boolean {
+  return leaf.name === name && (deviceKey === undefined || equalBytes(leaf.deviceKey, deviceKey))
+}

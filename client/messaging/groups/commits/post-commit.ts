@@ -1,0 +1,218 @@
+/**
+ * Posts our pending commit. The sequencer either gives it the slot or returns the commit that holds it. The transaction
+ * that applies our commit also queues it for all members. After a crash in between, the same commit is posted again and
+ * gets the same answer.
+ */
+
+import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { loadMlsState, saveMlsStateAndRow } from '../../membership/group-states.js'
+import { founderOf } from '../../membership/membership.js'
+import { isOnlyLeafUpdatePending } from '../../membership/pending-changes.js'
+import { decodeGroup, describeGroup, wipeGroupSecrets } from '../../mls/group.js'
+import { commitTriesMax } from '../../runtime/limits.js'
+import {
+  errorMessageOf,
+  isRetryable,
+  type MessengerDeps,
+  retryAtMs,
+} from '../../runtime/messenger-deps.js'
+import { stepWithLookups } from '../../runtime/step-with-lookups.js'
+import { dropObsoleteWelcomes } from '../../send/invitations.js'
+import { queueRedundantCopy, sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
+import type {
+  GroupChangeRow,
+  GroupRow,
+  LeafRow,
+  PendingCommitRow,
+} from '../../store/rows/group-rows.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
+import { deviceKeysByName } from '../new-group.js'
+import { isMissingCommits } from '../resync/missed-commits.js'
+import { askAboutAbsence, markStateStale } from '../resync/stale-groups.js'
+import { removeAbsenceRecord } from '../resync/unconfirmed-absence.js'
+import { isRoleChange, isRoleChangeDone } from '../roles/role-changes.js'
+import { closeEpoch, runStepsAfterCommit } from './after-commit.js'
+import { isSlotForgotten, ownUnconfirmedCommitOf } from './commit-order.js'
+import { claimSlot, type Slot } from './commit-slots.js'
+import { matchesDevice } from './create-commit.js'
+import { handleCommitConflict } from './incoming-commits.js'
+import { nextLeafUpdate } from './leaf-updates.js'
+import {
+  isSequencerGone,
+  needsCommitsFromMembers,
+  replaceSequencerIfGone,
+  silentSinceMs,
+} from './sequencer-failover.js'
+import { scheduleMoveRecord } from './sequencer-moves.js'
+
+export async function postPendingCommit(
+  deps: MessengerDeps,
+  pending: PendingCommitRow,
+): Promise<void> {
+  const row = deps.transactions.find('groups', pending.key)
+  if (row === undefined) return
+  if (pending.isMove)
+    return deps.transactions.step((transaction) => applyOwnCommit(deps, transaction, pending))
+  const markStale = async (transaction: Transaction) => markStateStale(deps, transaction, row.key)
+  let ordered: Slot
+  try {
+    ordered = await claimSlot(deps, row, pending)
+  } catch (error) {
+    if (deps.signal.aborted) return
+    const sinceMs = silentSinceMs(deps, error, pending.silentSinceMs)
+    if ((await replaceSequencerIfGone(deps, row, error, sinceMs)) || deps.signal.aborted) return
+    if (isSlotForgotten(error) || needsCommitsFromMembers(deps, row, error, sinceMs))
+      return deps.transactions.step(markStale)
+    const silent = { ...pending, silentSinceMs: sinceMs }
+    return postponePendingCommit(deps, silent, isRetryable(error), errorMessageOf(error))
+  }
+  if (ordered.isDisputed) {
+    await deps.transactions.step(async (transaction) => askAboutAbsence(deps, transaction, row.key))
+  } else if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
+    // The slot may be free only because the members moved on so long ago that the sequencer has forgotten it. Then no
+    // member would follow our commit.
+    const isSuspect = !ordered.isLater && isMissingCommits(deps, deps.transactions, row.key)
+    await deps.transactions.step(async (transaction) => {
+      if (!isSuspect || isSafeToApply(transaction, row.key))
+        await applyOwnCommit(deps, transaction, pending)
+      if (isSuspect) await markStale(transaction)
+    })
+  } else {
+    const { envelope } = ordered
+    await stepWithLookups(deps, (transaction) =>
+      handleCommitConflict(deps, transaction, pending, envelope),
+    )
+  }
+}
+
+/**
+ * Whether to apply our commit although the group seems to be in a later epoch. Unless this device was away, the
+ * messages that suggest so are probably forged, and the members will follow the commit. If they do not, an empty commit
+ * has at least not shown the user a change that never happened.
+ */
+function isSafeToApply(reading: RowReader, key: string): boolean {
+  return !reading.find('doubts', key)?.isAfterAbsence && isOnlyLeafUpdatePending(reading, key)
+}
+
+/** Applies our commit after it has won its slot, and sends it to the other members. */
+async function applyOwnCommit(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  pending: PendingCommitRow,
+): Promise<void> {
+  const before = transaction.find('groups', pending.key)
+  const stored = transaction.find('pendings', pending.key)
+  if (before === undefined || !stored || !equalBytes(stored.messageId, pending.messageId)) return
+  const current = await loadMlsState(deps, transaction, pending.key)
+  const next = decodeGroup(deps.engine, pending.next)
+  transaction.remove('pendings', pending.key)
+  transaction.put('unproven', await ownUnconfirmedCommitOf(deps, transaction, before, pending))
+  if (pending.isMove) scheduleMoveRecord(deps, transaction, before, pending)
+  const { added } = pending
+  const isRemoving = describeGroup(next).members.length < before.members.length + added.length
+  // A commit that only adds members keeps our leaf.
+  const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(deps) }
+  await closeEpoch(deps, transaction, before.key, next)
+  const after = saveMlsStateAndRow(transaction, next, { ...before, encrypted: 0, ...schedule })
+  removeAbsenceRecord(transaction, before.key)
+  wipeGroupSecrets(current)
+  for (const change of transaction.list('wishes')) {
+    if (change.group !== after.key) continue
+    const isDone = isRoleChange(change)
+      ? (after.roles === undefined && founderOf(transaction, after) !== deps.name) ||
+        isRoleChangeDone(after, deps.name, change)
+      : isChangeFulfilled(change, after, pending.added)
+    if (isDone) transaction.remove('wishes', change.key)
+  }
+  await queueCommitAndWelcome(deps, transaction, before, pending)
+  await runStepsAfterCommit(deps, transaction, {
+    before,
+    after,
+    origin: before,
+    committer: deps.engine,
+    added,
+    departure: { unlisted: pending.unlisted ?? [], mayReturn: true },
+    leafUpdate: !isRemoving && added.length === 0 ? pending.commit : undefined,
+  })
+}
+
+function isChangeFulfilled(
+  { want, name, deviceKey }: GroupChangeRow,
+  { members }: GroupRow,
+  added: PendingCommitRow['added'],
+): boolean {
+  if (want === 'refresh') return true
+  if (want === 'renew') return added.some((one) => matchesDevice(one, name, deviceKey))
+  const isIn = members.some((leaf) => matchesDevice(leaf, name, deviceKey))
+  return want === 'add' ? isIn : !isIn
+}
+
+/**
+ * Queues the commit for all previous members except the creator, who gets it from the sequencer, and the Welcome for
+ * the new members.
+ */
+async function queueCommitAndWelcome(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  before: GroupRow,
+  pending: PendingCommitRow,
+): Promise<void> {
+  const { commit: message, welcome, added } = pending
+  const { conversation, key: group, creator } = before
+  const invitedAtMs = dropObsoleteWelcomes(transaction, group, added)
+  // A re-added device cannot apply this commit and does not need to, because it gets the Welcome.
+  const isRenewed = ({ deviceKey }: LeafRow) =>
+    added.some((one) => equalBytes(one.deviceKey, deviceKey))
+  const recipients = deviceKeysByName(before.members.filter((leaf) => !isRenewed(leaf)))
+  const isForCreator = recipients
+    .get(creator)
+    ?.some((key) => !equalBytes(key, deps.engine.deviceKey))
+  // No sequencer has stored a move.
+  const { isMove } = pending
+  if (isForCreator && !isMove && !conversation.startsWith('@')) {
+    queueRedundantCopy(
+      deps,
+      transaction,
+      { ...pending, recipient: creator, group },
+      before.sequencer,
+    )
+  }
+  if (!isMove) recipients.delete(creator)
+  const change = { conversation, group, isChange: true }
+  await sealAndQueueEnvelopes(deps, transaction, { ...change, message, recipients })
+  if (welcome === undefined) return
+  const outgoing = { ...change, message: welcome, recipients: deviceKeysByName(added) }
+  await sealAndQueueEnvelopes(deps, transaction, { ...outgoing, isInvitation: true, invitedAtMs })
+}
+
+async function postponePendingCommit(
+  deps: MessengerDeps,
+  pending: PendingCommitRow,
+  isWorthRepeating: boolean,
+  reason: string,
+): Promise<void> {
+  await deps.transactions.step(async (transaction) => {
+    const current = transaction.find('pendings', pending.key)
+    if (current === undefined || !equalBytes(current.messageId, pending.messageId)) return
+    // While only a leaf update waits, the warning is held back until a change that the user asked for waits too.
+    const isQuiet = isOnlyLeafUpdatePending(transaction, pending.key)
+    const tried = current.attempts + 1
+    const attempts = isQuiet ? Math.min(tried, commitTriesMax - 1) : tried
+    // A sequencer that has refused permanently is still asked now and then, because it may have been wrong.
+    const dueAtMs = isWorthRepeating
+      ? retryAtMs(deps, attempts)
+      : deps.clock.nowMs() + deps.timings.checkMaxMs
+    const { silentSinceMs: sinceMs } = pending
+    transaction.put('pendings', { ...current, attempts, dueAtMs, silentSinceMs: sinceMs })
+    if (isQuiet || (isWorthRepeating && attempts !== commitTriesMax)) return
+    const conversation = transaction.find('groups', pending.key)?.conversation
+    transaction.emitAfterCommit({
+      kind: 'warning',
+      code: 'group-stuck',
+      sentence: isSequencerGone(deps, sinceMs)
+        ? 'The home node that confirms changes of this group has been offline for more than a day. If it does not come back, create a new group.'
+        : `The home node that confirms changes of this group did not accept them: ${reason}`,
+      ...(conversation !== undefined && { conversation }),
+    })
+  })
+}
