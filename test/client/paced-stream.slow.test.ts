@@ -5,7 +5,7 @@ import { ok, strictEqual } from 'node:assert'
 import { join } from 'node:path'
 import t from 'tap'
 import type { TransportFactories } from '../../client/library/homes/mixnet.js'
-import type { Rookery } from '../../client/library/rookery.js'
+import type { Rookery, RookeryOptions } from '../../client/library/rookery.js'
 import type { TransportEvents } from '../../client/mixnet/transport.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import { seedGlobalRandomness } from '../../tools/year/seeded-random.js'
@@ -32,14 +32,14 @@ t.teardown(folder.remove)
 const town = await startSimulatedFederation(folder.path, 4, time)
 const publicLoss = 0.015
 
-function open(ways: TransportFactories): Promise<Rookery> {
+function open(ways: TransportFactories, options: RookeryOptions = {}): Promise<Rookery> {
   return time.outcome(
     openInPlace({
       place: createInMemoryStorage(nativeCipher),
       invite: readInvite(town.invite),
       ways,
       signatures: nodeSignatures,
-      options: {},
+      options,
       settings: {},
     }),
   )
@@ -52,9 +52,9 @@ interface User {
   readonly outages: readonly string[]
 }
 
-async function register(name: string): Promise<User> {
+async function register(name: string, options?: RookeryOptions): Promise<User> {
   const connection = openPacedConnection(town.network, 'balanced')
-  const rookery = await open(connection.ways)
+  const rookery = await open(connection.ways, options)
   await time.outcome(rookery.register(name))
   await time.pass(10_000)
   const outages: string[] = []
@@ -117,7 +117,8 @@ t.test('each step takes the expected requests and packets without loss', async (
 
   await runCommand('send', 'bob', 'First')
   await time.outcome(bob.rookery.send('eve', 'Reply'))
-  await runCommand('inbox')
+  // The receipt for the reply leaves now, and not at a random time during the measurement.
+  await runCommand('inbox', '--receipt-delay', '0')
   await runCommand('send', 'bob', 'Second')
   await time.pass(minuteMs)
   const sending = await runCommand('send', 'bob', 'Third')
@@ -128,9 +129,13 @@ t.test('each step takes the expected requests and packets without loss', async (
   )
   t.ok(sending.packetsUp <= 7, `${sending.packetsUp} packets`)
 
-  // Both have just logged in, so that no periodic request falls into the measurement.
-  const [cleo, dan] = [await register('cleo'), await register('dan')]
+  // A receipt leaves at a random time, which must not fall into the measurement.
+  const cleo = await register('cleo')
+  const dan = await register('dan', { receiptDelayMs: 1_000 * hourMs })
   await time.outcome(cleo.rookery.send('dan', 'First'))
+  await time.pass(10_000)
+  // A fetch restarts the intervals of the periodic pings and fetches at all home nodes.
+  await time.outcome(Promise.all([cleo.rookery.fetch(), dan.rookery.fetch()]))
   await time.pass(10_000)
   for (const { connection } of [cleo, dan]) {
     connection.touch()
