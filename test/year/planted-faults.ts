@@ -94,6 +94,19 @@ function listStories(simulation: Simulation, laptop: Device): readonly Story[] {
   const { time } = simulation.town
   const write = () => simulation.sendFromDevice(alice, alice.first, 'bob')
   const writeTwo = async () => [await write(), await write()]
+  const ignores = (kind: 'edit' | 'deletion'): Story => ({
+    title: `a client ignores ${kind}s`,
+    expected: ['3 different edits and deletions'],
+    fault: {
+      saves: (row) => (row.direction === 'in' && (row.versions || row.isDeleted) ? [] : [row]),
+    },
+    play: async () => {
+      await write()
+      await time.pass(minuteMs)
+      const last = await alice.first.runInSimulatedTime((one) => one.history('@bob', { limit: 1 }))
+      for (const message of last) await simulation.updates.updateMessage(alice.first, message, kind)
+    },
+  })
   let dropped = ''
   let secret = ''
   return [
@@ -120,18 +133,8 @@ function listStories(simulation: Simulation, laptop: Device): readonly Story[] {
         return writeTwo()
       },
     },
-    {
-      title: 'a client ignores edits and deletions',
-      expected: ['3 different edits and deletions'],
-      fault: {
-        saves: (row) => (row.direction === 'in' && (row.versions || row.isDeleted) ? [] : [row]),
-      },
-      play: async () => {
-        await writeTwo()
-        await time.pass(minuteMs)
-        for (let i = 0; i < 24; i++) await simulation.updates.updateRandomMessage()
-      },
-    },
+    ignores('edit'),
+    ignores('deletion'),
     {
       title: 'a device has other settings than the rest',
       expected: ['title', 'members', 'admins', 'timer', 'mute', 'pin', 'archive', 'blocks'].map(

@@ -57,7 +57,7 @@ export class MessageUpdates {
    * may edit or delete it instead.
    */
   async updateRandomMessage(): Promise<void> {
-    const { chance, here, town, decisions } = this.#simulation
+    const { chance, here, decisions } = this.#simulation
     const person = chance.pick(here.filter(({ isStranger }) => !isStranger))
     const device = person && chance.pick(person.open)
     if (person === undefined || device === undefined) return
@@ -71,16 +71,28 @@ export class MessageUpdates {
     )
     const message = chance.pick(last.filter(({ kind }) => kind === 'text'))
     if (message === undefined) return
-    const [head = ''] = message.text.split('\n', 1)
     const isEditOrDeletion = message.sender === person.name && chance.oneIn(2)
-    const isDeletion = isEditOrDeletion && chance.oneIn(3)
+    const kind = isEditOrDeletion ? (chance.oneIn(3) ? 'deletion' : 'edit') : 'reaction'
+    await this.updateMessage(device, message, kind)
+  }
+
+  /** Makes an update on a device, and records it for the comparison. */
+  async updateMessage(
+    device: Device,
+    message: Message,
+    kind: 'reaction' | 'edit' | 'deletion',
+  ): Promise<void> {
+    const { chance, town } = this.#simulation
+    const { conversation } = message
+    const [head = ''] = message.text.split('\n', 1)
+    const isDeletion = kind === 'deletion'
     const emoji = chance.pick(emojis) ?? ''
     this.count += 1
     if (isDeletion) this.#simulation.ledger.rights.allow(trace.deletion(message.sender, message.id))
     try {
       await device.runInSimulatedTime((one) => {
         if (isDeletion) return one.deleteForAll(message.key)
-        if (isEditOrDeletion) return one.edit(message.key, `${head}\nedited ${this.count}`)
+        if (kind === 'edit') return one.edit(message.key, `${head}\nedited ${this.count}`)
         return one.react(message.key, emoji)
       })
     } catch (error) {
@@ -88,9 +100,9 @@ export class MessageUpdates {
       return
     }
     if (isDeletion) this.#simulation.ledger.delete(head)
-    if (isEditOrDeletion) this.#rewritten.set(head, keyOf(message))
+    if (kind !== 'reaction') this.#rewritten.set(head, keyOf(message))
     const atMs = town.time.elapsedMs
-    const facts = { text: head, from: person.name, device: device.id, conversation, atMs }
+    const facts = { text: head, from: device.name, device: device.id, conversation, atMs }
     const known = this.#messages.get(keyOf(message)) ?? { head, updates: [] }
     this.#messages.set(keyOf(message), known)
     known.updates.push({ ...facts, fates: new Map() })
