@@ -41,6 +41,7 @@ import { initializeLastRead, recordMailboxRead } from './groups/resync/absence.j
 import type { RoleChange } from './groups/roles/role-changes.js'
 import { syncSuspensions } from './groups/sync-suspensions.js'
 import { handleLookupResult } from './groups/unchecked-members.js'
+import { migrateSentSettings } from './legacy/sent-settings.js'
 import type { HomeState, Mail, Mailbox, MailboxOptions } from './mail/mail.js'
 import { createDeviceMlsEngine } from './mls/engine.js'
 import { handleEnvelope } from './receive/inbox.js'
@@ -379,6 +380,7 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
     transactions.step((transaction) => syncSuspensions(deps, transaction)).catch(() => {})
   })
   await transactions.step(async (transaction) => {
+    migrateSentSettings(transaction)
     await syncSuspensions(deps, transaction)
     resumePostponedWork(deps, transaction)
     await scheduleLeafUpdates(deps, transaction)

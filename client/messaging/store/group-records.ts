@@ -58,6 +58,9 @@ export const unansweredAbsences: GroupRecords = recordsOfKind('unconfirmed-absen
 /** When and in which epoch our leave note was last sent. */
 export const sentLeaveNotes: GroupRecords<{ readonly epoch?: number }> = recordsOfKind('left')
 
+/** When and in which epoch 0.3.0 last sent a setting. The id is `renamed` or `group-link`. */
+export const sentSettings: GroupRecords<{ readonly epoch: number }> = recordsOfKind('sent')
+
 export interface KeptUpdate {
   readonly atMs: number
   readonly commit: Uint8Array
