@@ -1,0 +1,36 @@
+/** Holds the number of receipts that messages to a group bring back, which docs/performance.md states. */
+import t from 'tap'
+import { hour, minute } from './gaps.js'
+import { createWorld, type Device, openDevices, openUser } from './people.js'
+
+t.test('one receipt of each device covers many messages of a group', async (t) => {
+  const world = createWorld(1)
+  const { clock, office } = world
+  const alice = await openUser(world, 'alice')
+  const names = ['bob', 'carol', 'dave', 'erin', 'fred']
+  const devices: Device[] = []
+  for (const name of names) devices.push(...(await openDevices(world, name, 2)))
+  const key = await alice.messenger.createGroup('Walks', names)
+  await clock.pass(minute)
+  for (const { messenger } of devices) await messenger.acceptRequest(key)
+  const countEnvelopesAfter = async (messages: number): Promise<number> => {
+    const before = office.accepted.length
+    for (let i = 0; i < messages; i++) {
+      await alice.messenger.sendGroup(key, `message ${i}`)
+      await clock.pass(10_000)
+    }
+    await clock.pass(6 * hour)
+    return office.accepted.slice(before).filter(({ recipient }) => recipient === 'alice').length
+  }
+  // The first message also brings the first key updates.
+  await countEnvelopesAfter(1)
+
+  t.equal(await countEnvelopesAfter(1), devices.length)
+  // A device sends another receipt if its random delay ends before the last message, so the mean is 1.3 per device.
+  const envelopes = await countEnvelopesAfter(20)
+  t.ok(envelopes <= 2 * devices.length, `${envelopes} envelopes for 20 messages`)
+  const deliveries = (await alice.messenger.history(key)).flatMap((one) =>
+    Object.values(one.deliveries ?? {}),
+  )
+  t.equal(deliveries.filter(({ isConfirmed }) => isConfirmed).length, 22 * names.length)
+})
