@@ -1,4 +1,4 @@
-/** The linter, and the type checks that the build does not run. The build itself checks the types of all sources. */
+/** The linter, the layers of client/messaging, and the type checks that the build does not run. The build itself checks the types of all sources. */
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import process from 'node:process'
