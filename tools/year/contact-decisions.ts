@@ -117,7 +117,7 @@ export class ContactDecisions {
     return decision?.answer === 'unblock' && decision.open.has(device)
   }
 
-  /** Forgets all decisions of a user, because a recovered name has no contacts: docs/messages.md, "24 words". */
+  /** Forgets all decisions of a user, because a recovered name has no contacts: docs/devices.md, "24 words". */
   forgetAllDecisionsOf(person: string): void {
     for (const map of [this.#latest, this.#acceptedSinceMs]) {
       for (const key of map.keys()) if (key.startsWith(`${person} `)) map.delete(key)
@@ -126,7 +126,7 @@ export class ContactDecisions {
 
   /**
    * Repeats a user's recent decisions on their remaining devices after a device is lost. A decision of the last hour,
-   * such as blocking a name, may not have reached those devices: docs/messages.md, "A lost or stolen device".
+   * such as blocking a name, may not have reached those devices: docs/devices.md, "A lost or stolen device".
    */
   async repeatAfterLoss(person: SimulatedUser, lost: Device): Promise<void> {
     for (const [key, { answer, atMs, known, open }] of this.#latest) {

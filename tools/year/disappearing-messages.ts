@@ -212,7 +212,7 @@ export class LifetimeChecker {
       const hasBeenOnline = this.#nowMs - (device.openedAtMs ?? this.#nowMs) > deliveryDeadlineMs
       if (!hasBeenOnline || lateMs <= deliveryDeadlineMs) continue
       this.#shown.delete(id)
-      // docs/messages.md: "Old messages stay on the lost device, even disappearing ones."
+      // docs/devices.md: "Old messages stay on the lost device, even disappearing ones."
       const subject = deviceSubject(bytesToHex(device.signer?.publicKey ?? new Uint8Array()))
       if (this.#simulation.ledger.rights.isRevoked(subject)) continue
       if ((await device.memory?.get('history', key)) === undefined) continue

@@ -103,7 +103,7 @@ export async function recoverNameOnNewDevice(
 }
 
 /**
- * Tells the ledger to expect that a recovered name rejoins its groups. docs/messages.md, "24 words": "Each of your
+ * Tells the ledger to expect that a recovered name rejoins its groups. docs/devices.md, "24 words": "Each of your
  * groups invites you again when a member accepts the new key."
  */
 async function expectRejoin(

@@ -112,7 +112,7 @@ export function findDeliveryFault(
   const isOverdue = togetherMs > deliveryDeadlineMs
   const state = reported?.state ?? 'waiting'
   const reportedForMs = Math.min(togetherMs, nowMs - (reported?.atMs ?? 0))
-  // docs/messages.md, "24 words": "Each of your groups invites you again when a member accepts the new key."
+  // docs/devices.md, "24 words": "Each of your groups invites you again when a member accepts the new key."
   const isUnreadable =
     isStoredButUnconfirmed(reported) || (shown.size === 0 && awaitsNewDevice(reported))
   if (isUnreadable && reportedForMs < unconfirmedMs) return undefined
@@ -129,7 +129,7 @@ export function findDeliveryFault(
       const lostAtMs = Math.min(reportedAtMs, sentAtMs + resendAgeMsMax)
       const hadTimeToArrive = togetherMs - (nowMs - lostAtMs) > deliveryDeadlineMs
       const isToldOut = / is no longer in the group\.$/.test(reported?.reason ?? '')
-      // docs/messages.md, "Admins": "A member who leaves stays in the list until an admin is online, but reads no more messages."
+      // The manual of 0.3.0, "Admins": "A member who leaves stays in the list until an admin is online, but reads no more messages."
       if (isToldOut && conditions.isReaderOut) return undefined
       if (reportedAtMs - sentAtMs > giveUpMsMin) {
         return hadTimeToArrive
@@ -282,7 +282,7 @@ export class ReleasedAllowances {
   }
 
   /**
-   * Returns the devices of a reader who has none in a group whose admins are all away. docs/messages.md, "Admins": "Only an
+   * Returns the devices of a reader who has none in a group whose admins are all away. The manual of 0.3.0, "Admins": "Only an
    * admin's client repeats an invitation that has expired after 14 days", and "A member's new device is added by their other
    * device, or by an admin." If no admin has a device there, the longest-standing member counts: "Until that member is online,
    * the group has no admin."

@@ -46,7 +46,7 @@ export interface TrackedForgery {
   /** The right that the sender has lost. Absent if the sender never had the right to send this content. */
   readonly subject?: RevocableRight | undefined
   /**
-   * Whether members forward this content in good faith. docs/messages.md, "A lost or stolen device": "A title, timer or join link that
+   * Whether members forward this content in good faith. docs/devices.md, "A lost or stolen device": "A title, timer or join link that
    * a member accepted from the device before learning of the loss stays, and that member's client passes it on."
    */
   readonly isRelayed?: boolean
@@ -67,7 +67,7 @@ interface Revocation {
 }
 
 /**
- * The time after a revocation in which messages are still shown, with a mark: docs/messages.md, "Groups" and "A lost or
+ * The time after a revocation in which messages are still shown, with a mark: docs/messages.md, "Groups", and docs/devices.md, "A lost or
  * stolen device". The value is not imported from the client, so that a change there makes this check fail.
  */
 const graceMs = 15 * minuteMs
@@ -146,7 +146,7 @@ export class RightsLedger {
 
   /**
    * Records that a user has recovered their name, so that their new devices cannot know whom they had blocked:
-   * docs/messages.md, "24 words": "The new device does not know whom you had blocked, so block them again."
+   * docs/devices.md, "24 words": "The new device does not know whom you had blocked, so block them again."
    * Devices that have learned of a block are still checked.
    */
   recordBlocksLost(person: string): void {

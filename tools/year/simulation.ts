@@ -333,7 +333,7 @@ export class Simulation {
   }
 
   /**
-   * Whether a device is back from a long absence, and no other member of a group has had time to answer it. docs/messages.md,
+   * Whether a device is back from a long absence, and no other member of a group has had time to answer it. The manual of 0.3.0,
    * "New keys": "If you have left the group or were removed meanwhile, the device may show the group until another member is online."
    */
   #isBackButNotYetAnswered(
