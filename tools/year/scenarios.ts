@@ -9,6 +9,7 @@ import { minuteMs } from './simulated-time.js'
 import {
   addSecondDevice,
   bringOnline,
+  createDirectConversation,
   createGroupOfThree,
   deliveryStatesOf,
   type ScriptedScenario,
@@ -144,12 +145,7 @@ const nodeAway: ScriptedScenario = {
   away: 20,
   members: 1,
   async run(stage) {
-    const alice = await stage.person('alice')
-    const bob = await stage.person('bob')
-    await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'before'))
-    await stage.hours(1)
-    await bob.runInSimulatedTime((rookery) => rookery.send('alice', 'yes'))
-    await stage.hours(1)
+    const { alice, bob } = await createDirectConversation(stage)
     await alice.close()
     await bob.close()
     const [node] = stage.town.nodes
@@ -201,12 +197,7 @@ const sequencerGone: ScriptedScenario = {
   describe: 'the node that orders the changes of a pair is gone for good; a new device gets in',
   away: 3,
   async run(stage) {
-    const alice = await stage.person('alice')
-    const bob = await stage.person('bob')
-    await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'before'))
-    await stage.hours(1)
-    await bob.runInSimulatedTime((rookery) => rookery.send('alice', 'yes'))
-    await stage.hours(1)
+    const { alice, bob } = await createDirectConversation(stage)
     const [home] = await alice.runInSimulatedTime((rookery) => rookery.homeNodes.list())
     const key = Buffer.from(home?.node ?? []).toString('hex')
     await stage.town.nodes.find((node) => node.key === key)?.stop()
@@ -361,12 +352,7 @@ const fullMailbox: ScriptedScenario = {
     'somebody gets more than her mailbox has room for while she is away; all comes when she is back',
   away: 11,
   async run(stage) {
-    const alice = await stage.person('alice')
-    const bob = await stage.person('bob')
-    await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'before'))
-    await stage.hours(1)
-    await bob.runInSimulatedTime((rookery) => rookery.send('alice', 'yes'))
-    await stage.hours(1)
+    const { alice, bob } = await createDirectConversation(stage)
     await bob.close()
     // A euro sign takes three bytes, so that all messages fit on one page of the history.
     const length = countTextsToOverflow(3 * 16_000)

@@ -48,6 +48,16 @@ export const bringOnline = async (device: Device, { hours }: ScenarioContext) =>
   await hours(2)
 }
 
+export async function createDirectConversation(stage: ScenarioContext) {
+  const alice = await stage.person('alice')
+  const bob = await stage.person('bob')
+  await alice.runInSimulatedTime((rookery) => rookery.send('bob', 'before'))
+  await stage.hours(1)
+  await bob.runInSimulatedTime((rookery) => rookery.send('alice', 'yes'))
+  await stage.hours(1)
+  return { alice, bob }
+}
+
 export async function createGroupOfThree(stage: ScenarioContext) {
   const alice = await stage.person('alice')
   const bob = await stage.person('bob')
