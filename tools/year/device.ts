@@ -177,7 +177,7 @@ export class Device {
         const isChanged = error instanceof ClientError && error.code === 'key-changed'
         if (!isChanged || attempt === keyChangesMax) throw error
         const name = /'(.+?)'/.exec(error.message)?.[1] ?? ''
-        await this.#acceptKeyOf(name)
+        await this.acceptKeyOf(name)
       }
     }
   }
@@ -186,12 +186,12 @@ export class Device {
     for (const { name, state } of await this.runInSimulatedTime(({ contacts }) =>
       contacts.list(),
     )) {
-      if (state === 'changed') await this.#acceptKeyOf(name)
+      if (state === 'changed') await this.acceptKeyOf(name)
     }
   }
 
   /** Accepts a changed key, and chooses "Send again" for the messages that the client has marked as failed because of it. */
-  #acceptKeyOf(name: string): Promise<void> {
+  acceptKeyOf(name: string): Promise<void> {
     return this.runInSimulatedTime(async (rookery) => {
       await rookery.contacts.accept(name)
       for (const [key, message] of this.#stoppedMessages) {

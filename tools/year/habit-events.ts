@@ -155,7 +155,7 @@ async function backUpFolder(
     owned.returnedAtMs = simulation.town.time.elapsedMs
     simulation.ledger.recordRestore(device)
     simulation.lifetimes.recordRestore(device)
-    simulation.judge?.recordRestore(device, rows)
+    simulation.judge?.recordRestore(device, rows, savedAtMs)
     await device.open()
     await simulation.decisions.repeatAfterRestore(person, device, savedAtMs)
     simulation.options.tell(`day ${simulation.today}  the folder of ${device.id} is restored`)

@@ -36,7 +36,7 @@ export function acceptKeyLater(simulation: Simulation, name: string): void {
       const contacts = await device.runInSimulatedTime((rookery) => rookery.contacts.list())
       if (!contacts.some((contact) => contact.name === name)) continue
       await simulation.runAndReportErrorAsFault(`${device.id} accepts the key of ${name}`, () =>
-        device.runInSimulatedTime((rookery) => rookery.contacts.accept(name)),
+        device.acceptKeyOf(name),
       )
     }
   })

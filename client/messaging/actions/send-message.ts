@@ -15,7 +15,7 @@ import {
 } from '../conversations/history.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
 import { activeGroupOf } from '../membership/group-states.js'
-import { readerNamesOf } from '../membership/removed-senders.js'
+import { isDeliverableTo, readerNamesOf } from '../membership/removed-senders.js'
 import { unsentMax } from '../runtime/limits.js'
 import {
   directConversationKey,
@@ -158,19 +158,15 @@ export async function retryFailedMessage(deps: MessengerDeps, key: string): Prom
     if (conversation === undefined)
       throw new ClientError('refused', { code: 'conversation-deleted' })
     assertNotSuspended(deps)
-    for (const name of lost) {
-      await recordDeliveryReport(transaction, row.key, name, { state: 'waiting' }, 'user')
-    }
-    if (conversation.kind === 'pair') {
-      assertKeysTrusted(transaction, lost)
-      return queueForLaterEncryption(deps, transaction, row)
-    }
-    const group = requireWritableGroup(transaction, conversation)
-    const members = readerNamesOf(transaction, group)
-    const names = lost.filter((name) => members.includes(name))
+    const group =
+      conversation.kind === 'pair' ? undefined : requireWritableGroup(transaction, conversation)
+    const names = lost.filter((name) => !group || isDeliverableTo(transaction, group, name))
     if (names.length === 0) throw new ClientError('refused', { code: 'recipients-left' })
     assertKeysTrusted(transaction, names)
-    await encryptAndQueueMessage(deps, transaction, group, row, names)
+    for (const name of names)
+      await recordDeliveryReport(transaction, row.key, name, { state: 'waiting' }, 'user')
+    if (group === undefined) queueForLaterEncryption(deps, transaction, row)
+    else await encryptAndQueueMessage(deps, transaction, group, row, names)
   })
 }
 

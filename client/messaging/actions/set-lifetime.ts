@@ -145,9 +145,7 @@ export async function handleStatedLifetime(
     seconds === lifetime.seconds &&
     source === 'set' &&
     row.lifetimeBy === undefined
-  const isImpossible = row.lifetime !== undefined && isFromFuture(deps, row.lifetime.setAtMs)
-  const replacesFutureSetting = isImpossible && !isFromFuture(deps, lifetime.setAtMs)
-  if (!revealsSetter && !replacesFutureSetting && !isLaterLifetime(lifetime, row.lifetime)) return
+  if (!revealsSetter && !takesPrecedence(deps, lifetime, row.lifetime)) return
   // Our own devices send their copies late on purpose, and are trusted to give the right time of their own setting. One
   // that they only pass on may have been backdated by a member.
   const announcedAtMs =
@@ -158,4 +156,15 @@ export async function handleStatedLifetime(
   const updated = { ...row, lifetimeSinceMs }
   storeLifetimeAndNotify(deps, transaction, updated, lifetime, sender.name, source)
   await applyLifetimeSince(deps, transaction, key, lifetime, announcedAtMs)
+}
+
+/** The later setting wins, but one with an impossible date loses to any other. The order of arrival makes no difference. */
+function takesPrecedence(
+  deps: MessengerDeps,
+  stated: MessageLifetime,
+  known: MessageLifetime | undefined,
+): boolean {
+  const isImpossible = isFromFuture(deps, stated.setAtMs)
+  if (known && isImpossible !== isFromFuture(deps, known.setAtMs)) return !isImpossible
+  return isLaterLifetime(stated, known)
 }

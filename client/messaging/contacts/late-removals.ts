@@ -34,12 +34,13 @@ export function authorshipFieldsOf(
   before?: HistoryRow,
 ): Pick<HistoryRow, 'arrivals' | 'isAfterRemoval'> {
   const contact = transaction.find('contacts', sender.name)
-  const removedMs = contact?.earliestRemovalMs?.[bytesToHex(sender.deviceKey)]
+  const device = shortKeyOf(sender.deviceKey)
+  // The id of an orphan stream has only this prefix of its author's key.
+  const [, removedMs] = Object.entries(contact?.earliestRemovalMs ?? {}).find(([key]) => key.startsWith(device)) ?? []
   const isAfterRemoval = removedMs !== undefined && arrivedAtMs >= removedMs
   // A retired name may have been registered again with the same device.
   if (isAfterRemoval && hasKey(contact?.devices ?? [], sender.deviceKey))
     deps.nameCache.requireRecentLookup(sender.name)
-  const device = shortKeyOf(sender.deviceKey)
   const latestMs = Math.max(arrivedAtMs, before?.arrivals?.[device] ?? 0)
   return {
     arrivals: { ...before?.arrivals, [device]: latestMs },

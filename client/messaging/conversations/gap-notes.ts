@@ -1,13 +1,15 @@
 /** Writes the notes that mark missing messages in a conversation. One note stands for a whole gap. */
 
-import { concatBytes, equalBytes } from '../../../proto/basics/bytes.js'
+import { bytesToHex, concatBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { dayMs } from '../../../proto/basics/days.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
+import type { NumberRange } from '../content/content-extensions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs } from '../runtime/timings.js'
 import type { Transaction } from '../store/transactions.js'
 import { hasExpectedGap, probeAfterSignOfLoss } from '../streams/gaps.js'
+import { areOwnContentsReturned } from '../streams/orphans.js'
 import { findByDevice, streamsRowOf, updateStreamsRow } from '../streams/streams.js'
 import { addSystemMessage, positionFromTimestamps } from './history.js'
 import { removeMessages } from './message-removal.js'
@@ -28,8 +30,13 @@ export async function reviewGaps(
       updateStreamsRow(transaction, key, { noteDueAtMs: deps.clock.nowMs() + gapNoteDelayMs })
     return
   }
-  const isAnswered =
-    unreadable !== undefined && !unreadable.devices.some((device) => findByDevice(readers, device))
+  // The device of a retired name can stay in a group, but will never answer.
+  const mayAnswer = (device: Uint8Array): boolean => {
+    const reader = findByDevice(readers, device)
+    const removals = reader && transaction.find('contacts', reader.name)?.earliestRemovalMs
+    return reader !== undefined && removals?.[bytesToHex(device)] === undefined
+  }
+  const isAnswered = unreadable !== undefined && !unreadable.devices.some(mayAnswer)
   if (!isNoted && !isAnswered) return
   const obsolete = new Set(isAnswered ? unreadable.notes : [])
   if (note !== undefined && !unreadable?.notes.includes(note)) obsolete.add(note)
@@ -90,18 +97,28 @@ export async function noteUnreadableMessage(
   return isNew
 }
 
-/** Notes that this device was restored, and has lost contents of its own. Our other devices may return only some. */
+/** Notes that this device was restored, and has lost contents of its own, up to the end of a reported range. */
 export async function noteOwnContentsLost(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
+  { last, tag }: NumberRange,
 ): Promise<void> {
   const { name: sender, engine } = deps
+  const { ownLoss } = streamsRowOf(transaction, conversation)
+  // A member who has been away reports the same loss later.
+  if (
+    last <= (ownLoss?.last ?? 0) ||
+    (await areOwnContentsReturned(deps, transaction, conversation, tag))
+  )
+    return
   const isBlocked = transaction.find('contacts', conversation.slice(1))?.isBlocked
   if (transaction.find('conversations', conversation)?.standing !== 'open' || isBlocked) return
   // Any member can claim such a loss, so a week has at most one note.
   const id = noteIdOf(engine.deviceKey, `restored ${Math.floor(deps.timeMs() / dayMs / 7)}`)
-  if ((await transaction.get('history', messageKeyOf(conversation, sender, id))) === undefined)
+  const note = messageKeyOf(conversation, sender, id)
+  updateStreamsRow(transaction, conversation, { ownLoss: { note, last, tag } })
+  if ((await transaction.get('history', note)) === undefined)
     addSystemMessage(deps, transaction, {
       conversation,
       note: 'messages-lost',
@@ -109,6 +126,19 @@ export async function noteOwnContentsLost(
       names: [sender],
       id,
     })
+}
+
+/** Removes that note once another of our devices has returned the contents. */
+export async function reviewOwnLoss(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): Promise<void> {
+  const { ownLoss } = streamsRowOf(transaction, key)
+  if (!ownLoss || !(await areOwnContentsReturned(deps, transaction, key, ownLoss.tag))) return
+  updateStreamsRow(transaction, key, { ownLoss: undefined })
+  const note = await transaction.get('history', ownLoss.note)
+  if (note) await removeMessages(deps, transaction, [note])
 }
 
 /** The id includes the device, because each device has its own gaps. */

@@ -12,7 +12,7 @@ import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
-import { recipientNamesWithOwn } from './membership.js'
+import { isMemberWithoutDevice, recipientNamesWithOwn } from './membership.js'
 import { unseenSequence } from './pending-changes.js'
 
 type Device = Pick<Member, 'deviceKey'>
@@ -162,4 +162,9 @@ export function removedAtMs(
     key = successor?.successor
   }
   return undefined
+}
+
+/** Whether a message for a name can still be delivered in a group, now or when the name has a device there again. */
+export function isDeliverableTo(reading: RowReader, group: GroupRow, name: string): boolean {
+  return readerNamesOf(reading, group).includes(name) || isMemberWithoutDevice(group, name)
 }

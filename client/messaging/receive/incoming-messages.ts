@@ -125,7 +125,7 @@ export async function handleApplicationMessage(
       atMs: arrivedAtMs,
     })
   }
-  if (report && outcome === 'accepted') await handleReport(deps, transaction, key, sender, report)
+  if (report && outcome === 'accepted') await handleReport(deps, transaction, group, sender, report)
   await reviewGaps(deps, transaction, key)
 }
 

@@ -14,7 +14,7 @@ import type {
   StreamEntry,
   StreamPart,
 } from '../content/sync-content.js'
-import { recordCompleteAnswer } from '../conversations/gap-notes.js'
+import { recordCompleteAnswer, reviewOwnLoss } from '../conversations/gap-notes.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -31,13 +31,8 @@ import {
 } from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
 import { containsRange } from '../streams/number-ranges.js'
-import {
-  findByDevice,
-  putStream,
-  streamOf,
-  streamsRowOf,
-  updateStreamsRow,
-} from '../streams/streams.js'
+import { resetStream } from '../streams/orphans.js'
+import { findByDevice, streamOf, streamsRowOf, updateStreamsRow } from '../streams/streams.js'
 import { scheduleAnswer } from '../sync/reports.js'
 import { requestUnknownGroups } from '../sync/shared-groups.js'
 import { isSetting } from '../sync/snapshot.js'
@@ -63,7 +58,7 @@ export function handleGapRequest(
     streamsRowOf(transaction, group.conversation).answers,
     sender.deviceKey,
   )
-  scheduleAnswer(deps, transaction, group.conversation, sender, report?.streams ?? [])
+  scheduleAnswer(deps, transaction, group, sender, report?.streams ?? [])
   const isOpen = transaction.find('conversations', group.conversation)?.standing === 'open'
   // Our next keys of this epoch may be used up as well.
   if (isKeyReused && isOpen && !isRepeat)
@@ -101,6 +96,7 @@ export async function handleGapAnswer(
     transaction.find('conversations', key)?.standing === 'open' &&
     !transaction.find('contacts', sender.name)?.isBlocked
   if (isOwn || isWelcome) await requestUnknownGroups(deps, transaction, sender, groupIds)
+  if (isOwn) await reviewOwnLoss(deps, transaction, key)
   if (report && !hasMore) recordCompleteAnswer(transaction, key, sender.deviceKey)
   const row = streamsRowOf(transaction, key)
   const stream = streamOf(row, sender)
@@ -139,7 +135,7 @@ async function applyPart(
   deps: MessengerDeps,
   transaction: Transaction,
   context: Omit<MessageContext, 'conversation'>,
-  { entries, isReset }: StreamPart,
+  part: StreamPart,
   apply: ApplyContent,
 ): Promise<void> {
   const {
@@ -147,14 +143,8 @@ async function applyPart(
     group: { conversation: key },
   } = context
   const before = streamOf(streamsRowOf(transaction, key), sender)
-  if (isReset)
-    putStream(deps, transaction, key, {
-      ...before,
-      received: [],
-      unshown: [],
-      highest: 0,
-      acknowledged: {},
-    })
+  const { entries } = part
+  if (part.isReset) await resetStream(deps, transaction, key, part)
   for (const entry of entries) await applyEntry(deps, transaction, context, entry, apply)
   const isLost = entries.some((entry) => entry.isLost && !containsRange(before.received, entry))
   if (isLost)

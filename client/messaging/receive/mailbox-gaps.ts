@@ -2,10 +2,18 @@
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { dayMs } from '../../../proto/basics/days.js'
+import { startResync } from '../groups/resync/stale-groups.js'
 import type { ReadPositions } from '../mail/mail.js'
+import {
+  isOnlyLeafUpdatePending,
+  joinedUnreplacedGroups,
+  queueGroupChange,
+} from '../membership/pending-changes.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { probeIntervalMs } from '../runtime/timings.js'
+import type { HomeNodeRow } from '../store/rows/queue-rows.js'
 import { isDiskFullError, type Transaction } from '../store/transactions.js'
-import { probeAfterSignOfLoss } from '../streams/gaps.js'
+import { probeAfterAbsence, probeAfterSignOfLoss } from '../streams/gaps.js'
 
 const sentence =
   'Some messages may be missing: a home node deleted them before this device could fetch them.'
@@ -29,6 +37,7 @@ export function createReadPositions(deps: MessengerDeps): ReadPositions {
             ...(mustWarn && { gapWarnedAtMs: atMs }),
           })
           if (!hasGap) return
+          if (atMs - row.readAtMs <= deps.timings.awayMs) resyncAfterRestore(deps, transaction, row)
           for (const { key } of transaction.list('streams'))
             probeAfterSignOfLoss(deps, transaction, key)
           if (mustWarn)
@@ -39,6 +48,31 @@ export function createReadPositions(deps: MessengerDeps): ReadPositions {
         if (!isDiskFullError(error)) throw error
       }
     },
+  }
+}
+
+/**
+ * Handles a gap that no absence explains. The device may have been restored from a copy, in which case it lacks commits, and
+ * has used its next message keys before. A home node can invent a gap, so the rate is limited.
+ */
+function resyncAfterRestore(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  home: HomeNodeRow,
+): void {
+  const nowMs = deps.timeMs()
+  const homes = transaction.list('homes')
+  if (homes.some(({ resyncedAtMs = 0 }) => Math.abs(nowMs - resyncedAtMs) < probeIntervalMs)) return
+  transaction.put('homes', {
+    ...(transaction.find('homes', home.key) ?? home),
+    resyncedAtMs: nowMs,
+  })
+  probeAfterAbsence(deps, transaction, home.last?.atMs ?? home.readAtMs)
+  for (const { key } of joinedUnreplacedGroups(transaction)) {
+    if (!transaction.find('doubts', key)) startResync(deps, transaction, key, nowMs, { isAfterGap: true })
+    // Any pending change replaces our keys too.
+    if (isOnlyLeafUpdatePending(transaction, key))
+      queueGroupChange(deps, transaction, key, { want: 'refresh', name: deps.name })
   }
 }
 

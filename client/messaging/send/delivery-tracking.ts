@@ -179,13 +179,14 @@ async function handleFetched(
 ): Promise<void> {
   if (row.text === undefined) return transaction.remove('outbox', row.key)
   const reason = explain({ code: 'node-confirmed-recipient-pending', name: row.recipient })
-  const members = transaction.find('groups', row.group)?.members
+  const { members, awaited = [] } = transaction.find('groups', row.group) ?? {}
   const text = await transaction.get('history', row.text)
   const isOfGroup = text !== undefined && !text.conversation.startsWith('@')
   if (members === undefined && isOfGroup) return settleAfterLeaving(transaction, row, text)
   // A name that is out of the group may never have joined it, and then has no keys for the message.
   const isOut = members !== undefined && !members.some(({ name }) => name === row.recipient)
-  if (isOut && (await wasFetched(transaction, row))) return failAsUnreadable(transaction, row)
+  if (isOut && !awaited.includes(row.recipient) && (await wasFetched(transaction, row)))
+    return failAsUnreadable(transaction, row)
   // While our name is suspended, recipients fetch our messages only to hide them.
   const isHidden = suspensionOf(deps, deps.name) !== undefined
   if (isHidden || (await isFetchedButUnreadable(deps, transaction, row)))

@@ -109,7 +109,7 @@ export function pendingRecipientsOf(
   group: GroupRow,
 ): string[] {
   if (conversation.startsWith('@')) return [conversation.slice(1)]
-  const members = memberNamesOf(group)
+  const members = [...memberNamesOf(group), ...(group.awaited ?? [])]
   return Object.entries(deliveries).flatMap(([name, { state }]) => {
     const isPending = state === 'waiting' || state === 'held'
     return isPending && members.includes(name) ? [name] : []

@@ -24,7 +24,7 @@ import {
   peekMlsState,
   saveGroupAfterMessage,
 } from '../membership/group-states.js'
-import { hasUncommittedRemoval } from '../membership/membership.js'
+import { hasUncommittedRemoval, isMemberWithoutDevice } from '../membership/membership.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
 import { hasLeftWithoutCommit, readerNamesOf } from '../membership/removed-senders.js'
 import type { MlsGroupHandle } from '../mls/group.js'
@@ -104,8 +104,11 @@ async function encryptAndQueue(
 ): Promise<void> {
   const { devices, text, isExpendable, isCopy, isAside, timesAgain, delayMs } = addressing
   const names = await dropAndFailRemovedRecipients(transaction, group, addressing)
+  // The envelope for a member without a device only keeps the message's place in the outbox (`awaited-devices.ts`).
   const keysOf = (name: string) =>
-    memberDevicesOf(group, name).filter((key) => devices === undefined || hasKey(devices, key))
+    text !== undefined && isMemberWithoutDevice(group, name)
+      ? (transaction.find('contacts', name)?.devices ?? [])
+      : memberDevicesOf(group, name).filter((key) => devices === undefined || hasKey(devices, key))
   const opened = await loadMlsState(deps, transaction, group.key)
   const payload = withContactToken(deps, transaction, { group, opened, names }, content)
   const bytes = encodeContent(

@@ -8,7 +8,7 @@ import { explain } from '../../../proto/reasons.js'
 import type { Reporter } from '../conversations/delivery-states.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { activeGroupOf, hasKey, loadMlsState, memberDevicesOf } from '../membership/group-states.js'
-import { readerNamesOf } from '../membership/removed-senders.js'
+import { isDeliverableTo } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { resendsMax } from '../runtime/limits.js'
@@ -56,8 +56,7 @@ export async function resendMessage(
     return queueForLaterEncryption(deps, transaction, text, timesAgain)
   }
   if (group === undefined) return
-  const isMember = readerNamesOf(transaction, group).includes(row.recipient)
-  if (isMember)
+  if (isDeliverableTo(transaction, group, row.recipient))
     return encryptAndQueueMessage(deps, transaction, group, text, [row.recipient], timesAgain)
   if (await wasFetched(transaction, row)) return failAsUnreadable(transaction, row)
   const reason = explain({ code: 'recipient-left', name: row.recipient })

@@ -228,7 +228,13 @@ class RunningTransaction implements Transaction {
   }
 
   put<T extends Table>(table: T, row: Tables[T]): void {
-    this.changes.push({ table, put: row } as RowChange)
+    // A step often changes these large rows several times, and only the last version needs to be saved.
+    const earlier =
+      table === 'streams' || table === 'groups' ? this.#overlay.get(table)?.get(row.key) : undefined
+    const index = earlier
+      ? this.changes.findLastIndex((one) => 'put' in one && one.put === earlier)
+      : this.changes.length
+    this.changes[index] = { table, put: row } as RowChange
     this.#setOverlay(table, row.key, row)
   }
 

@@ -47,7 +47,7 @@ export function recordArrival(
   { range, previousTag, content, atMs }: Arrival,
 ): void {
   const stream = streamOf(streamsRowOf(transaction, key), author)
-  // A restored device gets its own contents back, but not their numbers. Those would hide that it has used some twice.
+  // Numbers of our own stream would hide that a restore has made us use some twice.
   if (containsRange(stream.received, range) || equalBytes(stream.device, deps.engine.deviceKey))
     return
   const unshown = content ? stream.unshown : withRange(stream.unshown, { ...range, tag: 0 })

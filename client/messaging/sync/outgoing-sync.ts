@@ -7,6 +7,7 @@ import { suspensionOf } from '../contacts/suspended-names.js'
 import type { Content } from '../content/content.js'
 import { encodeContent } from '../content/content.js'
 import { showGapNote } from '../conversations/gap-notes.js'
+import { isStateCurrent } from '../groups/resync/resync-state.js'
 import { sharedSettingsOf } from '../groups/shared-settings.js'
 import { activeGroupOf, hasKey } from '../membership/group-states.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
@@ -27,7 +28,7 @@ import { makeOwnCopiesDueWithin } from '../send/own-copies.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingAnswer, PendingRequest, StreamsRow } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { hasGap, hasUnansweredProbe } from '../streams/gaps.js'
+import { hasGap, hasUnansweredProbe, scheduleRequest } from '../streams/gaps.js'
 import { refreshReaders } from '../streams/readers.js'
 import {
   findByDevice,
@@ -80,7 +81,11 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
   }
   const group = activeGroupOf(reading, conversation)
   // The members could not read what we encrypt for an outdated epoch.
-  if (group === undefined || conversation?.standing === 'left' || reading.find('doubts', group.key))
+  if (
+    group === undefined ||
+    conversation?.standing === 'left' ||
+    !isStateCurrent(reading, group.key)
+  )
     return tasks
   const add = (name: string, atMs: number, run: Task['run']): void => {
     const isOwn = name === deps.name
@@ -143,7 +148,7 @@ async function sendAnswer(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
-  { device, streams }: PendingAnswer,
+  { device, streams, askedIn = group.key }: PendingAnswer,
 ): Promise<void> {
   await refreshReaders(deps, transaction, group)
   const row = streamsRowOf(transaction, group.conversation)
@@ -167,11 +172,11 @@ async function sendAnswer(
   const [snapshot = [], ...earlier] = batchesOf(settings, bytes)
   // A content of the largest size leaves no room for the list.
   const listsGroups = streams && !hasMore && bytes <= answerBytesMax
-  const groupIds = listsGroups ? groupsSharedWith(transaction, reader, group.key) : []
+  const groupIds = listsGroups ? groupsSharedWith(transaction, reader, askedIn) : []
   await queueContents(
     deps,
     transaction,
-    group,
+    transaction.find('groups', askedIn) ?? group,
     reader.name,
     [device],
     [
@@ -188,6 +193,9 @@ async function sendAnswer(
       },
     ],
   )
+  // After a reset, that device has an orphan stream with the contents that we have lost.
+  if (isOwn && parts.some(({ isReset }) => isReset))
+    scheduleRequest(deps, transaction, row.key, deps.name, { isProbe: true })
   if (isOwn) return
   const cost = settings.reduce((sum, { length }) => sum + length, Math.max(bytes, answerCostMin))
   const nowMs = deps.clock.nowMs()

@@ -2,13 +2,14 @@
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { devicesMax } from '../../../proto/limits.js'
-import type { StreamProgress, StreamReport } from '../content/content-extensions.js'
+import type { NumberRange, StreamProgress, StreamReport } from '../content/content-extensions.js'
 import { noteOwnContentsLost } from '../conversations/gap-notes.js'
 import type { Member } from '../mls/group.js'
 import { journalRowsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { probeAfterSignOfLoss, recordHead, syncDelayMs } from '../streams/gaps.js'
@@ -27,41 +28,43 @@ import {
 export async function handleReport(
   deps: MessengerDeps,
   transaction: Transaction,
-  key: string,
+  group: GroupRow,
   sender: Member,
   { head, streams }: StreamReport,
 ): Promise<void> {
+  const key = group.conversation
   if (head) recordHead(deps, transaction, key, sender, head, false)
   const row = streamsRowOf(transaction, key)
   const own = ownStreamOf(deps, row)
   for (const stream of [own, ...withoutDevice(row.streams, own.device)]) {
     const progress = stream.name === deps.name && findByDevice(streams, stream.device)
     if (!progress) continue
-    if (await matchesJournal(transaction, key, stream, progress)) {
+    const unknown = await findUnknownRange(transaction, key, stream, progress)
+    if (unknown === undefined) {
       await acknowledge(deps, transaction, key, sender, stream, progress)
     } else if (stream === own) {
       // The sender has contents that we do not remember, so this device was restored from an older copy.
-      scheduleAnswer(deps, transaction, key, sender, streams)
+      scheduleAnswer(deps, transaction, group, sender, streams)
       probeAfterSignOfLoss(deps, transaction, key)
-      await noteOwnContentsLost(deps, transaction, key)
+      await noteOwnContentsLost(deps, transaction, key, unknown)
     }
   }
 }
 
-/** Whether the reported numbers stand for the same contents as they do on this device. */
-export async function matchesJournal(
+/** Returns the first reported range that does not stand for the same contents as on this device, if any. */
+export async function findUnknownRange(
   transaction: Transaction,
   key: string,
   stream: Stream,
   { received }: StreamProgress,
-): Promise<boolean> {
-  for (const { last, tag } of received) {
-    const range = { first: last, last }
-    if (!containsRange(stream.received, range)) return false
-    const [row] = await readJournal(transaction, key, stream.device, range, 1)
-    if (!doTagsAgree(tag, row?.tag ?? 0)) return false
+): Promise<NumberRange | undefined> {
+  for (const range of received) {
+    const end = { first: range.last, last: range.last }
+    if (!containsRange(stream.received, end)) return range
+    const [row] = await readJournal(transaction, key, stream.device, end, 1)
+    if (!doTagsAgree(range.tag, row?.tag ?? 0)) return range
   }
-  return true
+  return undefined
 }
 
 async function acknowledge(
@@ -91,7 +94,7 @@ async function acknowledge(
 export function scheduleAnswer(
   deps: MessengerDeps,
   transaction: Transaction,
-  key: string,
+  { key: askedIn, conversation: key }: GroupRow,
   { name, deviceKey: device }: Member,
   reported: readonly StreamProgress[],
 ): void {
@@ -103,6 +106,6 @@ export function scheduleAnswer(
     Math.max(deps.clock.nowMs(), reader.paidAtMs ?? 0) + syncDelayMs(deps, name)
   const streams = name === deps.name ? reported : reported.slice(-devicesMax)
   updateStreamsRow(transaction, key, {
-    answers: [...withoutDevice(answers, device), { device, dueAtMs, streams }],
+    answers: [...withoutDevice(answers, device), { device, dueAtMs, streams, askedIn }],
   })
 }

@@ -20,14 +20,8 @@ import type { JournalRow, Reader, Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { readJournal, rebuildContent } from '../streams/journal.js'
 import { missingRanges } from '../streams/number-ranges.js'
-import {
-  findByDevice,
-  ownStreamOf,
-  streamOf,
-  streamsRowOf,
-  withoutDevice,
-} from '../streams/streams.js'
-import { matchesJournal } from './reports.js'
+import { findByDevice, ownStreamOf, streamsRowOf, withoutDevice } from '../streams/streams.js'
+import { findUnknownRange } from './reports.js'
 
 /** An upper bound of the bytes that an entry or a part needs apart from its content and recipients. */
 const framingBytes = 64
@@ -54,37 +48,13 @@ export async function selectStreamParts(
   reader: Reader,
   reported: readonly StreamProgress[] | undefined,
 ): Promise<{ parts: StreamPart[]; bytes: number; hasMore: boolean }> {
-  const selection: Selection = {
-    deps,
-    transaction,
-    key,
-    reader,
-    count: 0,
-    bytes: 0,
-    hasMore: false,
-  }
+  const selection: Selection = { deps, transaction, key, reader, count: 0, bytes: 0, hasMore: false }
   const row = streamsRowOf(transaction, key)
   const own = ownStreamOf(deps, row)
   const parts = [await ownPart(selection, own, findByDevice(reported ?? [], own.device))]
-  if (reader.name === deps.name && reported) {
-    // A restored device may have reset its stream here already, but our journal still has its later contents.
-    const theirs = {
-      ...streamOf(row, { name: reader.name, deviceKey: reader.device }),
-      highest: 2 ** 32 - 1,
-    }
-    for (const stream of [
-      ...withoutDevice(withoutDevice(row.streams, own.device), reader.device),
-      theirs,
-    ])
+  for (const stream of withoutDevice(withoutDevice(row.streams, own.device), reader.device)) {
+    if (reported && (reader.name === deps.name || stream.name === deps.name))
       parts.push(await forwardedPart(selection, stream, findByDevice(reported, stream.device)))
-  }
-  for (const stream of reader.name !== deps.name && reported
-    ? withoutDevice(row.streams, own.device)
-    : []) {
-    if (stream.name === deps.name)
-      parts.push(
-        await forwardedPart(selection, stream, findByDevice(reported ?? [], stream.device)),
-      )
   }
   const { bytes, hasMore } = selection
   return {
@@ -101,7 +71,9 @@ async function ownPart(
   progress: StreamProgress | undefined,
 ): Promise<StreamPart> {
   const { transaction, key, reader } = selection
-  const isReset = progress !== undefined && !(await matchesJournal(transaction, key, own, progress))
+  const isReset =
+    progress !== undefined &&
+    (await findUnknownRange(transaction, key, own, progress)) !== undefined
   const acknowledged = own.acknowledged?.[bytesToHex(reader.device)] ?? 0
   const kept =
     isReset && acknowledged > 0 ? [{ first: 1, last: acknowledged, tag: 0, previousTag: 0 }] : []

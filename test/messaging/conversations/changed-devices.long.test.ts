@@ -142,3 +142,63 @@ t.test('an old message that an edit brings to a new device stays read', async (t
     [['read', 'unread'], ['unread']],
   )
 })
+
+t.test(
+  'messages that their author has lost in a restore still reach the other devices',
+  async (t) => {
+    const { clock, bob, phone, laptop, key } = await createSettledGroup(20)
+    const restore = await backUp(bob)
+    await laptop.messenger.close()
+    await bob.messenger.sendGroup(key, 'lost 1')
+    await bob.messenger.sendGroup(key, 'lost 2')
+    await clock.pass(hour)
+    await restore()
+    await bob.messenger.sendGroup(key, 'new')
+    await clock.pass(20 * day)
+    await laptop.open()
+    await clock.pass(3 * hour)
+    for (const one of [phone, laptop])
+      t.strictSame(
+        [await one.texts(key), await countGapNotes(one, key)],
+        [['lost 1', 'lost 2', 'new'], 0],
+      )
+  },
+)
+
+t.test(
+  'a restored device that uses its numbers again gets back more than fits one answer',
+  async (t) => {
+    const { clock, laptop, key } = await createSettledGroup(21)
+    await laptop.messenger.sendGroup(key, 'kept')
+    await clock.pass(hour)
+    const restore = await backUp(laptop)
+    const lost = ['a', 'b', 'c', 'd'].map((letter) => letter.repeat(15_000))
+    for (const text of lost) await laptop.messenger.sendGroup(key, text)
+    await clock.pass(hour)
+    await restore()
+    await laptop.messenger.sendGroup(key, 'new')
+    await clock.pass(6 * hour)
+    const starts = (await laptop.texts(key)).map((text) => text.slice(0, 4))
+    t.strictSame(starts, ['kept', 'aaaa', 'bbbb', 'cccc', 'dddd', 'new'])
+    t.equal(await countGapNotes(laptop, key), 0)
+  },
+)
+
+t.test(
+  'a group message can be sent again while a recovered member has no device there',
+  async (t) => {
+    const { world, clock, alice, bob, key } = await createSettledGroup(22)
+    await bob.messenger.close()
+    const recovered = new Device(world, 'bob')
+    register(world, 'bob', [recovered], 2)
+    await recovered.open()
+    await alice.messenger.close()
+    await alice.open()
+    const message = await alice.messenger.sendGroup(key, 'Welcome back')
+    await clock.pass(hour)
+    t.equal((await alice.messenger.message(message.key))?.deliveries?.bob?.state, 'failed')
+    await Promise.all([alice.messenger.accept('bob'), alice.messenger.retry(message.key)])
+    await clock.pass(hour)
+    t.strictSame(await recovered.texts(key), ['Welcome back'])
+  },
+)

@@ -350,4 +350,5 @@ t.test('a restored device gets its own later messages from the other device', as
   await alice.messenger.sendGroup(key, 'last')
   await clock.pass(6 * hour)
   t.strictSame(await laptop.texts(key), ['mine', 'reply', 'last'])
+  t.equal(await countGapNotes(laptop, key), 0)
 })

@@ -89,6 +89,10 @@ export class AgreementChecks {
     const { ledger, decisions, updates } = facts.simulation
     const { text, from, conversation } = message
     if (!updates.isComparable(text)) return
+    if (facts.lostUpdates.has(text)) {
+      this.verdicts.excuse('no copy', `update ${text}`)
+      return
+    }
     const hasWriterLeft = ledger.hasLeftSince(message, from)
     this.#compare({
       property: 'edits and deletions',

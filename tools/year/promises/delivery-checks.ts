@@ -178,7 +178,11 @@ export class DeliveryChecks {
   #postponementOf({ message, reader }: ExpectedMessage): Postponement | undefined {
     const { facts } = this
     const { text, writer, conversation, from, atMs } = message
-    const hasJoined = isDirect(conversation) || facts.chatOn(reader, facts.originOf(conversation))
+    const chat = facts.chatKeyFor(reader, message)
+    // A direct chat comes with its first message, unless the device has lost it with its folder.
+    const hasJoined =
+      facts.chatOn(reader, chat) ||
+      (isDirect(conversation) && !facts.viewOf(reader).chatsBeforeRestore.has(chat))
     const isOnline = facts.online.isOnline(reader.id)
     if (
       !hasJoined &&
@@ -191,7 +195,7 @@ export class DeliveryChecks {
       facts.awaitsKeyDecision(reader, [from])
     )
       return 'key changed'
-    const isRequest = facts.isRequestOn(reader, facts.chatKeyFor(reader, message))
+    const isRequest = facts.isRequestOn(reader, chat)
     if (isRequest && reader.isOpen) return 'not accepted'
     const waiting = facts.arrivalsOf(text, reader).filter(({ isWaiting }) => isWaiting)
     const nodesOff = facts.simulation.town.nodes.filter(({ isOn, isGone }) => !isOn && !isGone)

@@ -30,6 +30,10 @@ export class DeviceView {
   readonly revived = new Set<string>()
   /** The first line of each message, by its key. */
   readonly heads = new Map<string, string>()
+  /** When the device last sent a numbered content in each conversation, which includes reactions and settings. */
+  readonly sentAtMs = new Map<string, number>()
+  /** The chats that the device had before its folder was restored. */
+  chatsBeforeRestore: ReadonlySet<string> = new Set()
   readonly #requests = new Set<string>()
   readonly #dismissed = new Set<string>()
 

@@ -40,6 +40,10 @@ export class Facts {
   changedAtMs = 0
   /** The number of times that a message has entered the mailbox of a device. */
   arrivalCount = 0
+  /** Has an entry `device chat` for each restore that has destroyed the only copy of a user's own contents. */
+  readonly ownLosses: string[] = []
+  /** The messages whose author's edit or deletion was among those contents. */
+  readonly lostUpdates = new Set<string>()
   readonly #views = new Map<Device, DeviceView>()
   /** The message in each envelope, and the keys of the devices for which it was encrypted. */
   readonly #envelopes = new Map<string, { readonly head: string; readonly keys: string[] }>()
@@ -132,6 +136,10 @@ export class Facts {
     const view = this.viewOf(device)
     view.apply(changes, this.nowMs)
     for (const change of changes) {
+      if (change.table === 'journal' && 'put' in change) {
+        const [conversation = '', author = ''] = change.put.key.split('/')
+        if (keyOf(device).startsWith(author)) view.sentAtMs.set(conversation, this.nowMs)
+      }
       if (change.table === 'history') this.changedAtMs = this.nowMs
       if (change.table !== 'outbox' || !('put' in change)) continue
       const { text = '', messageId, group } = change.put
@@ -149,9 +157,22 @@ export class Facts {
   }
 
   /** Replaces the view of a device with the rows of its restored folder. */
-  recordRestore(device: Device, rows: readonly RowChange[]): void {
+  recordRestore(device: Device, rows: readonly RowChange[], savedAtMs: number): void {
+    const before = this.viewOf(device)
     this.#views.delete(device)
-    this.viewOf(device).apply(rows, this.nowMs)
+    const after = this.viewOf(device)
+    after.apply(rows, this.nowMs)
+    after.chatsBeforeRestore = new Set(before.chats.map(({ key }) => key))
+    const hasWitness = this.devicesOf(device.name).some(
+      (one) => one.isOpen && this.viewOf(one).sinceMs < savedAtMs,
+    )
+    if (hasWitness) return
+    for (const [key, atMs] of before.sentAtMs)
+      if (atMs >= savedAtMs) this.ownLosses.push(`${device.id} ${this.originOf(key)}`)
+    for (const [head, { message }] of before.copies) {
+      if (message.sender === device.name && message.text !== after.copies.get(head)?.message.text)
+        this.lostUpdates.add(head)
+    }
   }
 
   /** Reads the lists of chats and contacts from every open device. */

@@ -124,7 +124,7 @@ export class HistoryChecks {
         scope,
         `${describeMessage(noticeable)} on ${device.id}`,
       )
-    if (notes <= count) return
+    if (notes <= count + facts.ownLosses.filter((one) => one === scope).length) return
     // A note may stand for a missed edit or reaction, so every device of the chat gets the time to supply that.
     const names = [device.name, ...(facts.chatOn(device, chat)?.members ?? [])]
     if (

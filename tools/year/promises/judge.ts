@@ -66,9 +66,9 @@ export class Judge {
   }
 
   /** Records that a device has only these rows now, and expects the messages that it has lost to come again. */
-  recordRestore(device: Device, rows: readonly RowChange[]): void {
+  recordRestore(device: Device, rows: readonly RowChange[], savedAtMs: number): void {
     const { facts } = this
-    facts.recordRestore(device, rows)
+    facts.recordRestore(device, rows, savedAtMs)
     for (const message of this.#histories.messages) {
       if (message.readers.includes(device) && !facts.viewOf(device).copies.has(message.text))
         this.#deliveries.expect(message, device, facts.nowMs)

@@ -53,7 +53,7 @@ export function startResync(
   transaction: Transaction,
   group: string,
   sinceMs: number,
-  cause: Pick<ResyncRow, 'isAfterAbsence'> = {},
+  cause: Pick<ResyncRow, 'isAfterAbsence' | 'isAfterGap'> = {},
 ): void {
   // Our pending commit is dropped, because it would claim a slot that may have been taken long ago.
   transaction.remove('pendings', group)
@@ -328,6 +328,8 @@ async function awaitMemberAnswer(
 ): Promise<void> {
   const { key, attempts, sinceMs } = resync
   if (isMissingCommits(deps, transaction, key)) return seekCommitsWithoutLog(deps, transaction, key)
+  if (resync.isAfterGap && isStateCurrent(transaction, key))
+    return finishResync(deps, transaction, key)
   // Waiting messages are read first. They may show that commits are missing, and would be unreadable once a member
   // re-adds this device.
   if (attempts <= decryptTriesMax && transaction.list('waiting').some((row) => row.group === key))

@@ -171,6 +171,8 @@ export interface ResyncRow extends Row {
   readonly isForgotten: boolean
   /** True if the cause is our own long absence. Other members can bring about every other cause. */
   readonly isAfterAbsence?: true
+  /** True if the cause is a gap in a mailbox. No member is asked then, if the log confirms our state. */
+  readonly isAfterGap?: true
   /** The member whose commit has removed this device and added it again. */
   readonly renewedBy?: string
   /** Our epoch when `isForgotten` was set. A member may still repeat the missing commits. */

@@ -133,4 +133,6 @@ export interface HomeNodeRow extends Row {
   readonly last?: { readonly position: number; readonly atMs: number }
   /** When the user was last warned of a gap in this node's positions. */
   readonly gapWarnedAtMs?: number
+  /** When such a gap last started a resync of all groups. */
+  readonly resyncedAtMs?: number
 }

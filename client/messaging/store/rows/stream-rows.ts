@@ -45,6 +45,8 @@ export interface PendingAnswer {
   readonly dueAtMs: number
   /** The streams as the device has reported them. It is absent for a new device, which has not asked. */
   readonly streams?: readonly StreamProgress[]
+  /** The MLS group of the request. The device may not know a later one of a direct conversation. */
+  readonly askedIn?: string
 }
 
 /** Names the title, the lifetime and the join link by the right that a member needs to change them. */
@@ -69,6 +71,8 @@ export interface StreamsRow extends Row {
   readonly unreadable?:
     | { readonly notes: readonly string[]; readonly devices: readonly Uint8Array[] }
     | undefined
+  /** The note for our own contents that a restore has lost, with the number and the tag of the last one. */
+  readonly ownLoss?: { readonly note: string; readonly last: number; readonly tag: number } | undefined
   /** When an unreadable message last made this device ask all members. */
   readonly probedAtMs?: number
   /** The last time during which envelopes for this device may have expired, by the nodes' clocks. */
