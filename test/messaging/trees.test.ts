@@ -3,12 +3,13 @@
  * each kind of invalid tree.
  */
 import t from 'tap'
-import { createCommit, encodeMlsMessage, type GroupContext } from 'ts-mls'
+import { createCommit, decodeGroupState, encodeMlsMessage, type GroupContext } from 'ts-mls'
 import { encodeGroupState } from 'ts-mls/clientState.js'
 import type { RatchetTree } from 'ts-mls/ratchetTree.js'
 import { treeHashRoot } from 'ts-mls/treeHash.js'
 import { createPendingMlsCommit } from '../../client/messaging/mls/committing.js'
 import { encodeGroup, type MlsGroupHandle } from '../../client/messaging/mls/group.js'
+import { decodeState } from '../../client/messaging/mls/group-decoding.js'
 import { joinGroup } from '../../client/messaging/mls/joining.js'
 import { decodeKeyPackage } from '../../client/messaging/mls/key-packages.js'
 import { decryptAndVerifyMessage } from '../../client/messaging/mls/messages.js'
@@ -161,6 +162,10 @@ t.test('after each change, a group serialises to the same bytes as with ts-mls',
   for (const make of [{ add: packages }, {}, { remove: [1] }]) {
     const { next } = await change(0, make)
     t.strictSame(encodeGroup(next).subarray(1), encodeGroupState(next.mls))
+    const bytes = encodeGroupState(next.mls)
+    t.strictSame(decodeState(bytes, 0), decodeGroupState(bytes, 0))
+    // A cached node must not depend on the bytes from which it was decoded.
+    bytes.fill(0)
     t.equal(next.mls.historicalReceiverData.size > 0, true)
   }
 })

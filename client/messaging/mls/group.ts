@@ -1,12 +1,13 @@
 /** One device's state of an MLS group: how it is created, described, serialised and wiped. */
 import type { ClientState, LeafNode } from 'ts-mls'
-import { decodeGroupState, createGroup as mlsCreateGroup } from 'ts-mls/clientState.js'
+import { createGroup as mlsCreateGroup } from 'ts-mls/clientState.js'
 import { concatBytes } from '../../../proto/basics/bytes.js'
 import { expectLength } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupIdBytes, keyPackageLifetimeMsMax } from '../../../proto/limits.js'
 import { compressedKey } from './device-signatures.js'
 import { type DeviceMlsEngine, nameFromCredential } from './engine.js'
+import { decodeState } from './group-decoding.js'
 import { encodeState } from './group-encoding.js'
 import {
   encodeGroupMetadata,
@@ -208,9 +209,9 @@ export function decodeGroup(engine: DeviceMlsEngine, bytes: Uint8Array): MlsGrou
   const roles = hasRoles ? decodeRoles(bytes.subarray(5, start)) : undefined
   // The decoder returns views of its input, and keys are overwritten after use. A copy keeps the caller's bytes intact.
   const copy = Uint8Array.from(bytes.subarray(start))
-  let decoded: ReturnType<typeof decodeGroupState>
+  let decoded: ReturnType<typeof decodeState>
   try {
-    decoded = decodeGroupState(copy, 0)
+    decoded = decodeState(copy, 0)
   } catch {
     // The decoder throws if a length field points beyond the end.
     decoded = undefined

@@ -20,6 +20,7 @@ export interface GroupRecords<Fields = unknown> {
 function recordsOfKind<Fields>(kind: string): GroupRecords<Fields> {
   const keyOf = (group: string, id: string | number = ''): string =>
     [group, kind, id].filter((part) => part !== '').join('/')
+  const infix = `/${kind}`
   return {
     find: (reading, group, id) =>
       reading.find('returns', keyOf(group, id)) as Dated<Fields> | undefined,
@@ -30,10 +31,13 @@ function recordsOfKind<Fields>(kind: string): GroupRecords<Fields> {
         transaction.remove('returns', keyOf(group, id))
     },
     list: (reading) =>
-      reading.list('returns').flatMap(({ key, atMs }) => {
-        const [group = '', found, id = ''] = key.split('/')
-        return found === kind ? [{ group, id, atMs }] : []
-      }),
+      reading
+        .list('returns')
+        .filter(({ key }) => key.includes(infix))
+        .flatMap(({ key, atMs }) => {
+          const [group = '', found, id = ''] = key.split('/')
+          return found === kind ? [{ group, id, atMs }] : []
+        }),
   }
 }
 
