@@ -54,6 +54,7 @@ import {
   parseJoinLink,
   sendJoinRequest,
 } from './groups/join-links/outgoing-join-requests.js'
+import { continueInNewMlsGroup } from './groups/recreate-group.js'
 import { queueRoleChange, type RoleChange } from './groups/roles/role-changes.js'
 import { latestSuccessorKeyOf } from './membership/membership.js'
 import { historyPageMax } from './runtime/limits.js'
@@ -304,7 +305,7 @@ export function createGroupMethods(deps: MessengerDeps) {
     rename: async (conversation: string, title: string) =>
       grouping.setGroupTitle(deps, conversation, validateGroupTitle(title)),
     recreate: async (conversation: string, reason: string) =>
-      grouping.continueInNewMlsGroup(deps, conversation, expectRecreationReason(reason)),
+      continueInNewMlsGroup(deps, conversation, expectRecreationReason(reason)),
     currentGroup: (conversation: string) => latestSuccessorKeyOf(deps.transactions, conversation),
     changeLink: (conversation: string, change: LinkChange) =>
       changeLink(deps, conversation, change),

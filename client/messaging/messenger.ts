@@ -35,6 +35,7 @@ import type {
 } from './events.js'
 import type { GroupOptions } from './groups/change-group.js'
 import { scheduleLeafUpdates } from './groups/commits/leaf-updates.js'
+import { removeRetiredName } from './groups/departures.js'
 import type { LinkChange } from './groups/join-links/group-link.js'
 import { createKeyPackageSupply } from './groups/key-packages.js'
 import { initializeLastRead, recordMailboxRead } from './groups/resync/absence.js'
@@ -486,7 +487,10 @@ async function createMessengerDeps(
     clock,
     wasUnlisted: (contact, key) =>
       transactions.find('contacts', contact)?.unlistedAtMs?.[bytesToHex(key)] !== undefined,
-    onRetired: (name, retirement) => applyRetirement(deps, name, retirement),
+    onRetired: async (name, retirement) => {
+      await applyRetirement(deps, name, retirement)
+      await removeRetiredName(deps, name, retirement.sequence)
+    },
     onAnswer: (addressee) => handleLookupResult(deps, addressee),
   })
   const engine = await createDeviceMlsEngine({

@@ -36,7 +36,8 @@ export function authorshipFieldsOf(
   const contact = transaction.find('contacts', sender.name)
   const device = shortKeyOf(sender.deviceKey)
   // The id of an orphan stream has only this prefix of its author's key.
-  const [, removedMs] = Object.entries(contact?.earliestRemovalMs ?? {}).find(([key]) => key.startsWith(device)) ?? []
+  const [, removedMs] =
+    Object.entries(contact?.earliestRemovalMs ?? {}).find(([key]) => key.startsWith(device)) ?? []
   const isAfterRemoval = removedMs !== undefined && arrivedAtMs >= removedMs
   // A retired name may have been registered again with the same device.
   if (isAfterRemoval && hasKey(contact?.devices ?? [], sender.deviceKey))

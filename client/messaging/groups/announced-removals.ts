@@ -43,6 +43,7 @@ export interface RemovalAnnouncement {
   /** The epoch in which the announcement was encrypted. */
   readonly epoch: number
   readonly atMs: number
+  readonly isFromLostBranch?: true
 }
 
 /** Records a removal that we or another member announced. This is the only place that accepts one. */
@@ -50,7 +51,7 @@ export async function recordAnnouncedRemoval(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
-  { name, by, epoch, atMs }: RemovalAnnouncement,
+  { name, by, epoch, atMs, isFromLostBranch }: RemovalAnnouncement,
 ): Promise<void> {
   const group = transaction.find('groups', key)
   if (group === undefined || group.conversation.startsWith('@')) return
@@ -79,13 +80,17 @@ export async function recordAnnouncedRemoval(
   } else {
     // A late announcement could hit a name that was removed and invited again since. Its sender repeats it in each new epoch.
     if (epoch !== group.epoch || memberDevicesOf(group, name).length === 0) return
-    if (group.removals?.some((one) => one.name === name && one.by === by)) return
+    if (group.removals?.some((one) => one.name === name && one.by === by && !one.isFromLostBranch))
+      return
     const turnMs = ownTurnIndex(group, '', memberDevicesOf(group, name)) * deps.timings.turnMs
     const dueAtMs = deps.clock.nowMs() + deps.timings.removalTakeoverMs + turnMs
-    const removals = [...(group.removals ?? []), { name, by, atMs, dueAtMs }]
+    const removals = [
+      ...(group.removals ?? []),
+      { name, by, atMs, dueAtMs, ...(isFromLostBranch && { isFromLostBranch }) },
+    ]
     transaction.put('groups', { ...group, removals })
     // Each author's announcement is kept, since it may outlast the first one. The chat shows only the first.
-    if (!active.includes(name)) return
+    if (!active.includes(name) || isFromLostBranch) return
   }
   dropPendingAdditions(transaction, key, name)
   const { conversation } = group
@@ -139,16 +144,27 @@ export function endUnauthorizedRemovals(
     const canBeCommitted = managers.some((name) => !hasUncommittedRemoval(group, name))
     return isAuthorGone && canBeCommitted ? [{ ...removal, isAuthorGone }] : []
   })
+  keepOnlyRemovals(deps, transaction, group, removals, committer)
+}
+
+/** Replaces the announced removals of a group, and tells the user which names are members again. */
+function keepOnlyRemovals(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  removals: readonly AnnouncedRemoval[],
+  sender: string,
+): void {
   const after = { ...group, removals }
   transaction.put('groups', after)
-  for (const name of new Set(group.removals.map((removal) => removal.name))) {
+  for (const name of new Set(group.removals?.map((removal) => removal.name))) {
     if (hasUncommittedRemoval(after, name) || hasLeftWithoutCommit(transaction, after, name))
       continue
     dropQueuedRemoval(deps, transaction, group, name)
     addSystemMessage(deps, transaction, {
       conversation: group.conversation,
       note: 'added',
-      sender: committer,
+      sender,
       names: [name],
       text: 'removal-ended',
     })
@@ -250,7 +266,9 @@ export function queueOverdueRemovals(deps: MessengerDeps, key: string): Promise<
     for (const { name } of due.slice(0, changesPerGroupMax - queued.length))
       queueGroupChange(deps, transaction, key, { want: 'remove', name })
     const dueAtMs = nowMs + deps.timings.removalTakeoverMs
-    const removals = group.removals.map((one) => (due.includes(one) ? { ...one, dueAtMs } : one))
-    transaction.put('groups', { ...group, removals })
+    const removals = group.removals
+      .filter((one) => !(one.isFromLostBranch && due.includes(one)))
+      .map((one) => (due.includes(one) ? { ...one, dueAtMs } : one))
+    keepOnlyRemovals(deps, transaction, group, removals, group.creator)
   })
 }

@@ -12,15 +12,21 @@ import { addSystemMessage } from '../conversations/history.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import {
   isRemovalQueued,
+  joinedUnreplacedGroups,
+  ownTurnIndex,
+  pendingChangeRowKey,
+  queueGroupChange,
   syncGroupsWithRegistration,
   unseenSequence,
 } from '../membership/pending-changes.js'
+import { hasPermission } from '../membership/permissions.js'
 import { removedAtMs } from '../membership/removed-senders.js'
 import { supportsAnnouncedRemovals } from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { canMove } from './commits/sequencer-moves.js'
 import { isUnconfirmedAfterAbsence } from './resync/unconfirmed-absence.js'
 
 /** The reason why a commit removed devices. */
@@ -99,6 +105,8 @@ export function handleNamesWithoutDevices(
     if (!isUnlisted || isRemovalAnnouncedOrQueued(transaction, before, name)) {
       dropDeviceAdditions(transaction, after.key, name)
       if (isDepartureAlreadyShown(transaction, before, name)) explained.push(name)
+      // The next commit may invite the name again, before this device gets to its own removal of it.
+      transaction.remove('wishes', pendingChangeRowKey(after.key, { want: 'remove', name }))
       continue
     }
     explained.push(name)
@@ -156,4 +164,24 @@ export function keepAsMemberWithoutDevice(
   transaction.put('groups', { ...group, awaited })
   const contact = transaction.find('contacts', name)
   if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
+}
+
+/** Removes a retired name from the groups in which our role allows that. No message can reach it any more. */
+export function removeRetiredName(
+  deps: MessengerDeps,
+  name: string,
+  sequence: number,
+): Promise<void> {
+  return deps.transactions.step(async (transaction) => {
+    const isOutdated = sequence <= (transaction.find('contacts', name)?.sequence ?? unseenSequence)
+    if (name === deps.name || isOutdated || deps.nameCache.isUnconfirmed(name)) return
+    for (const group of joinedUnreplacedGroups(transaction)) {
+      const gone = memberDevicesOf(group, name)
+      if (gone.length === 0 || !canMove(group) || !hasPermission(group, deps.name, 'manage'))
+        continue
+      const delayMs = ownTurnIndex(group, '', gone) * deps.timings.turnMs
+      for (const deviceKey of gone)
+        queueGroupChange(deps, transaction, group.key, { want: 'remove', name, deviceKey, delayMs })
+    }
+  })
 }

@@ -50,6 +50,7 @@ import {
 import { consumeKeyPackage } from './key-packages.js'
 import { queueLeaveNote } from './leave-notes.js'
 import { requestAnotherWelcome } from './resync/refused-welcomes.js'
+import { resyncStateOf } from './resync/resync-state.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
 import { isUnconfirmedAfterAbsence } from './resync/unconfirmed-absence.js'
 import { trustInWelcome } from './welcome-trust.js'
@@ -57,7 +58,7 @@ import { trustInWelcome } from './welcome-trust.js'
 /**
  * Handles a Welcome. The secrets of its key package are deleted in the same transaction, unless it is a last-resort
  * package.
- * @returns False if the limit of conversations is reached, or the Welcome is early. Nothing has changed then.
+ * @returns False if the limit of conversations is reached, or the Welcome is early. It is then tried again later.
  * @throws LookupNeeded
  */
 export async function handleWelcome(
@@ -65,7 +66,10 @@ export async function handleWelcome(
   transaction: Transaction,
   welcome: Uint8Array,
   keyPackageRefs: readonly Uint8Array[],
-  arrivedAtMs: number,
+  {
+    arrivedAtMs,
+    hasWaited = false,
+  }: { readonly arrivedAtMs: number; readonly hasWaited?: boolean },
 ): Promise<boolean> {
   const own = keyPackageRefs
     .map((ref) => transaction.find('packages', bytesToHex(ref)))
@@ -78,7 +82,7 @@ export async function handleWelcome(
     description && transaction.find('conversations', conversationKey(deps, description))
   if (description && !before && transaction.list('conversations').length >= conversationsMax)
     return false
-  if (typeof joined !== 'string' && mayHaveOvertakenRemoval(deps, transaction, joined, arrivedAtMs))
+  if (typeof joined !== 'string' && waitForRemoval(deps, transaction, joined, { hasWaited }))
     return false
   consumeKeyPackage(transaction, own)
   if (typeof joined === 'string' || description === undefined)
@@ -88,22 +92,24 @@ export async function handleWelcome(
 }
 
 /**
- * Whether a Welcome that we would refuse now may follow a removal of this device that has yet to arrive or be confirmed. After
- * that removal, the device could not ask for another Welcome.
+ * Looks for the commit that has removed our leaf, if a Welcome to a later epoch would be refused without it.
+ * @returns Whether the Welcome has to wait.
  */
-function mayHaveOvertakenRemoval(
+function waitForRemoval(
   deps: MessengerDeps,
-  reading: RowReader,
+  transaction: Transaction,
   { group, inviter }: JoinResult,
-  arrivedAtMs: number,
+  { hasWaited }: { readonly hasWaited: boolean },
 ): boolean {
   const description = describeGroup(group)
-  const known = reading.find('groups', bytesToHex(description.groupId))
-  // Removing a name and inviting it again takes two commits.
-  if (known === undefined || description.epoch < known.epoch + 2) return false
-  if (trustInWelcome(deps, reading, known, description, inviter.name) !== 'none') return false
-  const isRecent = Math.abs(deps.timeMs() - arrivedAtMs) < deps.timings.catchUpMs / 2
-  return isRecent || reading.find('unproven', known.key)?.isHeld === true
+  const key = bytesToHex(description.groupId)
+  const known = transaction.find('groups', key)
+  if (known === undefined || description.epoch <= known.epoch) return false
+  if (trustInWelcome(deps, transaction, known, description, inviter.name) !== 'none') return false
+  if (transaction.find('unproven', key)?.isHeld) return true
+  if (!hasWaited && !transaction.find('doubts', key))
+    startResync(deps, transaction, key, deps.timeMs())
+  return !hasWaited || resyncStateOf(transaction, key) === 'reading-log'
 }
 
 async function acceptWelcome(
@@ -120,12 +126,7 @@ async function acceptWelcome(
   const trust = known
     ? trustInWelcome(deps, transaction, known, description, joined.inviter.name)
     : 'full'
-  if (known !== undefined && trust === 'none') {
-    // The sender believes that our state is stale. A resync asks the other members whether that is true.
-    if (description.epoch > known.epoch && !isResyncing)
-      startResync(deps, transaction, key, deps.timeMs())
-    return
-  }
+  if (trust === 'none') return
   const fault = findGroupFault(deps, description)
   if (fault !== undefined) return warnNotJoined(transaction, fault)
 

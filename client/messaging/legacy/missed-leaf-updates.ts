@@ -1,7 +1,7 @@
 /**
- * Repeats leaf updates for members who cannot get them from the sequencer's log, as older clients may not.
- * A mailbox drops a commit after 14 days, and its owner could
- * then read none of the newer messages that it still holds. So each device keeps the last commits that changed no
+ * Repeats leaf updates in conversations with a client of 0.3.0 or older, which does not read the sequencer's log. A mailbox
+ * drops a commit after 14 days, and its owner could then read none of the newer messages that it still holds.
+ * So each device keeps the last commits that changed no
  * membership, and sends them again in two cases:
  *
  * - Along with its own messages, until another name has shown that it has them. In a direct conversation, no third
@@ -13,21 +13,17 @@
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
+import type { AppliedCommit } from '../groups/commits/after-commit.js'
+import { leavesSupportingRejoin } from '../groups/resync/stale-groups.js'
 import { memberDevicesOf } from '../membership/group-states.js'
 import { hasUncommittedRemoval, recipientNamesWithOwn } from '../membership/membership.js'
-import type { Member } from '../mls/group.js'
 import { keptUpdatesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { missedLeafUpdateRepeatIntervalMs } from '../runtime/timings.js'
 import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
 import { type KeptUpdate, keptUpdates, resentUpdates } from '../store/group-records.js'
-import type { GroupRow, UnprovenCommitRow } from '../store/rows/group-rows.js'
+import type { GroupRow, ResyncRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-
-/** Whether the commit that ended this epoch of the group changed no membership. */
-export function isKeptLeafUpdate(reading: RowReader, { key, epoch }: UnprovenCommitRow): boolean {
-  return keptUpdates.find(reading, key, epoch) !== undefined
-}
 
 /** Deletes the kept commits that are too old, and those from `epoch` on, which belong to a branch that this device has left. */
 export function pruneLeafUpdates(transaction: Transaction, group: string, epoch: number): void {
@@ -38,14 +34,19 @@ export function pruneLeafUpdates(transaction: Transaction, group: string, epoch:
   }
 }
 
-/** Keeps the commit that has ended the epoch of `before`. The caller checks that it adds and removes no device. */
+/** Keeps a commit that has added and removed no device. Once all clients are current, nothing is kept, and so nothing repeated. */
 export function keepLeafUpdate(
   deps: MessengerDeps,
   transaction: Transaction,
-  { key: group, epoch }: GroupRow,
-  commit: Uint8Array,
-  { name, deviceKey }: Pick<Member, 'name' | 'deviceKey'>,
+  {
+    before: { key: group, epoch },
+    after,
+    leafUpdate: commit,
+    committer: { name, deviceKey },
+  }: AppliedCommit,
 ): void {
+  pruneLeafUpdates(transaction, group, after.upkeep ? 0 : after.epoch - 1)
+  if (after.upkeep || commit === undefined) return
   const isOwn = name === deps.name
   const update = { atMs: deps.timeMs(), commit, committer: deviceKey }
   keptUpdates.put(transaction, group, { ...update, ...(isOwn && { repeatedAtMs: 0 }) }, epoch)
@@ -131,4 +132,21 @@ function queueKeptLeafUpdate(
 ): Promise<void> {
   const outgoing = { conversation, group, message, recipients, isAside: true, isExpendable: true }
   return sealAndQueueEnvelopes(deps, transaction, outgoing)
+}
+
+/**
+ * Whether to put off recreating a direct conversation, because its waiting messages become readable once another device
+ * repeats the missed leaf updates. If a message of ours may be unreadable for the peer, only one request is awaited.
+ */
+export async function awaitsLeafUpdates(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: GroupRow,
+  { sinceMs, attempts }: ResyncRow,
+): Promise<boolean> {
+  if (row.upkeep || !transaction.list('waiting').some(({ group }) => group === row.key))
+    return false
+  const isWriting = transaction.list('outbox').some(({ group, text }) => group === row.key && text)
+  if (attempts > 1 && (isWriting || deps.timeMs() - sinceMs > deps.timings.doubtMs)) return false
+  return (await leavesSupportingRejoin(deps, transaction, row)).length > 0
 }

@@ -8,8 +8,6 @@
 
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
-import { ClientError } from '../../core/errors.js'
-import { hasKeyChanged } from '../contacts/contacts.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
 import {
@@ -18,80 +16,23 @@ import {
   recordAnnouncedRemoval,
 } from '../groups/announced-removals.js'
 import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
-import { type AddableDevice, fetchKeyPackagesOf, gatherKeyPackages } from '../groups/new-group.js'
 import {
   hasUncommittedRemoval,
   latestSuccessorKeyOf,
   recipientNamesWithOwn,
 } from '../membership/membership.js'
-import {
-  isRemovalQueued,
-  queueGroupChange,
-  syncGroupsWithRegistration,
-} from '../membership/pending-changes.js'
+import { queueGroupChange, syncGroupsWithRegistration } from '../membership/pending-changes.js'
 import type { Member } from '../mls/group.js'
 import { changesPerGroupMax } from '../runtime/limits.js'
-import { isRetryable, type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import { type ContentSendOptions, encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { SuccessorOffer } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
-import type { RowReader, Transaction } from '../store/transactions.js'
+import type { Transaction } from '../store/transactions.js'
 
 /** The text of a `RECREATED` note that no user asked for. It is part of the protocol, and older clients show it as the reason. */
 export const sequencerGoneReason = 'its changes could no longer be confirmed'
-
-/** Returns the names that belong in a successor, including our own. */
-export function namesForSuccessorGroup(reading: RowReader, group: GroupRow): string[] {
-  const names = [...recipientNamesWithOwn(group), ...(group.awaited ?? [])]
-  return names.filter((name) => !isRemovalQueued(reading, group.key, name))
-}
-
-export interface SuccessorMembers {
-  readonly members: readonly AddableDevice[]
-  /**
-   * The names that cannot be added now, for example because their home node is the one that is gone or their key is not
-   * accepted.
-   */
-  readonly absent: readonly string[]
-}
-
-/**
- * Fetches key packages for a successor. Retired names are left out.
- * @throws ClientError if no member can be reached, and as `gatherKeyPackages`
- */
-export async function gatherSuccessorMembers(
-  deps: MessengerDeps,
-  group: GroupRow,
-): Promise<SuccessorMembers> {
-  const { transactions } = deps
-  const deadline = newRequestDeadline(deps)
-  const absent = [...(group.awaited ?? [])]
-  const failures: unknown[] = []
-  const packagesOf = async (name: string) => {
-    try {
-      const packages = await fetchKeyPackagesOf(deps, name, deadline)
-      const contact = transactions.find('contacts', name)
-      if (contact === undefined || !hasKeyChanged(contact)) return packages
-    } catch (error) {
-      if (error instanceof ClientError && error.code === 'unknown-name') return []
-      if (isRetryable(error)) failures.push(error)
-    }
-    absent.push(name)
-    return []
-  }
-  const others = namesForSuccessorGroup(transactions, group).filter(
-    (name) => name !== deps.name && !absent.includes(name),
-  )
-  const members = (await Promise.all(others.map(packagesOf))).flat()
-  if (members.length === 0 && failures.length > 0) throw failures[0]
-  members.push(...(await gatherKeyPackages(deps, [], newRequestDeadline(deps))))
-  if (members.length < groupDevicesMax) return { members, absent }
-  throw new ClientError('invalid-input', {
-    code: 'group-too-large',
-    limit: String(groupDevicesMax),
-  })
-}
 
 /** Records that a member has created a successor of the group `key`. Its Welcome may arrive before or after this. */
 export function recordSuccessorOffer(

@@ -1,21 +1,57 @@
 /**
  * Lets every member keep the devices of the other members up to date, so that they need not wait for an admin.
  *
- * Registrations change, and members read a commit at different times, so they could not agree on whether a device was listed.
- * The rule for commits therefore only limits the damage: admins are exempt, and every name keeps a device. Each member then
- * compares the result with the registration, and repairs it with the same right.
+ * Members accept the removal of a device only if its name has dropped it, and an admin's new device only if it is listed.
+ * They accept any other new device, because a late reader cannot tell whether it was listed then. Such a device has no
+ * role to abuse. If it is not listed, members show nothing from it, and remove it.
  */
 import type { ReceivedCommit } from '../mls/messages.js'
 import type { Device } from '../mls/roles.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { ConfirmationNeeded, LookupNeeded } from '../runtime/name-cache.js'
 import type { GroupChangeRow, GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
 import { removedAtMs } from './removed-senders.js'
 
-/** Whether any member may change the devices of a name. A forged device of an admin would have the admin's role. */
+/** Whether any member may change the devices of a name. */
 function isOpenToUpkeep(group: GroupRow, name: string): boolean {
-  if (group.upkeep === undefined || group.roles?.admins.includes(name)) return false
-  return memberDevicesOf(group, name).length > 0
+  return group.upkeep !== undefined && memberDevicesOf(group, name).length > 0
+}
+
+/**
+ * Whether a name no longer lists a device. A wrong "no" would refuse an honest commit, so it needs a new and confirmed answer.
+ * @throws LookupNeeded
+ */
+export function isDropped({ nameCache }: MessengerDeps, { name, deviceKey }: Device): boolean {
+  if (!hasKey(nameCache.cachedRegistrationOf(name)?.devices ?? [], deviceKey)) return true
+  if (!nameCache.wasJustAsked(name)) throw new LookupNeeded(name, { isFresh: true })
+  if (nameCache.isUnconfirmed(name)) throw new ConfirmationNeeded(name)
+  return false
+}
+
+/**
+ * Whether a device is listed by a member who is still in the group, and not by a new holder of that name.
+ * @throws LookupNeeded
+ */
+export function isNewDeviceOfMember(
+  { nameCache }: MessengerDeps,
+  reading: RowReader,
+  group: GroupRow,
+  { name, deviceKey }: Device,
+): boolean {
+  nameCache.requireRecentLookup(name)
+  return (
+    nameCache.isDeviceListed(name, deviceKey) &&
+    reading.find('contacts', name)?.keyChange !== 'claimed-again' &&
+    !isDeparting(reading, group, name)
+  )
+}
+
+function isDeparting(reading: RowReader, group: GroupRow, name: string): boolean {
+  return group.members.some(
+    (leaf) => leaf.name === name && removedAtMs(reading, group, leaf) !== undefined,
+  )
 }
 
 /** Whether a device has not replaced its leaf since it was added, so that its Welcome may have expired. */
@@ -36,7 +72,7 @@ export function isUpkeepAllowed(
   if (!isOpenToUpkeep(group, name) || keys.length === 0) return false
   // A device that has joined can sign a rejoin request, and is re-added only with one.
   const isReadded = hasKey(keys, deviceKey) && hasKey(memberDevicesOf(group, name), deviceKey)
-  return !isReadded || mayLackWelcome(group, deviceKey)
+  return !isReadded || (!group.roles?.admins.includes(name) && mayLackWelcome(group, deviceKey))
 }
 
 /**
@@ -52,9 +88,11 @@ export function isOwnUpkeepJustified(
   const contact = reading.find('contacts', name)
   if (deviceKey === undefined || contact === undefined || !isOpenToUpkeep(group, name)) return false
   const leaves = group.members.filter((leaf) => leaf.name === name)
-  if (leaves.some((leaf) => removedAtMs(reading, group, leaf) !== undefined)) return false
-  if (want === 'renew') return mayLackWelcome(group, deviceKey)
+  if (isDeparting(reading, group, name)) return false
+  if (want === 'renew') return isUpkeepAllowed(group, group.members, { name, deviceKey })
   const hasListedLeaf = leaves.some((leaf) => hasKey(contact.devices, leaf.deviceKey))
+  // An admin who still has a device in the group needs no help.
+  if (hasListedLeaf && group.roles?.admins.includes(name)) return false
   // A name that was claimed again, or that we know only from devices which it never listed, may be a different person.
   const provesMembership = (leaf: Device): boolean =>
     !hasKey(group.unchecked ?? [], leaf.deviceKey) || hasKey(group.planted ?? [], leaf.deviceKey)

@@ -1,7 +1,7 @@
 /**
  * Checks permissions in a group with admins. All members must judge a commit alike, or the group would split. So the rules
- * for commits use only the group's agreed state and the commit itself. The one exception is the succession of admins, which
- * also depends on who has left and on registrations, and happens only when no admin is there any more.
+ * for commits use only the group's agreed state and the commit itself. The exceptions are the *conditional* commits, by which
+ * a member acts on a departure or a registration: a takeover, the removal of a dropped device, and an admin's new device.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
@@ -18,8 +18,13 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { adminsSince } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { isSuccessionTampered, isUpkeepAllowed } from './device-upkeep.js'
-import { hasKey } from './group-states.js'
+import {
+  isDropped,
+  isNewDeviceOfMember,
+  isSuccessionTampered,
+  isUpkeepAllowed,
+} from './device-upkeep.js'
+import { hasKey, memberDevicesOf } from './group-states.js'
 import { removedAtMs } from './removed-senders.js'
 
 /**
@@ -99,6 +104,7 @@ export function mayAdminsDelete(reading: RowReader, group: string, arrivedAtMs: 
 /**
  * Whether the roles of a group permit a commit.
  * @param group The group before the commit.
+ * @param atMs A time at which the commit existed, if one is known. Later events do not justify it.
  * @throws LookupNeeded
  */
 export function isCommitAllowed(
@@ -106,20 +112,55 @@ export function isCommitAllowed(
   reading: RowReader,
   group: GroupRow,
   commit: CommitSummary,
+  atMs = Number.POSITIVE_INFINITY,
 ): boolean {
+  const conditions = conditionsOf(deps, group, commit)
+  if (conditions === undefined) return false
+
+  const earliestRemovalMs = ({ name, deviceKey }: Device): number =>
+    reading.find('contacts', name)?.earliestRemovalMs?.[bytesToHex(deviceKey)] ?? 0
+  return conditions.every((condition) => {
+    if (condition.kind === 'listed')
+      return isNewDeviceOfMember(deps, reading, group, condition.device)
+    if (condition.kind === 'dropped')
+      return isDropped(deps, condition.device) && earliestRemovalMs(condition.device) <= atMs
+    // A successor who moves the group does not wait until the other members have noticed that the admins are gone.
+    if (commit.isMove)
+      for (const admin of group.roles?.admins ?? []) deps.nameCache.requireRecentLookup(admin)
+    return isAdminSuccessor(deps, reading, group, commit.sender, atMs, earliestRemovalMs)
+  })
+}
+
+/** Whether members who read a commit at different times may judge it differently. */
+export function isConditionalCommit(
+  deps: MessengerDeps,
+  group: GroupRow,
+  commit: CommitSummary,
+): boolean {
+  return (conditionsOf(deps, group, commit) ?? []).length > 0
+}
+
+/** A fact outside the group's agreed state: the sender is the admins' successor, or a name lists or has dropped a device. */
+type Condition =
+  | { readonly kind: 'successor' }
+  | { readonly kind: 'listed' | 'dropped'; readonly device: Device }
+
+/** Returns the facts that a commit needs, or undefined if the roles forbid it in any case. */
+function conditionsOf(
+  deps: MessengerDeps,
+  group: GroupRow,
+  commit: CommitSummary,
+): Condition[] | undefined {
   const { sender, added, removed, claim } = commit
-  const { roles, members } = group
-  if (roles === undefined) return true
-  if (claim === 'malformed') return false
+  const { roles, members, unchecked = [] } = group
+  if (roles === undefined) return []
+  if (claim === 'malformed') return undefined
   const staying = [...members.filter((leaf) => !includesDevice(removed, leaf)), ...added]
   const admins = claim?.admins ?? roles.admins
-  if (!staying.some(({ name }) => admins.includes(name))) return false
-  if (isAdmin(group, sender)) return true
-  // A successor who moves the group does not wait until the other members have noticed that the admins are gone.
-  if (commit.isMove) for (const admin of roles.admins) deps.nameCache.requireRecentLookup(admin)
-  if (commit.isMove || (claim !== undefined && !areSameSettings(claim, roles))) {
-    return isAdminTakeoverCommit(roles, commit) && isAdminSuccessor(deps, reading, group, sender)
-  }
+  if (!staying.some(({ name }) => admins.includes(name))) return undefined
+  if (isAdmin(group, sender)) return []
+  if (commit.isMove || (claim !== undefined && !areSameSettings(claim, roles)))
+    return isAdminTakeoverCommit(roles, commit) ? [{ kind: 'successor' }] : undefined
   // Re-adding a device needs its signed rejoin request. Otherwise a member could lock the device out by withholding the
   // Welcome.
   const requesters = (claim?.requests ?? []).flatMap((bytes) =>
@@ -131,11 +172,24 @@ export function isCommitAllowed(
     hasPermission(group, sender, 'invite') && !members.some((leaf) => leaf.name === name)
   const mayChange = (device: Device): boolean =>
     device.name === sender || isRenewed(device) || isUpkeepAllowed(group, staying, device)
-  return removed.every(mayChange) && added.every((device) => mayChange(device) || isInvited(device))
+  if (!removed.every(mayChange) || !added.every((one) => mayChange(one) || isInvited(one)))
+    return undefined
+  // A device that was planted under a name must not remove that name's real devices.
+  const mayBePlanted = memberDevicesOf(group, sender).some((key) =>
+    hasKey(group.upkeep ? unchecked : (group.planted ?? []), key),
+  )
+  const dropped = removed.filter(
+    (one) => !includesDevice(added, one) && (one.name !== sender || mayBePlanted),
+  )
+  const listed = added.filter((one) => isAdmin(group, one.name) && !includesDevice(removed, one))
+  return [
+    ...dropped.map((device) => ({ kind: 'dropped', device }) as const),
+    ...listed.map((device) => ({ kind: 'listed', device }) as const),
+  ]
 }
 
 /** Whether a commit makes its sender the only admin, and changes nothing else. */
-export function isAdminTakeoverCommit(
+function isAdminTakeoverCommit(
   { rights }: Roles,
   { sender, added, removed, claim }: CommitSummary,
 ): boolean {
@@ -155,13 +209,19 @@ export function mayRecreateGroup(
   reading: RowReader,
   group: GroupRow,
   name: string,
-  atMs?: number,
+  atMs = Number.POSITIVE_INFINITY,
 ): boolean {
-  return hasPermission(group, name, 'manage') || isAdminSuccessor(deps, reading, group, name, atMs)
+  // A retired name has no registration that would give the time.
+  const unlistedAtMs = (leaf: Device): number =>
+    reading.find('contacts', leaf.name)?.unlistedAtMs?.[bytesToHex(leaf.deviceKey)] ?? 0
+  return (
+    hasPermission(group, name, 'manage') ||
+    isAdminSuccessor(deps, reading, group, name, atMs, unlistedAtMs)
+  )
 }
 
 /**
- * Whether `name` is the member who takes over from the absent admins.
+ * Whether `name` was the member to take over from the absent admins at `atMs`.
  * @throws LookupNeeded
  */
 function isAdminSuccessor(
@@ -169,16 +229,17 @@ function isAdminSuccessor(
   reading: RowReader,
   group: GroupRow,
   name: string,
-  atMs = Number.POSITIVE_INFINITY,
+  atMs: number,
+  unlistedAtMs: (leaf: Device) => number,
 ): boolean {
   // A device records that others have left, but not that its own name has.
   const hasLeft = reading.find('conversations', group.conversation)?.standing === 'left'
-  // A retired name has no registration that would give the time.
   const wasUnlisted = (leaf: Device): boolean =>
-    !nameCache.isDeviceListed(leaf.name, leaf.deviceKey) &&
-    (reading.find('contacts', leaf.name)?.unlistedAtMs?.[bytesToHex(leaf.deviceKey)] ?? 0) <= atMs
+    !nameCache.isDeviceListed(leaf.name, leaf.deviceKey) && unlistedAtMs(leaf) <= atMs
   const isGone = (leaf: Device): boolean => (hasLeft && leaf.name === ownName) || wasUnlisted(leaf)
-  return adminSuccessorOf(reading, group, isGone) === name && !isSuccessionTampered(group, name)
+  return (
+    adminSuccessorOf(reading, group, isGone, atMs) === name && !isSuccessionTampered(group, name)
+  )
 }
 
 /**
@@ -189,8 +250,11 @@ export function adminSuccessorOf(
   reading: RowReader,
   group: GroupRow,
   isUnlisted: (device: Device) => boolean,
+  atMs = Number.POSITIVE_INFINITY,
 ): string | undefined {
-  const present = group.members.filter((leaf) => removedAtMs(reading, group, leaf) === undefined)
+  const present = group.members.filter(
+    (leaf) => (removedAtMs(reading, group, leaf) ?? atMs) >= atMs,
+  )
   if (present.some((leaf) => isAdmin(group, leaf.name) && !isUnlisted(leaf))) return undefined
   const able = present.filter(({ deviceKey }) => !hasKey(group.olderDevices ?? [], deviceKey))
   return group.roles?.seniority.find(

@@ -30,6 +30,7 @@ import {
   memberAt,
   memberFromLeaf,
   membersOf,
+  requireUnspentState,
   runAndMarkGroupSpent,
   wipeSecretTree,
 } from './group.js'
@@ -278,6 +279,27 @@ async function decryptCommitProposals(
   return body.commit.proposals.flatMap((one) =>
     one.proposalOrRefType === 'proposal' ? [one.proposal] : [],
   )
+}
+
+/** Whether this device has signed a commit for the group's epoch with keys that this state has not used. The group is unchanged. */
+export async function isOwnSignedCommit(
+  engine: DeviceMlsEngine,
+  group: MlsGroupHandle,
+  bytes: Uint8Array,
+): Promise<boolean> {
+  const state = requireUnspentState(group)
+  const message = decodeMessage(bytes)
+  if (
+    message?.wireformat !== 'mls_private_message' ||
+    message.privateMessage.epoch !== state.groupContext.epoch
+  )
+    return false
+  try {
+    await decryptCommitProposals(engine, state, message.privateMessage)
+    return (await unverifiedSenderOf(engine, state, message.privateMessage)) === 'own'
+  } catch {
+    return false
+  }
 }
 
 async function receiveCommit(

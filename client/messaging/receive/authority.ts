@@ -3,9 +3,10 @@
  * content passes this check before it changes anything. docs/protocol/messages.md has the same table.
  */
 
-import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { Content } from '../content/content.js'
 import { isValidTitle } from '../content/group-title.js'
+import { isLaterLifetime } from '../content/message-lifetime.js'
 import { settingAheadMsMax } from '../conversations/stored-marks.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { type Action, hasPermission, isAdmin, mayRecreateGroup } from '../membership/permissions.js'
@@ -76,7 +77,8 @@ export function checkSenderMaySendContent(
   if (!isAllowedByContentRule(deps, reading, arrival) || !isInRange(deps, reading, arrival))
     return 'refused'
   // Members would disagree for good if some of them followed a stolen device, and others already knew of the theft.
-  if (isIrreversible(arrival.content)) deps.nameCache.requireRecentLookup(arrival.sender.name)
+  if (isIrreversible(arrival.content) || changesSetting(reading, arrival))
+    deps.nameCache.requireRecentLookup(arrival.sender.name)
   const endMs = isOpenToFormerMembers(arrival)
     ? (unlistedAtMs(deps, reading, arrival.sender) ?? Number.POSITIVE_INFINITY)
     : authorityEndMs(deps, reading, arrival)
@@ -133,6 +135,18 @@ function isAllowedByContentRule(
 function isIrreversible(content: Content): boolean {
   if (content.kind === 'deletion') return content.writer !== undefined
   return content.kind === 'group-note' && ['removed', 'recreated'].includes(content.note)
+}
+
+/** Whether the content would change the title, lifetime or join link, which this device then passes on as its own. */
+function changesSetting(reading: RowReader, { group, content }: ReceivedContent): boolean {
+  const { title, lifetime, door } = reading.find('conversations', group.conversation) ?? {}
+  if (content.kind === 'group-note') return content.note === 'renamed' && content.text !== title
+  if (content.kind === 'group-link') return door === undefined || !equalBytes(content.id, door.id)
+  return (
+    'lifetime' in content &&
+    content.lifetime !== undefined &&
+    isLaterLifetime(content.lifetime, lifetime)
+  )
 }
 
 /** Returns the right that a content needs in a group with admins, if any. */

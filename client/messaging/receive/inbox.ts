@@ -23,9 +23,10 @@ import { handleJoinRequest } from '../groups/join-links/incoming-join-requests.j
 import { handleJoinRefusal } from '../groups/join-links/outgoing-join-requests.js'
 import { repeatLeaveNote } from '../groups/leave-notes.js'
 import { handleRemovalNotice } from '../groups/own-removal.js'
-import { isKeyOverdue, isMissingCommits } from '../groups/resync/missed-commits.js'
+import { dueAfterFetch } from '../groups/resync/absence.js'
+import { isMissingCommits } from '../groups/resync/missed-commits.js'
 import { handleRejoinRequest } from '../groups/resync/rejoin-requests.js'
-import { seekCommitsWithoutLog } from '../groups/resync/stale-groups.js'
+import { resyncAfterUndecryptable, seekCommitsWithoutLog } from '../groups/resync/stale-groups.js'
 import { requestRejoinFromOwnDevices } from '../groups/resync/unknown-groups.js'
 import { handleRefusedCommit } from '../groups/roles/role-effects.js'
 import { handleWelcome } from '../groups/welcomes.js'
@@ -42,6 +43,7 @@ import {
 } from '../runtime/messenger-deps.js'
 import { LookupNeeded } from '../runtime/name-cache.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
+import { commitClockSkewMsMax } from '../runtime/timings.js'
 import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { WaitingRow } from '../store/rows/queue-rows.js'
@@ -154,10 +156,10 @@ async function handleMlsMessage(
   transaction: Transaction,
   incoming: OpenedMessage,
 ): Promise<void> {
-  const { facts, message, arrivedAtMs } = incoming
+  const { facts, message } = incoming
   if (facts.kind === 'welcome') {
     const { keyPackageRefs } = facts
-    const isHandled = await handleWelcome(deps, transaction, message, keyPackageRefs, arrivedAtMs)
+    const isHandled = await handleWelcome(deps, transaction, message, keyPackageRefs, incoming)
     return isHandled ? undefined : deferMessage(deps, transaction, incoming, 'no-room')
   }
   const row = transaction.find('groups', bytesToHex(facts.groupId))
@@ -186,7 +188,15 @@ async function handlePrivateMessage(
       await handleApplicationMessage(deps, transaction, row, received, incoming.arrivedAtMs)
       return repeatLeaveNote(deps, transaction, row.key, incoming.arrivedAtMs)
     case 'commit':
-      if (!isCommitAllowed(deps, transaction, row, received.summary)) {
+      if (
+        !isCommitAllowed(
+          deps,
+          transaction,
+          row,
+          received.summary,
+          incoming.arrivedAtMs + commitClockSkewMsMax,
+        )
+      ) {
         return handleRefusedCommit(deps, transaction, row, received)
       }
       return handleUnconfirmedCommit(deps, transaction, row, received, incoming)
@@ -199,6 +209,7 @@ async function handlePrivateMessage(
         return deferMessage(deps, transaction, incoming, 'unproven')
       }
       await noteLoss()
+      resyncAfterUndecryptable(deps, transaction, row)
       const sentence = `Could not decrypt a message: ${received.reason}`
       const conversation = row.conversation
       return transaction.emitAfterCommit({
@@ -235,10 +246,10 @@ async function handleUnconfirmedCommit(
 ): Promise<void> {
   const isHeld = received.isSelfRemoved
   const earlier = transaction.find('unproven', row.key)
-  const unproven = appendUnconfirmedCommit(
-    earlier,
-    await unconfirmedCommitOf(deps, transaction, row, message, received),
-  )
+  const unproven = appendUnconfirmedCommit(earlier, {
+    ...(await unconfirmedCommitOf(deps, transaction, row, message, received)),
+    arrivedAtMs,
+  })
   if (!isHeld) await applyCommit(deps, transaction, row, received, { message, arrivedAtMs })
   if (transaction.find('groups', row.key) !== undefined) transaction.put('unproven', unproven)
 }
@@ -261,7 +272,11 @@ export function waitingMessageDueTimes(deps: MessengerDeps): WorkQueue[] {
   const rows = deps.transactions.list('waiting')
   return earliestPerQueue(
     rows.map((row) => ({ queue: workQueueNameOf(row), dueAtMs: waitingDueAtMs(deps, row) })),
-  )
+  ).map(({ queue, dueAtMs }) => {
+    const isUnknown =
+      rows.some(({ group }) => group === queue) && !deps.transactions.find('groups', queue)
+    return { queue, dueAtMs: isUnknown ? dueAfterFetch(deps, dueAtMs) : dueAtMs }
+  })
 }
 
 /**
@@ -299,11 +314,9 @@ export async function runWaitingMessages(deps: MessengerDeps, queue: string): Pr
       })
     }
   }
-  const missing = transactions.list('waiting').filter((row) => row.group === queue)
-  if (!missing.some((row) => isKeyOverdue(deps, transactions, row))) return
-  const group = transactions.find('groups', queue)
   await transactions.step(async (transaction) => {
-    if (group === undefined) return requestRejoinFromOwnDevices(deps, transaction, queue)
+    if (!transaction.find('groups', queue))
+      return requestRejoinFromOwnDevices(deps, transaction, queue, rows)
     if (isMissingCommits(deps, transaction, queue)) seekCommitsWithoutLog(deps, transaction, queue)
   })
 }
@@ -318,7 +331,13 @@ async function retryWaitingMessage(
   const facts = readMessageHeader(message)
   transaction.remove('waiting', key)
   if (facts === undefined) return
-  await handleMlsMessage(deps, transaction, { key, message, facts, arrivedAtMs })
+  await handleMlsMessage(deps, transaction, {
+    key,
+    message,
+    facts,
+    arrivedAtMs,
+    hasWaited: row.why === 'no-room',
+  })
   // If the message still cannot be decrypted, it keeps its position and its deadline.
   const again = transaction.find('waiting', key)
   if (again !== undefined) await postponeWaiting(deps, transaction, { ...row, why: again.why })

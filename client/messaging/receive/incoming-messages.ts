@@ -44,6 +44,7 @@ import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
+import { dropRequestedRenewal } from '../groups/resync/rejoin-requests.js'
 import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
 import { isSenderVerified } from '../groups/unchecked-members.js'
 import { confirmLeafUpdates } from '../legacy/missed-leaf-updates.js'
@@ -102,6 +103,7 @@ export async function handleApplicationMessage(
   const group = saveGroupAfterMessage(deps, transaction, received.group, row)
   const key = group.conversation
   updateReaders(deps, transaction, group, received.group)
+  if (received.epoch === group.epoch) dropRequestedRenewal(transaction, group.key, sender)
   const isByEarlierVersion = isEarlyClient(received.group, sender.leafIndex)
   const audience = memberNamesOf({ members: received.audience })
   const context = { group, sender, arrivedAtMs, isByEarlierVersion, audience }

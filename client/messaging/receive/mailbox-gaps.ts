@@ -69,7 +69,8 @@ function resyncAfterRestore(
   })
   probeAfterAbsence(deps, transaction, home.last?.atMs ?? home.readAtMs)
   for (const { key } of joinedUnreplacedGroups(transaction)) {
-    if (!transaction.find('doubts', key)) startResync(deps, transaction, key, nowMs, { isAfterGap: true })
+    if (!transaction.find('doubts', key))
+      startResync(deps, transaction, key, nowMs, { isAfterGap: true })
     // Any pending change replaces our keys too.
     if (isOnlyLeafUpdatePending(transaction, key))
       queueGroupChange(deps, transaction, key, { want: 'refresh', name: deps.name })

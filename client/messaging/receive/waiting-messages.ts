@@ -9,6 +9,7 @@ import {
   waitingTriesMin,
 } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { overtakingMs } from '../runtime/timings.js'
 import type { WaitingRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
@@ -19,6 +20,8 @@ export interface OpenedMessage {
   readonly message: Uint8Array
   readonly facts: MlsMessageHeader
   readonly arrivedAtMs: number
+  /** True for a Welcome that has been deferred before. */
+  readonly hasWaited?: boolean
 }
 
 export async function deferMessage(
@@ -33,7 +36,8 @@ export async function deferMessage(
   const group = facts.kind === 'private' ? bytesToHex(facts.groupId) : ''
   const laterAtMs = nowMs + timings.catchUpMs
   const dueAtMs: Record<WaitingRow['why'], number> = {
-    'unknown-group': laterAtMs,
+    'unknown-group':
+      nowMs + Math.max(timings.repeatFromMs, overtakingMs - Math.abs(deps.timeMs() - arrivedAtMs)),
     'future-epoch': laterAtMs,
     'no-room': laterAtMs,
     uncertified: nowMs,

@@ -194,3 +194,6 @@ export const answerCostMin = 10_000
 export const snapshotBlocksMax = 200
 /** The number of unread messages per conversation, from the oldest, that our other devices can mark as read. */
 export const syncedUnreadMax = 10_000
+
+/** The epochs of a group whose end is remembered. Few commits cross a rejoin request, and more only cost a needless renewal. */
+export const endedEpochsMax = 16

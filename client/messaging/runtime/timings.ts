@@ -348,8 +348,14 @@ export const absenceRecordIntervalMs = 3_600_000
 /** The largest difference between the clocks of nodes that is tolerated. */
 export const absenceClockSkewMsMax = 86_400_000
 
-/** How long a message of a later epoch waits for its commit to arrive in the mailbox, before the log is read. */
-export const logReadDelayMs = 60_000
+/** How long a device waits for a commit or Welcome that another envelope has overtaken, before it asks for it. */
+export const overtakingMs = 60_000
+
+/** How long a device waits to be added while the sequencer is silent, before the group moves. A node's restart is shorter. */
+export const goneForDevicesMs = 3_600_000
+
+/** How much later than a commit the registration or leave note that justifies it may be dated, because clocks differ. */
+export const commitClockSkewMsMax = 5 * 60_000
 
 /** The minimum time between two reads of the same commit slot. */
 export const logReadIntervalMs = 4 * 60_000

@@ -193,7 +193,7 @@ async function handleFetched(
     await revertToUnconfirmed(transaction, row)
   else if (!isOut) await recordDelivery(transaction, row, { state: 'delivered', ...reason })
   const { clock, timings } = deps
-  const confirmMs = (await mayHaveMissedWelcome(transaction, row))
+  const confirmMs = (await mayHaveMissedWelcome(deps, transaction, row))
     ? Math.min(firstReceiptTimeoutMs, timings.confirmMs)
     : timings.confirmMs
   const dueAtMs = clock.nowMs() + confirmMs * 2 ** (row.timesAgain ?? 0)

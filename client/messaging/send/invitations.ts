@@ -4,7 +4,7 @@
  * group without having to ask.
  */
 
-import { equalBytes } from '../../../proto/basics/bytes.js'
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { describeReason } from '../../../proto/reasons.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { mayLackWelcome } from '../membership/device-upkeep.js'
@@ -19,6 +19,7 @@ import type { Member } from '../mls/group.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { addedDevices } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -110,6 +111,7 @@ export async function reinviteSilentMember(
  * before `reinviteSilentMember`.
  */
 export async function mayHaveMissedWelcome(
+  { timeMs, timings }: MessengerDeps,
   transaction: Transaction,
   { group: key, recipient, timesAgain }: OutboxRow,
 ): Promise<boolean> {
@@ -118,6 +120,13 @@ export async function mayHaveMissedWelcome(
   const devices = memberDevicesOf(group, recipient)
   if (devices.length === 0 || !devices.every((device) => mayLackWelcome(group, device)))
     return false
+  // A recent Welcome was fetched along with the message. Devices that we did not see added are counted from our own start.
+  const [oldest] = (
+    await transaction.readHistoryPage(group.conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
+  ).slice(-1)
+  const addedAtMs = (device: Uint8Array): number =>
+    addedDevices.find(transaction, key, bytesToHex(device))?.atMs ?? oldest?.arrivedAtMs ?? 0
+  if (devices.some((device) => timeMs() - addedAtMs(device) < timings.awayMs)) return false
   return (
     recipient !== group.creator && !(await hasHeardFrom(transaction, group.conversation, recipient))
   )

@@ -83,6 +83,13 @@ export const resentUpdates: GroupRecords<{ readonly epoch: number }> = recordsOf
 /** Since when the keys of an old epoch are retained. The id is the epoch. */
 export const retainedEpochs: GroupRecords = recordsOfKind('retained-epoch')
 
+/** One of the last epochs, with the arrival of the commit that has ended it. The id is the epoch. */
+export const endedEpochs: GroupRecords<{ readonly authenticator: Uint8Array }> =
+  recordsOfKind('ended-epoch')
+
+/** When the commit arrived that has added a device which has not updated its leaf since. The id is its key (hex). */
+export const addedDevices: GroupRecords = recordsOfKind('added')
+
 /** The first slot of the commit that has led to `epoch`. */
 export const lastSlots: GroupRecords<{ readonly epoch: number; readonly order: CommitOrder }> =
   recordsOfKind('last-slot')
@@ -90,10 +97,11 @@ export const lastSlots: GroupRecords<{ readonly epoch: number; readonly order: C
 /**
  * The outcome of a read that has found no commit to apply.
  * - `current`: the sequencer has our last commit, and none after it.
- * - `incomplete`: the sequencer has lost commits, or holds one that this device cannot apply.
- * - `unavailable`: the sequencer did not answer, refused, or is too old to serve its log.
+ * - `incomplete`: the sequencer is gone, has lost commits, or holds one that this device cannot apply.
+ * - `unavailable`: the sequencer did not answer, and is asked again.
+ * - `unsupported`: the sequencer is too old to serve its log.
  */
-export type LogVerdict = 'current' | 'incomplete' | 'unavailable'
+export type LogVerdict = 'current' | 'incomplete' | 'unavailable' | 'unsupported'
 
 /** The last read of the sequencer's log. `atMs` is its start, by this device's clock. */
 export const logReads: GroupRecords<{
@@ -101,6 +109,8 @@ export const logReads: GroupRecords<{
   readonly verdict: LogVerdict
   /** The number of reads in a row that have failed. */
   readonly failures: number
+  /** Since when the sequencer has not answered while other nodes did, by the nodes' clocks. */
+  readonly silentSinceMs?: number | undefined
 }> = recordsOfKind('log-read')
 
 /** Our last move, until the old sequencer `node` has answered its offer. `dueAtMs` is by this device's clock. */

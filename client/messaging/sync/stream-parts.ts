@@ -48,7 +48,15 @@ export async function selectStreamParts(
   reader: Reader,
   reported: readonly StreamProgress[] | undefined,
 ): Promise<{ parts: StreamPart[]; bytes: number; hasMore: boolean }> {
-  const selection: Selection = { deps, transaction, key, reader, count: 0, bytes: 0, hasMore: false }
+  const selection: Selection = {
+    deps,
+    transaction,
+    key,
+    reader,
+    count: 0,
+    bytes: 0,
+    hasMore: false,
+  }
   const row = streamsRowOf(transaction, key)
   const own = ownStreamOf(deps, row)
   const parts = [await ownPart(selection, own, findByDevice(reported ?? [], own.device))]

@@ -11,8 +11,7 @@ const dayMs = 86_400_000
 /** Returns a group that carol has just closed, at nodes that keep commits as long as real ones. */
 async function groupWithoutCarol(t: Test) {
   const world = createWorld(6602)
-  world.office.placesKnownMs = 400 * dayMs
-  world.office.keepsUnfetchedCommits = true
+  world.office.keepCommitLog()
   const members = await createGroupOfThree(world)
   const dave = await openUser(world, 'dave')
   closeAtEnd(t, members.alice, members.bob, members.carol, dave)

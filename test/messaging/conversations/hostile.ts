@@ -1,4 +1,6 @@
 /** Lets a test act as a member whose client ignores the rules. */
+
+import { backgroundDeadline } from '../../../client/core/deadlines.js'
 import { type Content, encodeContent } from '../../../client/messaging/content/content.js'
 import { encodeInner } from '../../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
@@ -10,6 +12,7 @@ import {
   createDeviceMlsEngine,
   type DeviceMlsEngine,
 } from '../../../client/messaging/mls/engine.js'
+import { deriveEpochKeyPair } from '../../../client/messaging/mls/epoch-key.js'
 import {
   createGroup,
   decodeGroup,
@@ -20,7 +23,9 @@ import {
 } from '../../../client/messaging/mls/group.js'
 import { makeKeyPackage } from '../../../client/messaging/mls/key-packages.js'
 import { encryptApplicationMessage } from '../../../client/messaging/mls/messages.js'
+import { nextCommitOrder } from '../../../client/messaging/mls/order.js'
 import type { RoleClaim } from '../../../client/messaging/mls/roles.js'
+import { outgoingEnvelopeOf } from '../../../client/messaging/send/outgoing-envelopes.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import { Device, federationId } from './people.js'
 
@@ -118,7 +123,8 @@ export async function forgeGroup(
 
 /**
  * Stops the device's own client, and makes a commit that removes the devices of `remove` and adds an unlisted device under the
- * name `plant`. The victims get the commit, and no Welcome is sent.
+ * name `plant`. The victims get the commit, and no Welcome is sent. With `isPosted`, the commit takes its slot and goes to
+ * all mailboxes.
  */
 export async function forgeCommit(
   device: Device,
@@ -127,8 +133,13 @@ export async function forgeCommit(
   {
     remove,
     plant,
+    isPosted,
     ...change
-  }: Omit<MembershipChange, 'remove'> & { readonly remove?: string; readonly plant?: string },
+  }: Omit<MembershipChange, 'remove'> & {
+    readonly remove?: string
+    readonly plant?: string
+    readonly isPosted?: boolean
+  },
 ): Promise<void> {
   await device.messenger.close()
   const { world } = device
@@ -138,7 +149,9 @@ export async function forgeCommit(
     engine,
     (await device.memory.get('states', key))?.state ?? new Uint8Array(),
   )
-  const { members, roles } = describeGroup(group)
+  const { members, roles, creatorName, sequencerNodeKey } = describeGroup(group)
+  const order = await nextCommitOrder(engine, group)
+  const { publicKey } = await deriveEpochKeyPair(engine, group)
   const options = { nowMs, lifetimeMs: 30 * 86_400_000, isLastResort: false }
   const planted = plant && (await makeKeyPackage(await engineOf(new Device(world, plant)), options))
   const { commit, next } = await createPendingMlsCommit(engine, group, {
@@ -149,6 +162,26 @@ export async function forgeCommit(
   })
   await device.memory.commit([{ table: 'states', put: { key, state: encodeGroup(next) } }])
   for (const victim of victims) await deliver(victim, commit, nowMs)
+  if (!isPosted) return
+  const { random, office, clock } = world
+  const mail = office.mail(device.address, () => true)
+  const deadline = backgroundDeadline(clock, 60_000, new AbortController().signal)
+  for (const { name, deviceKey } of members) {
+    const envelope = await sealEnvelope({
+      federationId,
+      name,
+      deviceKeys: [publicKey, deviceKey],
+      inner: encodeInner(commit),
+      random,
+    })
+    const outgoing = outgoingEnvelopeOf(name, {
+      messageId: random(16),
+      receiptKey: random(32),
+      envelope,
+    })
+    if (name === creatorName) await mail.postInOrder(outgoing, order, sequencerNodeKey, deadline)
+    else await mail.post(outgoing, deadline)
+  }
 }
 
 function engineOf({ name, signer, world }: Device) {

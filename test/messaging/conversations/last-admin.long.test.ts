@@ -2,7 +2,8 @@
 import t from 'tap'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { closeAtEnd, takeOver } from './hostile.js'
-import { createWorld, Device, openUser, register } from './people.js'
+import { createWorld, Device, openDevices, openUser, register } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { closeAll, createGroupOfThree } from './three-members.js'
 
 const hourMs = 3_600_000
@@ -74,30 +75,37 @@ for (const [when, isAccepted] of [
   })
 }
 
-t.test('the admin who has left helps those who know no other member', async (t) => {
-  const dayMs = 24 * hourMs
-  const place = createWorld(5271)
-  const { clock } = place
-  const { alice, bob, carol } = await createGroupOfThree(place)
-  const dave = await openUser(place, 'dave')
-  const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true })
-  await clock.pass(2 * hourMs)
-  await closeAll([bob, carol])
-  await alice.messenger.invite(key, ['dave'])
-  await clock.pass(hourMs)
-  await dave.messenger.acceptRequest(key)
-  await alice.messenger.remove(key, 'carol')
-  await clock.pass(hourMs)
-  await alice.messenger.leave(key)
-  await clock.pass(hourMs)
-  await clock.pass(15 * dayMs)
-  for (const each of [bob, carol]) await each.open()
-  t.teardown(() => closeAll([alice, bob, carol, dave]))
-  await clock.pass(4 * dayMs)
-  t.equal(carol.messenger.conversation(key)?.standing, 'removed', 'carol learns of her removal')
-  t.strictSame(bob.messenger.conversation(key)?.members.includes('carol'), false)
-  await bob.messenger.sendGroup(key, 'I am back')
-  await clock.pass(hourMs)
-  t.strictSame(await dave.texts(key), ['I am back'])
-  t.strictSame(dave.messenger.conversation(key)?.roles?.admins, ['bob'])
-})
+for (const source of ['the admin who has left', 'the log'])
+  t.test(`${source} helps those who know no other member`, async (t) => {
+    const dayMs = 24 * hourMs
+    const place = createWorld(5271)
+    const { clock } = place
+    const { alice, bob, carol } = await createGroupOfThree(place)
+    // Requests are forwarded only in a group with a released client.
+    if (source === 'the log') place.office.keepCommitLog()
+    const [dave] = (
+      source === 'the log'
+        ? await openDevices(place, 'dave')
+        : await openReleasedDevices(place, 'dave', await loadReleasedMessenger('cc07c4f'))
+    ) as [Device]
+    const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true })
+    await clock.pass(2 * hourMs)
+    await closeAll([bob, carol])
+    await alice.messenger.invite(key, ['dave'])
+    await clock.pass(hourMs)
+    await dave.messenger.acceptRequest(key)
+    await alice.messenger.remove(key, 'carol')
+    await clock.pass(hourMs)
+    await alice.messenger.leave(key)
+    await clock.pass(hourMs)
+    await clock.pass(15 * dayMs)
+    for (const each of [bob, carol]) await each.open()
+    t.teardown(() => closeAll([alice, bob, carol, dave]))
+    await clock.pass(4 * dayMs)
+    t.equal(carol.messenger.conversation(key)?.standing, 'removed', 'carol learns of her removal')
+    t.strictSame(bob.messenger.conversation(key)?.members.includes('carol'), false)
+    await bob.messenger.sendGroup(key, 'I am back')
+    await clock.pass(hourMs)
+    t.strictSame(await dave.texts(key), ['I am back'])
+    t.strictSame(dave.messenger.conversation(key)?.roles?.admins, ['bob'])
+  })

@@ -34,6 +34,7 @@ for (const isReleased of [false, true]) {
     `a peer on ${client} reads a message after an expired update, with its sender offline`,
     async (t) => {
       const place = createWorld(801)
+      if (!isReleased) place.office.keepCommitLog()
       const { clock } = place
       const alice = await personOf(place, 'alice', isReleased)
       const bob = await openUser(place, 'bob')
@@ -67,6 +68,7 @@ for (const isReleased of [false, true]) {
 
   t.test(`a member on ${client} catches up on expired updates of a group`, async (t) => {
     const place = createWorld(802)
+    if (!isReleased) place.office.keepCommitLog()
     const { clock } = place
     const alice = await personOf(place, 'alice', isReleased)
     const [bob, carol, dave] = [
@@ -106,6 +108,7 @@ t.test(
   'a second device that was offline reads the messages that the first one has confirmed',
   async (t) => {
     const place = createWorld(803)
+    place.office.keepCommitLog()
     const { clock } = place
     const [phone, tablet] = (await openDevices(place, 'alice', 2)) as [Device, Device]
     const bob = await openUser(place, 'bob')
@@ -129,40 +132,58 @@ t.test(
   },
 )
 
-t.test('an update is repeated at most hourly, and only until another name answers', async (t) => {
-  const place = createWorld(804)
-  const { clock, office } = place
-  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
-  closeAtEnd(t, alice, bob)
-  await alice.messenger.send('bob', 'Hello')
-  await clock.pass(hourMs)
-  await alice.messenger.close()
-  await bob.messenger.acceptRequest('@alice')
-  await clock.pass(hourMs)
-  const envelopesOfText = async (thenMs: number) => {
-    const before = office.accepted.length
-    await bob.messenger.send('alice', 'Hi')
-    await clock.pass(thenMs)
-    return office.accepted.length - before
-  }
-  const counts = [await envelopesOfText(minuteMs), await envelopesOfText(hourMs)]
-  counts.push(await envelopesOfText(minuteMs))
-  await alice.open()
-  await clock.pass(2 * hourMs)
-  await alice.messenger.close()
-  counts.push(await envelopesOfText(minuteMs))
-  t.strictSame(counts, [2, 1, 2, 1])
-})
+for (const isReleased of [true, false])
+  t.test(
+    isReleased
+      ? 'an update is repeated at most hourly, and only until another name answers'
+      : 'an update is not repeated for a current client',
+    async (t) => {
+      const place = createWorld(804)
+      const { clock, office } = place
+      const [alice, bob] = [
+        await personOf(place, 'alice', isReleased),
+        await openUser(place, 'bob'),
+      ]
+      closeAtEnd(t, alice, bob)
+      await alice.messenger.send('bob', 'Hello')
+      await clock.pass(hourMs)
+      await alice.messenger.close()
+      await bob.messenger.acceptRequest('@alice')
+      await clock.pass(hourMs)
+      const envelopesOfText = async (thenMs: number) => {
+        const before = office.accepted.length
+        await bob.messenger.send('alice', 'Hi')
+        await clock.pass(thenMs)
+        return office.accepted.length - before
+      }
+      const counts = [await envelopesOfText(minuteMs), await envelopesOfText(hourMs)]
+      counts.push(await envelopesOfText(minuteMs))
+      await alice.open()
+      await clock.pass(2 * hourMs)
+      await alice.messenger.close()
+      counts.push(await envelopesOfText(minuteMs))
+      t.strictSame(counts, isReleased ? [2, 1, 2, 1] : [1, 1, 1, 1])
+    },
+  )
 
 /**
  * Returns a group whose member carol has restarted, still offline, after missing `missed` updates that are `awayDays`
  * days old.
  */
-async function afterAbsence(t: Test, missed: number, awayDays: number) {
+async function afterAbsence(
+  t: Test,
+  missed: number,
+  awayDays: number,
+  { hasReleasedClient = false } = {},
+) {
   const place = createWorld(805)
   const members = await createGroupOfThree(place)
   const { alice, bob, carol } = members
   closeAtEnd(t, alice, bob, carol)
+  if (hasReleasedClient) {
+    await (await personOf(place, 'olga', true)).messenger.close()
+    await alice.messenger.invite(members.key, ['olga'])
+  }
   await place.clock.pass(hourMs)
   await carol.messenger.close()
   await updateLeaf(bob, missed)
@@ -181,7 +202,9 @@ for (const [missed, awayDays] of [
   t.test(
     `a member writes before she has read ${missed} updates from ${awayDays} days ago`,
     async (t) => {
-      const { alice, carol, key, clock, office } = await afterAbsence(t, missed, awayDays)
+      const { alice, carol, key, clock, office } = await afterAbsence(t, missed, awayDays, {
+        hasReleasedClient: true,
+      })
       const epoch = await epochOf(alice)
       await carol.messenger.sendGroup(key, 'Back again')
       await carol.messenger.rename(key, 'Hikes')

@@ -111,6 +111,7 @@ export class PostOffice {
   /** An outdated registration that lookups return as unconfirmed, by the name of the user who asks. */
   readonly unconfirmed = new Map<string, RecipientInfo>()
   readonly #names = new Map<string, RecipientInfo>()
+  readonly #retired = new Map<string, { sequence: number; sinceMs: number }>()
   readonly #lookups = new Map<string, number>()
   readonly #packages = new Map<string, Published[]>()
   readonly #lastResorts = new Map<string, Uint8Array>()
@@ -158,6 +159,12 @@ export class PostOffice {
     }
   }
 
+  /** Forgets a name, and tells those who look it up that it is retired. */
+  retire(name: string): void {
+    this.#retired.set(name, { sequence: this.registered(name).sequence + 1, sinceMs: this.nowMs })
+    this.forget(name)
+  }
+
   forget(name: string): void {
     this.#names.delete(name)
   }
@@ -200,6 +207,11 @@ export class PostOffice {
             return remembered.cacheAndGetNewest(outdated, { isUnconfirmed: true })
           if (addressee !== undefined) return remembered.cacheAndGetNewest(addressee)
           remembered.cacheAsUnregistered(name)
+          const holder = this.#retired.get(name)
+          if (holder)
+            throw new ClientError('unknown-name', `'${name}' is retired.`, {
+              holder,
+            } as ClientError['details'])
           return this.registered(name)
         })
       },
@@ -357,6 +369,20 @@ export class PostOffice {
   loseKeyPackages(name: string): void {
     for (const queue of [...this.#packages.keys()]) {
       if (queue.startsWith(`${name}/`)) this.#packages.delete(queue)
+    }
+  }
+
+  /** Keeps commits as long as current nodes do. */
+  keepCommitLog(): void {
+    this.placesKnownMs = 400 * dayMs
+    this.keepsUnfetchedCommits = true
+  }
+
+  /** Copies the commit slots, and returns a function that puts the copy back. */
+  backUpSlots(): () => void {
+    const copy = new Set(this.#places.keys())
+    return () => {
+      for (const place of this.#places.keys()) if (!copy.has(place)) this.#places.delete(place)
     }
   }
 

@@ -127,6 +127,7 @@ for (const isListed of [true, false]) {
 
 t.test('a user who was offline for weeks learns that a member has left', async (t) => {
   const place = createWorld(421)
+  place.office.keepCommitLog()
   const { clock } = place
   const alice = await openUser(place, 'alice')
   const bob = await openUser(place, 'bob')

@@ -1,6 +1,8 @@
 /** Tests removing a device from its name before the recipients have read its messages. */
 import t from 'tap'
+import { linkSecretBytes } from '../../../proto/limits.js'
 import { matches } from '../../support/matches.js'
+import { createClub } from './club.js'
 import { closeAtEnd, takeOver } from './hostile.js'
 import { createWorld, Device, openDevices, openUser, register } from './people.js'
 import { createGroupOfThree, notesOf } from './three-members.js'
@@ -122,4 +124,30 @@ for (const content of [
       )
     },
   )
+}
+
+for (const what of ['title', 'timer', 'timer in a message', 'join link'] as const) {
+  t.test(`a member who has not heard of a theft refuses the stolen device's ${what}`, async (t) => {
+    const { clock, random, alice, bob, key, replaceDevice } = await createClub(t)
+    const thief = await takeOver(alice, key)
+    await replaceDevice(alice)
+    await clock.pass(120_000)
+    const [id, setAtMs] = [random(16), Math.floor(clock.nowMs())]
+    const lifetime = { seconds: 60, setAtMs }
+    const contents: Record<typeof what, Content> = {
+      title: { kind: 'group-note', note: 'renamed', text: 'Mine' },
+      timer: { kind: 'lifetime', id, lifetime, isKnown: false },
+      'timer in a message': { kind: 'text', id, text: 'Hi', sentAtMs: setAtMs, lifetime },
+      'join link': {
+        kind: 'group-link',
+        id,
+        setAtMs,
+        former: [],
+        link: { secret: random(linkSecretBytes), entry: 'anybody' },
+      },
+    }
+    await thief(bob, contents[what])
+    const { title, lifetimeMs, entry } = bob.messenger.conversation(key) ?? {}
+    t.strictSame([title, lifetimeMs, entry], ['Club', 0, undefined])
+  })
 }

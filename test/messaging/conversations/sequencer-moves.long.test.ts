@@ -202,3 +202,13 @@ for (const who of ['a member who is no admin', 'a removed admin']) {
     })
   })
 }
+
+for (const name of ['alice', 'carol']) {
+  t.test(`a retired name leaves the group without a user's change: ${name}`, async (t) => {
+    const { clock, office, alice, bob, carol, expectOneChat } = await walks(t)
+    await closeAll([alice, carol].filter((one) => one.name === name))
+    office.retire(name)
+    await clock.pass(7 * hourMs)
+    await expectOneChat(...[alice, bob, carol].filter((one) => one.name !== name))
+  })
+}

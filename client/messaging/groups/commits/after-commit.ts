@@ -1,19 +1,22 @@
 /** The steps that every commit causes, whether it is ours or another member's, and however it has arrived. */
 
-import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { syncNewOwnDevices } from '../../account/own-devices.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
 import { addSystemMessage } from '../../conversations/history.js'
-import { keepLeafUpdate, pruneLeafUpdates } from '../../legacy/missed-leaf-updates.js'
+import { keepLeafUpdate } from '../../legacy/missed-leaf-updates.js'
 import { resendToNewDevices } from '../../legacy/resend-to-new-devices.js'
+import { mayLackWelcome } from '../../membership/device-upkeep.js'
 import { loadMlsState, memberNamesOf } from '../../membership/group-states.js'
 import { hasPermission, isAdmin } from '../../membership/permissions.js'
 import { updateRemovalsAfterCommit } from '../../membership/removed-senders.js'
+import { epochAuthenticator } from '../../mls/epoch-key.js'
 import { describeGroup, type Member, type MlsGroupHandle } from '../../mls/group.js'
 import { nextCommitOrder } from '../../mls/order.js'
+import { endedEpochsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { resendToRejoined } from '../../send/resend.js'
-import { lastSlots } from '../../store/group-records.js'
+import { addedDevices, endedEpochs, lastSlots } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Setting } from '../../store/rows/stream-rows.js'
 import type { Transaction } from '../../store/transactions.js'
@@ -24,7 +27,7 @@ import { type DeviceRemovalReason, handleNamesWithoutDevices } from '../departur
 import type { Admission } from '../join-links/admissions.js'
 import { announceAdmissions, fulfilledJoinRequestsOf } from '../join-links/admissions.js'
 import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
-import { markRejoinRequestsDone } from '../resync/rejoin-requests.js'
+import { dropRequestedRenewal, markRejoinRequestsDone } from '../resync/rejoin-requests.js'
 import { applyRoleEffects } from '../roles/role-effects.js'
 import { hasChangedRecently, sendSharedSettings } from '../shared-settings.js'
 import { retainDroppedEpochs } from './retained-epochs.js'
@@ -35,6 +38,7 @@ export async function closeEpoch(
   transaction: Transaction,
   key: string,
   next: MlsGroupHandle,
+  arrivedAtMs = deps.timeMs(),
 ): Promise<void> {
   const stored = await loadMlsState(deps, transaction, key)
   retainDroppedEpochs(deps, transaction, key, stored, next)
@@ -43,6 +47,15 @@ export async function closeEpoch(
   if (describeGroup(stored).epoch !== epoch - 1) return lastSlots.remove(transaction, key)
   const order = await nextCommitOrder(deps.engine, stored)
   lastSlots.put(transaction, key, { epoch, order, atMs: deps.timeMs() })
+  endedEpochs.put(
+    transaction,
+    key,
+    { atMs: arrivedAtMs, authenticator: epochAuthenticator(stored).slice() },
+    epoch - 1,
+  )
+  const ended = endedEpochs.list(transaction).filter(({ group }) => group === key)
+  for (const { id } of ended.sort((a, b) => b.atMs - a.atMs).slice(endedEpochsMax))
+    endedEpochs.remove(transaction, key, id)
 }
 
 type Device = Pick<Member, 'name' | 'deviceKey'>
@@ -53,6 +66,8 @@ export interface AppliedCommit {
   /** The group that the commit was made for. It differs from `before` if the commit has undone another one. */
   readonly origin: GroupRow
   readonly committer: Device
+  /** When the commit reached our mailbox, or else the present time. */
+  readonly arrivedAtMs: number
   readonly added: readonly Device[]
   readonly departure: DeviceRemovalReason
   /** The commit's bytes, if it adds and removes no device. */
@@ -65,11 +80,10 @@ export async function runStepsAfterCommit(
   transaction: Transaction,
   commit: AppliedCommit,
 ): Promise<void> {
-  const { before, after, origin, committer, added, departure, leafUpdate } = commit
+  const { before, after, origin, committer, added, departure } = commit
   const { key } = after
   const isOwn = equalBytes(committer.deviceKey, deps.engine.deviceKey)
-  pruneLeafUpdates(transaction, key, after.epoch - 1)
-  if (leafUpdate !== undefined) keepLeafUpdate(deps, transaction, before, leafUpdate, committer)
+  keepLeafUpdate(deps, transaction, commit)
   const explained = handleNamesWithoutDevices(deps, transaction, before, after, departure)
   const admissions = isOwn ? fulfilledJoinRequestsOf(transaction, after) : []
   recordMembershipChanges(deps, transaction, committer.name, before, after, explained, {
@@ -91,8 +105,23 @@ export async function runStepsAfterCommit(
   probeRejoinedDevices(deps, transaction, before, added)
   await resendToRejoined(deps, transaction, before, added)
   markRejoinRequestsDone(deps, transaction, before, added)
+  dropRequestedRenewal(transaction, key, committer)
+  recordAddedDevices(transaction, commit)
   await repeatAnnouncements(deps, transaction, key)
   retryWaitingMessages(transaction, key)
+}
+
+/** Records when devices were added, to judge later whether their Welcomes can have expired. */
+function recordAddedDevices(
+  transaction: Transaction,
+  { after, added, arrivedAtMs: atMs }: AppliedCommit,
+): void {
+  const { key } = after
+  for (const { deviceKey } of added)
+    addedDevices.put(transaction, key, { atMs }, bytesToHex(deviceKey))
+  for (const { group, id } of addedDevices.list(transaction))
+    if (group === key && !mayLackWelcome(after, hexToBytes(id)))
+      addedDevices.remove(transaction, key, id)
 }
 
 /** Makes the undecrypted messages of a group due at once, because the state that they waited for may have arrived. */

@@ -108,6 +108,7 @@ export async function unconfirmedCommitOf(
     before,
     isHeld,
     isOwn: false,
+    isLeafUpdate: summary.added.length + summary.removed.length === 0,
     ...(summary.isMove && { movedFrom: { creator: row.creator, sequencer: row.sequencer } }),
     takenAtMs: queueTimeMs(deps),
     attempts: 0,

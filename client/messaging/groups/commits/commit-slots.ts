@@ -7,13 +7,14 @@ import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import { sha256OfParts } from '../../../../proto/signatures/sha256.js'
 import { ClientError } from '../../../core/errors.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
-import { isAdminTakeoverCommit, isCommitAllowed } from '../../membership/permissions.js'
+import { isCommitAllowed, isConditionalCommit } from '../../membership/permissions.js'
 import { decodeGroup, describeGroup } from '../../mls/group.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import { commitSlotsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
+import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
 import { commitSlotOf, openWinningCommit } from './commit-order.js'
 import { postToSequencer } from './sequencer-failover.js'
@@ -27,8 +28,8 @@ export type Slot = OrderedPostResult & {
    */
   readonly isLater: boolean
   /**
-   * The slot holds a takeover that looks forbidden, but the `LEFT` or `REMOVED` note that justifies it may have expired during our
-   * absence. Passing over it could split the group. Only set for our own commit.
+   * The slot holds a conditional commit that looks forbidden, but we were away or the group seems to have followed it. The note
+   * or registration that justified it may be gone, and passing over it could split the group. Only set for our own commit.
    */
   readonly isDisputed: boolean
 }
@@ -85,9 +86,19 @@ function judgeSlotCommitAgainstRoles(
       return 'counts'
     const received = await decryptAndVerifyMessage(deps.engine, state, winner)
     const before = { ...group, members, roles, olderDevices, upkeep }
-    if (received.kind !== 'commit' || isCommitAllowed(deps, transaction, before, received.summary))
+    // The author of the commit that we offer has passed over this slot, so the facts of that time count.
+    const atMs = 'before' in commit ? commit.arrivedAtMs : undefined
+    if (
+      received.kind !== 'commit' ||
+      isCommitAllowed(deps, transaction, before, received.summary, atMs)
+    )
       return 'counts'
-    const isUnsure = !('before' in commit) && isUnconfirmedAfterAbsence(transaction, group.key)
-    return isUnsure && isAdminTakeoverCommit(roles, received.summary) ? 'disputed' : 'forbidden'
+    const isUnsure =
+      !('before' in commit) &&
+      (isUnconfirmedAfterAbsence(transaction, group.key) ||
+        isMissingCommits(deps, transaction, group.key))
+    return isUnsure && isConditionalCommit(deps, before, received.summary)
+      ? 'disputed'
+      : 'forbidden'
   })
 }

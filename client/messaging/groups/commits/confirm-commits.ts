@@ -5,7 +5,6 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import { isKeptLeafUpdate } from '../../legacy/missed-leaf-updates.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { loadMlsState, memberDevicesOf } from '../../membership/group-states.js'
 import { isOnlyLeafUpdatePending, queueGroupChange } from '../../membership/pending-changes.js'
@@ -260,8 +259,7 @@ async function postponeConfirmation(
     const current = transaction.find('unproven', row.key)
     if (group === undefined || current === undefined) return
     // An unconfirmed leaf update is reported only once a change of the user waits for it.
-    const isQuiet =
-      isKeptLeafUpdate(transaction, row) && isOnlyLeafUpdatePending(transaction, row.key)
+    const isQuiet = row.isLeafUpdate && isOnlyLeafUpdatePending(transaction, row.key)
     const attempts = isQuiet ? Math.min(row.attempts + 1, commitTriesMax - 1) : row.attempts + 1
     const dueAtMs = isWorthRepeating
       ? retryAtMs(deps, attempts)

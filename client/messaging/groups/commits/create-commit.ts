@@ -19,6 +19,7 @@ import type { GroupChangeRow, GroupRow, LeafRow } from '../../store/rows/group-r
 import type { Transaction } from '../../store/transactions.js'
 import { isOnlyUnlisted } from '../departures.js'
 import type { AddableDevice } from '../new-group.js'
+import { reviewRequestedRenewals } from '../resync/rejoin-requests.js'
 import {
   filterAllowedChanges,
   isRoleChange,
@@ -26,6 +27,7 @@ import {
   roleClaimForNextCommit,
 } from '../roles/role-changes.js'
 import { hasUnconfirmedCommit, sealForSequencer } from './commit-order.js'
+import { moveSequencer } from './sequencer-moves.js'
 
 /**
  * Creates and stores a commit for the changes. Changes that the group already reflects are dropped, and may leave
@@ -41,8 +43,12 @@ export async function createPendingCommit(
   const row = transaction.find('groups', key)
   if (row === undefined || transaction.find('pendings', key) !== undefined) return
   if (hasUnconfirmedCommit(transaction, key)) return
-  // Our role may have changed while the key packages were fetched.
-  const changes = filterAllowedChanges(deps, transaction, row, wanted)
+  const isForked = await reviewRequestedRenewals(deps, transaction, row, wanted)
+  // A Welcome ends a fork only if its branch ranks higher. The move needs a slot, because we may just be behind.
+  if (isForked && (await moveSequencer(deps, transaction, row, { needsSlot: true }))) return
+  // Changes may have been dropped while the key packages were fetched, and our role may have changed.
+  const queued = wanted.filter((change) => transaction.find('wishes', change.key))
+  const changes = filterAllowedChanges(deps, transaction, row, queued)
   const addable = gathered.filter((one) =>
     changes.some(
       (change) =>

@@ -24,6 +24,7 @@ import type { MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import { type MessengerDeps, retryAtMs } from '../../runtime/messenger-deps.js'
+import { overtakingMs } from '../../runtime/timings.js'
 import { dropObsoleteWelcomes } from '../../send/invitations.js'
 import { behindSinceMs, resendOutdatedMessages } from '../../send/outdated-messages.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
@@ -32,10 +33,10 @@ import { deviceRemovalReasonOf } from '../departures.js'
 import { removeMlsGroupRows } from '../group-removal.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
 import { applyOwnRemoval } from '../own-removal.js'
-import { markStateStale, postponeResync } from '../resync/stale-groups.js'
+import { markStateStale, postponeResync, resyncIfRestored } from '../resync/stale-groups.js'
 import { sendMissedRoles } from '../roles/role-effects.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
-import { closeEpoch, runStepsAfterCommit } from './after-commit.js'
+import { closeEpoch, retryWaitingMessages, runStepsAfterCommit } from './after-commit.js'
 import { openWinningCommit } from './commit-order.js'
 
 interface CommitContext {
@@ -45,6 +46,8 @@ interface CommitContext {
   readonly origin?: GroupRow
   /** When the commit reached our mailbox. The default is now, for a commit from the sequencer. */
   readonly arrivedAtMs?: number
+  /** True if the commit is from the log. The mailboxes were read before, so no Welcome of that commit is on its way. */
+  readonly isFromLog?: boolean
 }
 
 /** @throws LookupNeeded */
@@ -53,11 +56,19 @@ export async function applyCommit(
   transaction: Transaction,
   before: GroupRow,
   received: ReceivedCommit,
-  { message, origin = before, arrivedAtMs = deps.timeMs() }: CommitContext = {},
+  { message, origin = before, arrivedAtMs = deps.timeMs(), isFromLog }: CommitContext = {},
 ): Promise<void> {
   dropUnsettledCommitRows(transaction, before.key)
+  // A Welcome may have overtaken this commit. Welcomes wait under no group.
+  if (received.isSelfRemoved) retryWaitingMessages(transaction, '')
   if (received.isSelfRenewed || isDisplaced(deps, before, received))
-    return markWaitingForWelcome(deps, transaction, before.key, received.committer.name)
+    return markWaitingForWelcome(
+      deps,
+      transaction,
+      before.key,
+      received.committer.name,
+      isFromLog ? 0 : overtakingMs,
+    )
   const conversation = transaction.find('conversations', before.conversation)
   if (received.isSelfRemoved) {
     const isUnlisted =
@@ -76,7 +87,7 @@ export async function applyCommit(
     ({ name, deviceKey }) => !deps.nameCache.isDeviceKnown(name, deviceKey),
   )
   const unchecked = [...(before.unchecked ?? []), ...unlisted.map(({ deviceKey }) => deviceKey)]
-  await closeEpoch(deps, transaction, before.key, received.group)
+  await closeEpoch(deps, transaction, before.key, received.group, arrivedAtMs)
   const after = saveMlsStateAndRow(
     transaction,
     withVerifiedRoles(deps, transaction, before, received, arrivedAtMs),
@@ -106,6 +117,7 @@ export async function applyCommit(
     after,
     origin,
     committer: received.committer,
+    arrivedAtMs,
     added: received.added,
     departure: deviceRemovalReasonOf(deps, transaction, before, after, received),
     leafUpdate: received.added.length + received.removed.length === 0 ? message : undefined,
@@ -179,10 +191,11 @@ function markWaitingForWelcome(
   transaction: Transaction,
   key: string,
   renewedBy: string,
+  timeoutMs: number,
 ): void {
   markStateStale(deps, transaction, key)
   const doubt = transaction.find('doubts', key)
-  const dueAtMs = deps.clock.nowMs() + deps.timings.catchUpMs
+  const dueAtMs = deps.clock.nowMs() + timeoutMs
   if (doubt !== undefined) transaction.put('doubts', { ...doubt, dueAtMs, renewedBy })
 }
 
@@ -215,4 +228,5 @@ export async function handleCommitConflict(
   // The winner is either our own commit, whose resulting state we have lost, or belongs to another branch. In both
   // cases a member must add this device again.
   markStateStale(deps, transaction, row.key)
+  await resyncIfRestored(deps, transaction, row.key, winner)
 }

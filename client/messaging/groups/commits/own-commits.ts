@@ -6,6 +6,7 @@
 import { RefusedError } from '../../../../proto/errors.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
+import { mayProbe } from '../../legacy/probes.js'
 import { hasUncommittedRemoval } from '../../membership/membership.js'
 import { giveUpChange } from '../../membership/pending-changes.js'
 import { commitTriesMax } from '../../runtime/limits.js'
@@ -22,7 +23,7 @@ import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
 import type { GroupChangeRow } from '../../store/rows/group-rows.js'
 import { type AddableDevice, fetchKeyPackagesOf } from '../new-group.js'
 import { isUpToDate } from '../resync/absence.js'
-import { mayCommit } from '../resync/stale-groups.js'
+import { isStateCurrent } from '../resync/resync-state.js'
 import { filterAllowedChanges } from '../roles/role-changes.js'
 import { hasUnconfirmedCommit } from './commit-order.js'
 import { createPendingCommit, matchesDevice } from './create-commit.js'
@@ -40,7 +41,7 @@ export function groupChangeDueTimes(deps: MessengerDeps): WorkQueue[] {
   const isBusy = (group: string) =>
     transactions.find('pendings', group) !== undefined ||
     hasUnconfirmedCommit(transactions, group) ||
-    !mayCommit(deps, group)
+    !(isStateCurrent(transactions, group) || mayProbe(deps, group))
   const changes = committableChanges(deps).filter(({ group }) => !isBusy(group))
   const ofChanges = changes.map((change) => {
     return { queue: change.group, dueAtMs: Math.max(readAtMs, changeDueAtMs(deps, change)) }

@@ -9,6 +9,7 @@ import { loadMlsState, saveMlsStateAndRow } from '../../membership/group-states.
 import { founderOf } from '../../membership/membership.js'
 import { isOnlyLeafUpdatePending } from '../../membership/pending-changes.js'
 import { decodeGroup, describeGroup, wipeGroupSecrets } from '../../mls/group.js'
+import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
   errorMessageOf,
@@ -29,7 +30,7 @@ import type { RowReader, Transaction } from '../../store/transactions.js'
 import { deviceKeysByName } from '../new-group.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { askAboutAbsence, markStateStale } from '../resync/stale-groups.js'
-import { removeAbsenceRecord } from '../resync/unconfirmed-absence.js'
+import { isUnconfirmedAfterAbsence, removeAbsenceRecord } from '../resync/unconfirmed-absence.js'
 import { isRoleChange, isRoleChangeDone } from '../roles/role-changes.js'
 import { closeEpoch, runStepsAfterCommit } from './after-commit.js'
 import { isSlotForgotten, ownUnconfirmedCommitOf } from './commit-order.js'
@@ -67,11 +68,19 @@ export async function postPendingCommit(
     return postponePendingCommit(deps, silent, isRetryable(error), errorMessageOf(error))
   }
   if (ordered.isDisputed) {
-    await deps.transactions.step(async (transaction) => askAboutAbsence(deps, transaction, row.key))
+    await deps.transactions.step(async (transaction) =>
+      isUnconfirmedAfterAbsence(transaction, row.key)
+        ? askAboutAbsence(deps, transaction, row.key)
+        : markStale(transaction),
+    )
   } else if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
     // The slot may be free only because the members moved on so long ago that the sequencer has forgotten it. Then no
     // member would follow our commit.
-    const isSuspect = !ordered.isLater && isMissingCommits(deps, deps.transactions, row.key)
+    // A move outranks the later epochs that we have heard of.
+    const isSuspect =
+      !ordered.isLater &&
+      isMissingCommits(deps, deps.transactions, row.key) &&
+      !startsBranch(deps, pending)
     await deps.transactions.step(async (transaction) => {
       if (!isSuspect || isSafeToApply(transaction, row.key))
         await applyOwnCommit(deps, transaction, pending)
@@ -106,10 +115,18 @@ async function applyOwnCommit(
   const current = await loadMlsState(deps, transaction, pending.key)
   const next = decodeGroup(deps.engine, pending.next)
   transaction.remove('pendings', pending.key)
-  transaction.put('unproven', await ownUnconfirmedCommitOf(deps, transaction, before, pending))
-  if (pending.isMove) scheduleMoveRecord(deps, transaction, before, pending)
   const { added } = pending
   const isRemoving = describeGroup(next).members.length < before.members.length + added.length
+  const isLeafUpdate = !isRemoving && added.length === 0
+  // After a move, the new sequencer knows nothing of the commit's slot.
+  if (isOnLaterBranch(describeGroup(next).epoch, before.epoch))
+    transaction.remove('unproven', pending.key)
+  else
+    transaction.put('unproven', {
+      ...(await ownUnconfirmedCommitOf(deps, transaction, before, pending)),
+      isLeafUpdate,
+    })
+  if (pending.isMove) scheduleMoveRecord(deps, transaction, before, pending)
   // A commit that only adds members keeps our leaf.
   const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(deps) }
   await closeEpoch(deps, transaction, before.key, next)
@@ -130,9 +147,10 @@ async function applyOwnCommit(
     after,
     origin: before,
     committer: deps.engine,
+    arrivedAtMs: deps.timeMs(),
     added,
     departure: { unlisted: pending.unlisted ?? [], mayReturn: true },
-    leafUpdate: !isRemoving && added.length === 0 ? pending.commit : undefined,
+    leafUpdate: isLeafUpdate ? pending.commit : undefined,
   })
 }
 
@@ -215,4 +233,8 @@ async function postponePendingCommit(
       ...(conversation !== undefined && { conversation }),
     })
   })
+}
+
+function startsBranch({ engine }: MessengerDeps, { next, epoch }: PendingCommitRow): boolean {
+  return isOnLaterBranch(describeGroup(decodeGroup(engine, next)).epoch, epoch)
 }

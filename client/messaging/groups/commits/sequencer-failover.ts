@@ -14,20 +14,24 @@ import type { OrderedPostResult } from '../../mail/mail.js'
 import { hasKey, loadMlsState } from '../../membership/group-states.js'
 import { ownTurnIndex } from '../../membership/pending-changes.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
-import { hasMovesLeft } from '../../mls/sequencer-move.js'
 import {
   isAnyHomeNodeOnline,
   type MessengerDeps,
   newRequestDeadline,
 } from '../../runtime/messenger-deps.js'
-import { stepWithLookups } from '../../runtime/step-with-lookups.js'
-import { recreateTurnMs } from '../../runtime/timings.js'
+import { lookUpIfRegistered, stepWithLookups } from '../../runtime/step-with-lookups.js'
+import { goneForDevicesMs, recreateTurnMs } from '../../runtime/timings.js'
 import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
-import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
-import { continueInNewMlsGroup } from '../change-group.js'
+import type {
+  GroupChangeRow,
+  GroupRow,
+  PendingCommitRow,
+  UnprovenCommitRow,
+} from '../../store/rows/group-rows.js'
+import { continueInNewMlsGroup } from '../recreate-group.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { commitSlotOf, dropPendingChangesAndCommits } from './commit-order.js'
-import { moveSequencer } from './sequencer-moves.js'
+import { canMove, moveSequencer } from './sequencer-moves.js'
 
 /**
  * Returns since when the sequencer has not answered, by the nodes' clocks. Silence counts only while one of our own
@@ -144,13 +148,15 @@ export async function replaceSequencerIfGone(
   const hasSuccessor = transactions.find('conversations', row?.successor ?? '') !== undefined
   try {
     const mustRecreate = isPair ? mustRecreateDirect : mustRecreateGroup
-    const isReplaced = row?.continuedIn !== undefined
-    if (!isReplaced && !(await mustRecreate(deps, group, error, sinceMs))) return false
-    if (!isPair && !isReplaced && !hasSuccessor && group.upkeep && hasMovesLeft(group.epoch))
+    // No change of a direct conversation with a retired name will ever be made, or needed.
+    const hasEnded =
+      row?.continuedIn !== undefined || (isPair && (await isCreatorRetired(deps, group, error)))
+    if (!hasEnded && !(await mustRecreate(deps, group, error, sinceMs))) return false
+    if (!hasEnded && !hasSuccessor && canMove(group))
       return await stepWithLookups(deps, (transaction) => moveSequencer(deps, transaction, group))
     // Another device may have recreated the group already. Then only the old group's pending changes remain to be
     // dropped.
-    if (transactions.find('groups', key)?.isSuperseded === false && !hasSuccessor && !isReplaced)
+    if (transactions.find('groups', key)?.isSuperseded === false && !hasSuccessor && !hasEnded)
       await continueInNewMlsGroup(deps, conversation, isPair ? '' : sequencerGoneReason)
   } catch (failure) {
     if (failure instanceof ClientError) return false
@@ -163,8 +169,7 @@ export async function replaceSequencerIfGone(
 }
 
 /**
- * Whether we have missed commits of a group that its sequencer will not show: it refuses for good, or has been silent for a day.
- * Only the members can help then.
+ * Whether we have missed commits of a group that its sequencer will not show. Only the members can help then.
  */
 export function needsCommitsFromMembers(
   deps: MessengerDeps,
@@ -174,8 +179,16 @@ export function needsCommitsFromMembers(
 ): boolean {
   const { transactions } = deps
   if (conversation.startsWith('@') || transactions.find('doubts', key)?.isForgotten) return false
-  const isLost = isNotHome(error) || isUnknownName(error) || isSequencerGone(deps, sinceMs)
-  return isLost && isMissingCommits(deps, transactions, key)
+  return isSequencerLost(deps, error, sinceMs) && isMissingCommits(deps, transactions, key)
+}
+
+/** Whether the sequencer refuses for good, or has been silent for a day. */
+export function isSequencerLost(
+  deps: MessengerDeps,
+  error: unknown,
+  sinceMs: number | undefined,
+): boolean {
+  return isNotHome(error) || isUnknownName(error) || isSequencerGone(deps, sinceMs)
 }
 
 async function mustRecreateDirect(
@@ -231,11 +244,29 @@ async function mustRecreateGroup(
       throw failure
     }
   }
-  const hasMembershipChange = transactions
+  const timeouts = transactions
     .list('wishes')
-    .some((change) => change.group === group.key && !['refresh', 'renew'].includes(change.want))
-  const graceMs = hasMembershipChange ? 0 : timings.goneForRenewalsMs - timings.goneMs
-  return isSequencerGone(deps, sinceMs === undefined ? undefined : sinceMs + graceMs)
+    .filter((change) => change.group === group.key)
+    .map((change) => sequencerTimeoutMs(deps, group, change))
+  return (
+    sinceMs !== undefined &&
+    deps.earliestTimeMs() - sinceMs > Math.min(timings.goneForRenewalsMs, ...timeouts)
+  )
+}
+
+/** Returns how long a pending change waits for a silent sequencer. */
+function sequencerTimeoutMs(
+  { timings }: MessengerDeps,
+  group: GroupRow,
+  { want, name, deviceKey, request }: GroupChangeRow,
+): number {
+  // A member's device cannot read the group meanwhile. All members want to add it, so they take turns.
+  if (group.upkeep && deviceKey && (want === 'add' || request))
+    return Math.min(
+      timings.goneMs,
+      goneForDevicesMs + ownTurnIndex(group, name, []) * timings.catchUpMs,
+    )
+  return want === 'refresh' || want === 'renew' ? timings.goneForRenewalsMs : timings.goneMs
 }
 
 function isUnknownName(error: unknown): boolean {
@@ -260,4 +291,16 @@ function hasCurrentMemberList(
     !transactions.list('waiting').some((row) => row.group === key) &&
     ![unproven, ...(unproven?.later ?? [])].some((row) => row?.isHeld)
   )
+}
+
+/** Whether a lookup confirms the sequencer's refusal that the creator's name is retired. */
+async function isCreatorRetired(
+  deps: MessengerDeps,
+  { creator }: GroupRow,
+  error: unknown,
+): Promise<boolean> {
+  if (!isUnknownName(error)) return false
+  await lookUpIfRegistered(deps, creator, newRequestDeadline(deps), { isFresh: true })
+  const answer = deps.mail.remembered(creator)
+  return answer !== undefined && answer.addressee === undefined && !answer.isUnconfirmed
 }

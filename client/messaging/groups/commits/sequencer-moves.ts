@@ -4,11 +4,12 @@
  */
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { loadMlsState, memberNamesOf, saveMlsStateAndRow } from '../../membership/group-states.js'
+import { recipientNamesWithOwn } from '../../membership/membership.js'
 import { queueGroupChange } from '../../membership/pending-changes.js'
 import { hasPermission, isAdmin, isCommitAllowed } from '../../membership/permissions.js'
 import { createPendingMlsCommit } from '../../mls/committing.js'
 import { encodeGroup } from '../../mls/group.js'
-import { isOnLaterBranch } from '../../mls/sequencer-move.js'
+import { hasMovesLeft, isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { changesPerGroupMax, historyPageMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
@@ -22,12 +23,13 @@ import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import { unrecordedMoves } from '../../store/group-records.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { announceAndQueueRemoval } from '../announced-removals.js'
+import { announceAndQueueRemoval, recordAnnouncedRemoval } from '../announced-removals.js'
 import { pickSequencer } from '../new-group.js'
 import { commitSlotOf, sealForSequencer } from './commit-order.js'
 
 /**
  * Makes a move our pending commit. `post-commit.ts` applies it without a slot, and then commits the changes that have waited.
+ * @param options With `needsSlot`, the sequencer still answers, and orders the move like any other commit.
  * @returns False if our role forbids it, or we have no other node to offer.
  * @throws LookupNeeded
  */
@@ -35,12 +37,13 @@ export async function moveSequencer(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, epoch }: GroupRow,
+  { needsSlot = false } = {},
 ): Promise<boolean> {
   const { name, engine, nameCache } = deps
   const row = transaction.find('groups', key)
   const sequencer = pickSequencer(deps)
-  if (row?.epoch !== epoch || sequencer === undefined) return false
-  if (row.creator === name && equalBytes(sequencer, row.sequencer)) return false
+  if (row?.epoch !== epoch || !canMove(row) || sequencer === undefined) return false
+  if (!needsSlot && row.creator === name && equalBytes(sequencer, row.sequencer)) return false
   // The successor of the admins takes over in the same commit.
   const claim = row.roles && {
     admins: isAdmin(row, name) ? row.roles.admins : [name],
@@ -67,7 +70,7 @@ export async function moveSequencer(
     next: encodeGroup(next),
     ...sealed,
     added: [],
-    isMove: true,
+    isMove: !needsSlot,
     attempts: 0,
     dueAtMs: 0,
   }
@@ -76,6 +79,11 @@ export async function moveSequencer(
   if (isRetired && hasRoomForChange(transaction, key))
     queueGroupChange(deps, transaction, key, { want: 'remove', name: row.creator })
   return true
+}
+
+/** Whether all members of a group would follow a move. */
+export function canMove({ conversation, upkeep, epoch }: GroupRow): boolean {
+  return !conversation.startsWith('@') && upkeep !== undefined && hasMovesLeft(epoch)
 }
 
 function hasRoomForChange(transaction: Transaction, key: string): boolean {
@@ -90,7 +98,6 @@ export function scheduleMoveRecord(
   move: PendingCommitRow,
 ): void {
   const { key, messageId, envelope, receiptKey } = move
-  transaction.remove('unproven', key)
   unrecordedMoves.put(transaction, key, {
     messageId,
     envelope,
@@ -138,7 +145,7 @@ export async function recordMoveAtOldSequencer(deps: MessengerDeps, key: string)
 
 /**
  * Repeats the changes of a branch that has lost, after a Welcome to the winning one. Those are our own recent changes, and all
- * removals and demotions, which a move must not undo.
+ * removals and demotions, which a move must not undo. A member who may not remove a name stops writing to it instead.
  */
 export async function repeatChangesOfLostBranch(
   deps: MessengerDeps,
@@ -155,14 +162,23 @@ export async function repeatChangesOfLostBranch(
     historyPageMax,
   )
   for (const { note, sender, names = [], text, arrivedAtMs } of notes) {
-    const isOwn = sender === deps.name && deps.timeMs() - arrivedAtMs < lostChangeAgeMsMax
+    const isRecent = deps.timeMs() - arrivedAtMs < lostChangeAgeMsMax
+    const isOwn = sender === deps.name && isRecent
     const isDeparture = note === 'removed' || (note === 'left' && text === '')
     for (const name of names) {
       if (!hasRoomForChange(transaction, group.key)) return
       const queue = (want: 'add' | 'promote' | 'demote'): void =>
         queueGroupChange(deps, transaction, group.key, { want, name })
-      if (isDeparture && mayManage && !isIn(lost, name) && isIn(group, name))
-        await announceAndQueueRemoval(deps, transaction, group, name)
+      const isBack = isDeparture && !recipientNamesWithOwn(lost).includes(name) && isIn(group, name)
+      if (isBack && mayManage) await announceAndQueueRemoval(deps, transaction, group, name)
+      else if (isBack && isRecent && isAdmin(group, sender))
+        await recordAnnouncedRemoval(deps, transaction, group.key, {
+          name,
+          by: sender,
+          epoch: group.epoch,
+          atMs: arrivedAtMs,
+          isFromLostBranch: true,
+        })
       if (note === 'demoted' && mayManage && !isAdmin(lost, name) && isAdmin(group, name))
         queue('demote')
       if (note === 'added' && isOwn && isIn(lost, name) && !isIn(group, name)) queue('add')

@@ -5,7 +5,12 @@
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { joinedUnreplacedGroups } from '../../membership/pending-changes.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import { absenceClockSkewMsMax, absenceRecordIntervalMs } from '../../runtime/timings.js'
+import {
+  absenceClockSkewMsMax,
+  absenceRecordIntervalMs,
+  logReadIntervalMs,
+} from '../../runtime/timings.js'
+import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import { probeAfterAbsence } from '../../streams/gaps.js'
 import { deleteObsoleteEpochs } from '../commits/retained-epochs.js'
 import { groupsLeftSince } from '../leave-notes.js'
@@ -92,4 +97,23 @@ export function isUpToDate({ homes, transactions, timeMs, timings }: MessengerDe
   if (present.some(({ state }) => state === 'live' || state === 'connecting')) return false
   const readAtMs = transactions.list('homes').map((home) => home.readAtMs)
   return timeMs() - Math.max(...readAtMs, 0) <= timings.awayMs
+}
+
+/** Postpones a search for a commit or Welcome until the mailboxes are read and their Welcomes handled, within limits. */
+export function dueAfterFetch(deps: MessengerDeps, dueAtMs: number): number {
+  const soonMs = deps.clock.nowMs() + deps.timings.repeatFromMs
+  const isFetching = deps
+    .homes()
+    .some(({ state, readAtMs }) => state === 'live' && readAtMs === undefined)
+  const hasWelcome = deps.transactions
+    .list('waiting')
+    .some((row) => row.group === '' && isAboutToBeRead(row))
+  const mustWait =
+    !isUpToDate(deps) || hasWelcome || (isFetching && soonMs < dueAtMs + logReadIntervalMs)
+  return mustWait ? Math.max(dueAtMs, soonMs) : dueAtMs
+}
+
+/** Whether a message waits only for its turn, or for its first lookup. */
+export function isAboutToBeRead({ dueAtMs, why, attempts }: WaitingRow): boolean {
+  return dueAtMs === 0 || (why === 'uncertified' && attempts === 0)
 }

@@ -7,7 +7,7 @@ import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import type { SlotContent } from '../../mail/mail.js'
 import { loadMlsState } from '../../membership/group-states.js'
-import { isAdminTakeoverCommit, isCommitAllowed } from '../../membership/permissions.js'
+import { isCommitAllowed, isConditionalCommit } from '../../membership/permissions.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import { nextCommitOrder } from '../../mls/order.js'
 import { commitSlotsMax } from '../../runtime/limits.js'
@@ -18,7 +18,7 @@ import {
   rethrowIfFault,
 } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
-import { logReadDelayMs, logReadIntervalMs } from '../../runtime/timings.js'
+import { logReadIntervalMs, overtakingMs } from '../../runtime/timings.js'
 import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
 import { type LogVerdict, lastSlots, logReads } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
@@ -27,14 +27,14 @@ import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order.js'
 import { nextSlot } from '../commits/commit-slots.js'
 import { applyCommit } from '../commits/incoming-commits.js'
-import { askSequencer } from '../commits/sequencer-failover.js'
-import { isUpToDate } from './absence.js'
+import { askSequencer, isSequencerLost, silentSinceMs } from '../commits/sequencer-failover.js'
+import { dueAfterFetch, isAboutToBeRead } from './absence.js'
 import { isMissingCommits } from './missed-commits.js'
 import { resyncStateOf } from './resync-state.js'
-import { seekCommitsWithoutLog } from './stale-groups.js'
+import { resyncIfRestored, seekCommitsWithoutLog } from './stale-groups.js'
 
 export function commitLogDueTimes(deps: MessengerDeps): WorkQueue[] {
-  const { transactions, timings, clock } = deps
+  const { transactions, clock } = deps
   const resyncs = transactions
     .list('doubts')
     .filter(({ key }) => resyncStateOf(transactions, key) === 'reading-log')
@@ -47,16 +47,9 @@ export function commitLogDueTimes(deps: MessengerDeps): WorkQueue[] {
     .flatMap(({ key }) => retryOfFailedRead(deps, key) ?? [])
   const early = transactions.list('waiting').flatMap((row) => readForMessage(deps, row) ?? [])
   // The mailboxes go first: they may hold the commits, with the times at which removals took effect.
-  const isFetching = deps
-    .homes()
-    .some(({ state, readAtMs }) => state === 'live' && readAtMs === undefined)
-  const soonMs = clock.nowMs() + timings.repeatFromMs
   return earliestPerQueue([...resyncs, ...retries, ...early])
     .filter(({ queue }) => !isBusy(transactions, queue))
-    .map(({ queue, dueAtMs }) => {
-      const mustWait = !isUpToDate(deps) || (isFetching && soonMs < dueAtMs + logReadIntervalMs)
-      return { queue, dueAtMs: mustWait ? Math.max(dueAtMs, soonMs) : dueAtMs }
-    })
+    .map(({ queue, dueAtMs }) => ({ queue, dueAtMs: dueAfterFetch(deps, dueAtMs) }))
 }
 
 /** Returns the read that a waiting message calls for. Its epoch may be forged, so fruitless reads keep a distance. */
@@ -71,7 +64,7 @@ function readForMessage(deps: MessengerDeps, row: WaitingRow): WorkQueue | undef
     const fetchedAtMs = clampDueTime(deps, row.untilMs - timings.waitingMs, 0)
     return {
       queue: row.group,
-      dueAtMs: Math.max(fetchedAtMs, deps.clock.nowMs() + logReadDelayMs - waitedMs),
+      dueAtMs: Math.max(fetchedAtMs, deps.clock.nowMs() + overtakingMs - waitedMs),
     }
   }
   if (clampDueTime(deps, row.untilMs - timings.waitingMs, 0) <= read.atMs)
@@ -85,19 +78,18 @@ function retryOfFailedRead(
 ): WorkQueue | undefined {
   const read = logReads.find(transactions, key)
   if (!read?.failures || read.epoch !== transactions.find('groups', key)?.epoch) return undefined
-  const delays = { firstMs: logReadDelayMs, longestMs: timings.checkMaxMs }
+  const longestMs = read.verdict === 'unavailable' ? logReadIntervalMs : timings.checkMaxMs
+  const delays = { firstMs: overtakingMs, longestMs }
   return { queue: key, dueAtMs: read.atMs + retryDelayMs(read.failures - 1, delays) }
 }
 
 /** Whether other work on the group comes first. A message may justify the next commit, as a leave note does a takeover. */
 function isBusy(reading: RowReader, key: string): boolean {
-  const isReadable = ({ dueAtMs, why, attempts }: WaitingRow): boolean =>
-    dueAtMs === 0 || (why === 'uncertified' && attempts === 0)
   return (
     reading.find('pendings', key) !== undefined ||
     hasUnconfirmedCommit(reading, key) ||
     resyncStateOf(reading, key) === 'awaiting-welcome' ||
-    reading.list('waiting').some((row) => row.group === key && isReadable(row))
+    reading.list('waiting').some((row) => row.group === key && isAboutToBeRead(row))
   )
 }
 
@@ -107,16 +99,27 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
   if (group === undefined) return
   const atMs = deps.clock.nowMs()
   let failures = 0
+  let sinceMs: number | undefined
   const verdict = await readNextCommit(deps, group).catch((error: unknown) => {
     if (!deps.signal.aborted) rethrowIfFault(error)
-    const earlier = logReads.find(deps.transactions, key)
-    failures = 1 + (earlier?.epoch === group.epoch ? earlier.failures : 0)
-    return 'unavailable' as const
+    const last = logReads.find(deps.transactions, key)
+    const earlier = last?.epoch === group.epoch ? last : undefined
+    failures = 1 + (earlier?.failures ?? 0)
+    sinceMs = silentSinceMs(deps, error, earlier?.silentSinceMs)
+    return isSequencerLost(deps, error, sinceMs)
+      ? ('incomplete' as const)
+      : ('unavailable' as const)
   })
   if (verdict === undefined || deps.signal.aborted) return
   await deps.transactions.step(async (transaction) => {
     if (transaction.find('groups', key)?.epoch !== group.epoch) return
-    logReads.put(transaction, key, { epoch: group.epoch, verdict, failures, atMs })
+    logReads.put(transaction, key, {
+      epoch: group.epoch,
+      verdict,
+      failures,
+      silentSinceMs: sinceMs,
+      atMs,
+    })
     if (isMissingCommits(deps, transaction, key)) seekCommitsWithoutLog(deps, transaction, key)
   })
 }
@@ -139,7 +142,7 @@ async function readNextCommit(
       node: asked,
       content: await read(slot, asked),
     }))
-    if (content === 'unsupported') return 'unavailable'
+    if (content === 'unsupported') return content
     if (content === 'evicted') return 'incomplete'
     if (content === 'free') {
       // A slot is also free at a node that has lost or forgotten the group. Such a node lacks our last commit too.
@@ -147,9 +150,15 @@ async function readNextCommit(
       const isKnown = last?.epoch === group.epoch && (await read(last.order, node)) !== 'free'
       return isKnown ? 'current' : 'incomplete'
     }
-    const outcome = await stepWithLookups(deps, (transaction) =>
-      applyFromLog(deps, transaction, group, content),
-    )
+    const apply = (options: { readonly isLastSlot: boolean }) =>
+      stepWithLookups(deps, (transaction) =>
+        applyFromLog(deps, transaction, group, content, options),
+      )
+    let outcome = await apply({ isLastSlot: false })
+    // The log has no times. A conditional commit may have been premature, and then the members have used the next slot.
+    if (outcome === 'conditional' && (await read(nextSlot(slot), node)) === 'free')
+      outcome = await apply({ isLastSlot: true })
+    if (outcome === 'conditional') return 'incomplete'
     if (outcome !== 'forbidden') return outcome
   }
   return 'incomplete'
@@ -161,19 +170,20 @@ async function applyFromLog(
   transaction: Transaction,
   { key, epoch }: GroupRow,
   envelope: Uint8Array,
-): Promise<'forbidden' | 'incomplete' | undefined> {
+  { isLastSlot }: { readonly isLastSlot: boolean },
+): Promise<'forbidden' | 'conditional' | 'incomplete' | undefined> {
   const row = transaction.find('groups', key)
   if (row?.epoch !== epoch || isBusy(transaction, key)) return undefined
   const state = await loadMlsState(deps, transaction, key)
   const message = await openWinningCommit(deps, state, row.creator, envelope)
   const received = message && (await decryptAndVerifyMessage(deps.engine, state, message))
+  if (received?.kind === 'own') await resyncIfRestored(deps, transaction, key, message)
   if (received?.kind !== 'commit') return 'incomplete'
-  if (!isCommitAllowed(deps, transaction, row, received.summary)) {
-    // The note that justifies a takeover may have expired, and passing over the commit would then split the group.
-    return row.roles && isAdminTakeoverCommit(row.roles, received.summary)
-      ? 'incomplete'
-      : 'forbidden'
-  }
-  await applyCommit(deps, transaction, row, received, { message })
+  const isAllowed = isCommitAllowed(deps, transaction, row, received.summary)
+  // The note or registration that justified a commit may be gone, and passing over the commit would then split the group.
+  if (isConditionalCommit(deps, row, received.summary) && !(isAllowed && isLastSlot))
+    return 'conditional'
+  if (!isAllowed) return 'forbidden'
+  await applyCommit(deps, transaction, row, received, { message, isFromLog: true })
   return undefined
 }

@@ -10,14 +10,14 @@ import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 
 /** Whether a message has waited so long for its keys that we should look for them. */
-export function isKeyOverdue(
+function isKeyOverdue(
   { timeMs, timings }: MessengerDeps,
   reading: RowReader,
   row: WaitingRow,
 ): boolean {
   if (row.arrivedAtMs + timings.catchUpMs > timeMs()) return false
   const alarm = falseAlarms.find(reading, row.group)
-  if (row.why !== 'future-epoch' || alarm === undefined) return true
+  if (alarm === undefined) return true
   // A time in the future was written by a wrong clock.
   if (alarm.atMs > timeMs() + falseAlarmPauseMs) return true
   return row.arrivedAtMs > alarm.atMs && timeMs() >= alarm.atMs + falseAlarmPauseMs

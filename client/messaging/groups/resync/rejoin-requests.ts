@@ -1,31 +1,34 @@
 /**
  * Answers rejoin requests, by which a device that was away asks whether its group state is still current. If it is not,
- * a member repeats the missed leaf updates, or removes the old leaf and adds the device with a fresh key package in one
- * commit. A request never admits a non-member: a removed name stays out, and a device that its name does not list is
+ * a member removes the old leaf and adds the device with a fresh key package in one commit.
+ * A request never admits a non-member: a removed name stays out, and a device that its name does not list is
  * not added.
  */
 import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { hasKeyChanged } from '../../contacts/contacts.js'
 import { decodeRejoinRequest, type RejoinRequest } from '../../content/rejoin-request.js'
+import { forwardToNewestMembers } from '../../legacy/forwarded-rejoins.js'
 import { sendMissedLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { answerInSuccessor } from '../../legacy/missed-successors.js'
-import { hasKey, loadMlsState, memberDevicesOf } from '../../membership/group-states.js'
+import { hasKey, memberDevicesOf, peekMlsState } from '../../membership/group-states.js'
 import { latestSuccessorKeyOf } from '../../membership/membership.js'
-import { joinedUnreplacedGroups, queueGroupChange } from '../../membership/pending-changes.js'
+import {
+  joinedUnreplacedGroups,
+  pendingChangeRowKey,
+  queueGroupChange,
+} from '../../membership/pending-changes.js'
 import { hasPermission } from '../../membership/permissions.js'
-import { readerNamesOf } from '../../membership/removed-senders.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
-import { membersAskedAtOnceMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import { rejoinRequestAgeMsMax } from '../../runtime/timings.js'
-import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
+import { overtakingMs, rejoinRequestAgeMsMax } from '../../runtime/timings.js'
 import { scheduleReceipt } from '../../send/receipts.js'
-import { handledRejoins } from '../../store/group-records.js'
-import type { GroupRow } from '../../store/rows/group-rows.js'
+import { endedEpochs, handledRejoins } from '../../store/group-records.js'
+import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
+import { canMove } from '../commits/sequencer-moves.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { sendSharedSettings } from '../shared-settings.js'
 import { isStateCurrent } from './resync-state.js'
@@ -74,15 +77,8 @@ async function answerRejoinRequest(
     handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
     return queueRemovalNotice(deps, transaction, row, request)
   }
-  if (left !== undefined) {
-    // Each forwarded request costs a commit, and the requester refuses an unknown member's Welcome for the first day.
-    if (known !== undefined && deps.timeMs() - known.atMs < deps.timings.doubtMs / 4) return
-    const atMs = Math.max(sentAtMs, deps.timeMs())
-    handledRejoins.put(transaction, key, { atMs }, bytesToHex(deviceKey))
-    return forwardToNewestMembers(deps, transaction, left, name, signed)
-  }
-  const group = await loadMlsState(deps, transaction, key)
-  const isSame = equalBytes(epochAuthenticator(group), request.epochAuthenticator)
+  if (left !== undefined) return forwardToNewestMembers(deps, transaction, left, request, signed)
+  const isSame = (await requesterStateOf(deps, transaction, row, request)) === 'current'
   // During our own resync we cannot vouch for the state, unless both states match and the group has no third device
   // that could have committed.
   const isResyncing = !isStateCurrent(transaction, key)
@@ -127,30 +123,6 @@ function leftGroupAheadOf(
   return reading.find('conversations', group.conversation)?.standing === 'left' ? group : undefined
 }
 
-/** Passes a signed request on to the members who joined last, because the requester may not know them. */
-function forwardToNewestMembers(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  group: GroupRow,
-  requester: string,
-  signed: Uint8Array,
-): Promise<void> {
-  const readers = readerNamesOf(transaction, group)
-  const names = (group.roles?.seniority ?? [])
-    .filter((name) => readers.includes(name) && name !== deps.name && name !== requester)
-    .slice(-membersAskedAtOnceMax)
-  const ableDevicesOf = (name: string) =>
-    memberDevicesOf(group, name).filter((key) => !hasKey(group.olderDevices ?? [], key))
-  return sealAndQueueEnvelopes(deps, transaction, {
-    conversation: group.conversation,
-    group: group.key,
-    message: signed,
-    messageKind: 'rejoin',
-    recipients: new Map(names.map((name) => [name, ableDevicesOf(name)])),
-    isExpendable: true,
-  })
-}
-
 /**
  * Marks the earlier rejoin requests of the devices that a commit has re-added as done, and drops our own pending
  * re-additions.
@@ -158,16 +130,75 @@ function forwardToNewestMembers(
 export function markRejoinRequestsDone(
   deps: MessengerDeps,
   transaction: Transaction,
-  { key: group, members: before }: GroupRow,
-  added: readonly Pick<Member, 'deviceKey'>[],
+  before: GroupRow,
+  added: readonly Pick<Member, 'name' | 'deviceKey'>[],
 ): void {
-  for (const { deviceKey } of added) {
-    if (!before.some((leaf) => equalBytes(leaf.deviceKey, deviceKey))) continue
+  const { key: group, members, epoch } = before
+  const mayMove = canMove(before) && hasPermission(before, deps.name, 'manage')
+  for (const { name, deviceKey } of added) {
+    if (!members.some((leaf) => equalBytes(leaf.deviceKey, deviceKey))) continue
     handledRejoins.put(transaction, group, { atMs: deps.timeMs() }, bytesToHex(deviceKey))
-    for (const change of transaction.list('wishes')) {
-      const isDone = change.group === group && change.want === 'renew'
-      if (isDone && change.deviceKey && equalBytes(change.deviceKey, deviceKey))
-        transaction.remove('wishes', change.key)
-    }
+    const key = pendingChangeRowKey(group, { want: 'renew', name, deviceKey })
+    const { request } = transaction.find('wishes', key) ?? {}
+    const claim = request && decodeRejoinRequest(deps.federationId, deps.engine.signatures, request)
+    // A device on a fork refuses a Welcome to an epoch that it has passed. It still needs an admin's move.
+    const needsMove =
+      claim && claim.epoch > epoch && !isOnLaterBranch(claim.epoch, epoch) && mayMove
+    if (!needsMove) transaction.remove('wishes', key)
   }
+}
+
+/**
+ * Compares the state in which a device has sent its request with ours.
+ * - `current`: it has our state, or the commits that it lacked were still to reach its mailbox.
+ * - `behind`: it has missed a commit.
+ * - `apart`: it has applied a commit that we have not.
+ */
+async function requesterStateOf(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { key, epoch }: GroupRow,
+  request: RejoinRequest,
+): Promise<'current' | 'behind' | 'apart'> {
+  if (request.epoch < epoch) {
+    const ended = endedEpochs.find(transaction, key, request.epoch)
+    if (ended === undefined) return 'behind'
+    if (!equalBytes(ended.authenticator, request.epochAuthenticator)) return 'apart'
+    return request.sentAtMs < ended.atMs + overtakingMs ? 'current' : 'behind'
+  }
+  const own = epochAuthenticator(await peekMlsState(deps, transaction, key))
+  return equalBytes(own, request.epochAuthenticator) ? 'current' : 'apart'
+}
+
+/**
+ * Drops the requested renewals that have become needless while they waited.
+ * @returns Whether a requester is on a fork: it has had other commits than we, and no move ranks the two branches.
+ */
+export async function reviewRequestedRenewals(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  changes: readonly GroupChangeRow[],
+): Promise<boolean> {
+  let isForked = false
+  for (const change of changes) {
+    if (change.request === undefined) continue
+    const request = decodeRejoinRequest(deps.federationId, deps.engine.signatures, change.request)
+    const state = await requesterStateOf(deps, transaction, group, request)
+    if (state === 'current') transaction.remove('wishes', change.key)
+    const isRanked =
+      isOnLaterBranch(request.epoch, group.epoch) || isOnLaterBranch(group.epoch, request.epoch)
+    isForked ||= state === 'apart' && !isRanked
+  }
+  return isForked
+}
+
+/** Drops the renewal that a device has asked for, because it has written or committed in our epoch. */
+export function dropRequestedRenewal(
+  transaction: Transaction,
+  group: string,
+  { name, deviceKey }: Pick<Member, 'name' | 'deviceKey'>,
+): void {
+  const key = pendingChangeRowKey(group, { want: 'renew', name, deviceKey })
+  if (transaction.find('wishes', key)?.request) transaction.remove('wishes', key)
 }

@@ -10,12 +10,14 @@ import { suspensionOf } from '../../contacts/suspended-names.js'
 import type { Content } from '../../content/content.js'
 import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-request.js'
 import { noteUnreadableMessage } from '../../conversations/gap-notes.js'
-import { probeWithEmptyCommit, probeWithLastMessage } from '../../legacy/probes.js'
+import { awaitsLeafUpdates } from '../../legacy/missed-leaf-updates.js'
+import { probeWithEmptyCommit } from '../../legacy/probes.js'
 import { loadMlsState } from '../../membership/group-states.js'
 import { dropPendingAdditions, joinedUnreplacedGroups } from '../../membership/pending-changes.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
+import { isOwnSignedCommit } from '../../mls/messages.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { decryptTriesMax, historyPageMax, membersAskedAtOnceMax } from '../../runtime/limits.js'
 import {
@@ -25,7 +27,7 @@ import {
   rethrowIfFault,
   retryAtMs,
 } from '../../runtime/messenger-deps.js'
-import { jitteredBackoffMs } from '../../runtime/timings.js'
+import { falseAlarmPauseMs, jitteredBackoffMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { behindSinceMs } from '../../send/outdated-messages.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
@@ -35,12 +37,15 @@ import { logReads } from '../../store/group-records.js'
 import type { GroupRow, LeafRow, ResyncRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { updatesPartitionOf } from '../../store/update-rows.js'
-import { continueInNewMlsGroup } from '../change-group.js'
 import { dropPendingChangesAndCommits } from '../commits/commit-order.js'
+import { canMove } from '../commits/sequencer-moves.js'
 import { groupsLeftSince } from '../leave-notes.js'
 import { deviceKeysByName } from '../new-group.js'
+import { continueInNewMlsGroup } from '../recreate-group.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
+import { dueAfterFetch } from './absence.js'
 import { isMissingCommits, recordFalseAlarm } from './missed-commits.js'
+import { dropRequestedRenewal } from './rejoin-requests.js'
 import { isStateCurrent, logVerdictOf, resyncStateOf } from './resync-state.js'
 import { recordUnansweredAbsence, removeAbsenceRecord } from './unconfirmed-absence.js'
 
@@ -70,16 +75,6 @@ export function startResync(
   transaction.put('doubts', { ...row, ...cause })
 }
 
-/** Whether this device may commit in a group. Without a current state, its commit may only probe for missing ones. */
-export function mayCommit(deps: MessengerDeps, key: string): boolean {
-  const { transactions } = deps
-  if (isStateCurrent(transactions, key)) return true
-  return (
-    resyncStateOf(transactions, key) === 'asking-members' &&
-    isMissingCommits(deps, transactions, key)
-  )
-}
-
 /** Turns to other sources for overdue commits, once a read of the log has not supplied them. */
 export function seekCommitsWithoutLog(
   deps: MessengerDeps,
@@ -89,13 +84,14 @@ export function seekCommitsWithoutLog(
   const verdict = logVerdictOf(transaction, key)
   if (verdict === undefined || transaction.find('groups', key)?.isSuperseded) return
   if (['stale', 'awaiting-welcome'].includes(resyncStateOf(transaction, key))) return
-  // A sequencer that the group has left would not answer a probe either.
+  // A sequencer that the group has left may never answer again.
   const epoch = transaction.find('groups', key)?.epoch ?? 0
   const hasMissedMove = transaction
     .list('waiting')
     .some((row) => row.group === key && isOnLaterBranch(row.epoch, epoch))
-  if (verdict === 'unavailable' && !hasMissedMove) probeWithEmptyCommit(deps, transaction, key)
-  else markStateStale(deps, transaction, key)
+  if (hasMissedMove || verdict === 'current' || verdict === 'incomplete')
+    markStateStale(deps, transaction, key)
+  else if (verdict === 'unsupported') probeWithEmptyCommit(deps, transaction, key)
 }
 
 /**
@@ -180,6 +176,8 @@ export async function completeRejoin(
   // The commits that we missed may have removed these names and added them again.
   const { removals: _, ...rejoined } = group
   transaction.put('groups', rejoined)
+  // We have judged the rejoin requests of others by the state that was stale.
+  for (const member of group.members) dropRequestedRenewal(transaction, key, member)
   await resendOutdatedSettings(deps, transaction, key, sinceMs)
   finishResync(deps, transaction, key)
   await dropWaitingMessages(deps, transaction, key, conversation, epoch)
@@ -246,7 +244,7 @@ export function resyncDueTimes(deps: MessengerDeps): WorkQueue[] {
     .list('doubts')
     .filter(({ key }) => resyncStateOf(deps.transactions, key) !== 'reading-log')
     .map(({ key, dueAtMs }) => {
-      return { queue: key, dueAtMs: clampDueTime(deps, dueAtMs, delayMsMax) }
+      return { queue: key, dueAtMs: dueAfterFetch(deps, clampDueTime(deps, dueAtMs, delayMsMax)) }
     })
 }
 
@@ -341,24 +339,8 @@ async function awaitMemberAnswer(
   if (resync.isAfterAbsence) recordUnansweredAbsence(transaction, key, deps.timeMs())
 }
 
-/**
- * Whether to put off recreating a direct conversation, because its waiting messages become readable once another device
- * repeats the missed leaf updates. If a message of ours may be unreadable for the peer, only one request is awaited.
- */
-async function awaitsLeafUpdates(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  row: GroupRow,
-  { sinceMs, attempts }: ResyncRow,
-): Promise<boolean> {
-  if (!transaction.list('waiting').some(({ group }) => group === row.key)) return false
-  const isWriting = transaction.list('outbox').some(({ group, text }) => group === row.key && text)
-  if (attempts > 1 && (isWriting || deps.timeMs() - sinceMs > deps.timings.doubtMs)) return false
-  return (await leavesSupportingRejoin(deps, transaction, row)).length > 0
-}
-
 /** Returns the other devices whose clients answer rejoin requests. */
-async function leavesSupportingRejoin(
+export async function leavesSupportingRejoin(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, members, ownLeaf }: GroupRow,
@@ -378,8 +360,7 @@ async function askMembersIfStateIsCurrent(
 ): Promise<void> {
   const able = await leavesSupportingRejoin(deps, transaction, row)
   if (able.length > 0) return sendRejoinRequests(deps, transaction, row, resync, able)
-  if (!resync.isForgotten) return probeWithLastMessage(deps, transaction, row)
-  if (resync.attempts > 1) return
+  if (!resync.isForgotten || resync.attempts > 1) return
   transaction.emitAfterCommit({
     kind: 'warning',
     code: 'group-stuck',
@@ -433,4 +414,36 @@ async function sendRejoinRequests(
 function namesToAsk(names: readonly string[], attempts: number): string[] {
   const from = ((attempts - 1) * membersAskedAtOnceMax) % names.length
   return [...names.slice(from), ...names.slice(0, from)].slice(0, membersAskedAtOnceMax)
+}
+
+/**
+ * Starts a resync as after an absence if the commit in our epoch's slot is our own. This device was then restored from an
+ * older copy, and anything may have changed since. No member can fake that, because the commit is signed.
+ */
+export async function resyncIfRestored(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  commit: Uint8Array | undefined,
+): Promise<void> {
+  if (commit === undefined) return
+  const state = await loadMlsState(deps, transaction, key)
+  if (await isOwnSignedCommit(deps.engine, state, commit)) askAboutAbsence(deps, transaction, key)
+}
+
+/**
+ * Starts a resync after a message that does not fit the keys of its epoch. Its sender may be on a fork, as after a sequencer
+ * was restored from a backup. Anybody can forge such a message, so this happens once a day in an epoch.
+ */
+export function resyncAfterUndecryptable(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+): void {
+  const { key, epoch } = group
+  const read = logReads.find(transaction, key)
+  const isRecent =
+    read?.epoch === epoch && Math.abs(deps.clock.nowMs() - read.atMs) < falseAlarmPauseMs
+  if (canMove(group) && !isRecent && !transaction.find('doubts', key))
+    startResync(deps, transaction, key, deps.timeMs())
 }

@@ -11,24 +11,28 @@ import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
 import { resyncGroupsSearchedMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
+import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 
 /**
- * The attempts to decrypt the group's oldest message after which our other devices are asked: some minutes after its
+ * The attempts to decrypt the group's oldest message after which our other devices are asked: a minute after its
  * arrival, then less and less often for days. The request is repeated because a device that was also away answers only
  * after its own resync.
  */
 const askedAfterAttempts: readonly number[] = [1, 2, 4, 8, 16, 32]
 
+/** @param tried The waiting messages that have just been tried again. */
 export async function requestRejoinFromOwnDevices(
   deps: MessengerDeps,
   transaction: Transaction,
   group: string,
+  tried: readonly WaitingRow[],
 ): Promise<void> {
   const { engine, name } = deps
   const waiting = transaction.list('waiting').filter((row) => row.group === group)
-  const attempts = Math.max(...waiting.map((row) => row.attempts))
-  if (!askedAfterAttempts.includes(attempts)) return
+  const [oldest] = waiting.sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
+  if (!tried.some(({ key }) => key === oldest?.key && askedAfterAttempts.includes(oldest.attempts)))
+    return
   const devices: Uint8Array[] = []
   for (const deviceKey of transaction.find('contacts', name)?.devices ?? []) {
     if (equalBytes(deviceKey, engine.deviceKey)) continue

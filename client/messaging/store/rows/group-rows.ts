@@ -19,6 +19,8 @@ export interface AnnouncedRemoval {
   readonly by: string
   /** True if that member has since left the group, or was succeeded as admin. */
   readonly isAuthorGone?: boolean
+  /** True if we know the removal only from a branch that has lost. It then ends at `dueAtMs`, unless an admin repeats it. */
+  readonly isFromLostBranch?: boolean
   /** When this device commits the removal, if no other device has. */
   readonly dueAtMs: number
 }
@@ -82,7 +84,7 @@ export interface PendingCommitRow extends Row, StoredCommitEnvelope {
   readonly epoch: number
   readonly commit: Uint8Array
   readonly welcome?: Uint8Array
-  /** True if the commit moves the group to another sequencer, and so waits for no slot. */
+  /** True if the commit moves the group away from a sequencer that is gone, and so waits for no slot. */
   readonly isMove?: boolean
   /** The secret state of the group after the commit, which is used if the commit wins. */
   readonly next: Uint8Array
@@ -105,9 +107,13 @@ export interface UnprovenCommitRow extends Row, StoredCommitEnvelope {
   /** Whether the commit is not applied yet, because it removes this device. */
   readonly isHeld: boolean
   readonly isOwn: boolean
+  /** True if the commit adds and removes no device. */
+  readonly isLeafUpdate?: boolean
   /** For a move, the sequencer that the group has left. That node decides the slot if it still answers. */
   readonly movedFrom?: Pick<GroupRow, 'creator' | 'sequencer'>
   readonly takenAtMs: number
+  /** When the commit reached our mailbox. Absent for our own commits, and in rows of earlier versions. */
+  readonly arrivedAtMs?: number
   readonly attempts: number
   readonly dueAtMs: number
   /** Since when the sequencer has not answered, as in `PendingCommitRow`. */
@@ -169,7 +175,7 @@ export interface ResyncRow extends Row {
   readonly asked: readonly Uint8Array[]
   /** Whether we have missed commits that the sequencer no longer has. */
   readonly isForgotten: boolean
-  /** True if the cause is our own long absence. Other members can bring about every other cause. */
+  /** True if the cause is our own long absence, or a restored store. Other members can bring about every other cause. */
   readonly isAfterAbsence?: true
   /** True if the cause is a gap in a mailbox. No member is asked then, if the log confirms our state. */
   readonly isAfterGap?: true

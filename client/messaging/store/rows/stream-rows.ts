@@ -72,7 +72,9 @@ export interface StreamsRow extends Row {
     | { readonly notes: readonly string[]; readonly devices: readonly Uint8Array[] }
     | undefined
   /** The note for our own contents that a restore has lost, with the number and the tag of the last one. */
-  readonly ownLoss?: { readonly note: string; readonly last: number; readonly tag: number } | undefined
+  readonly ownLoss?:
+    | { readonly note: string; readonly last: number; readonly tag: number }
+    | undefined
   /** When an unreadable message last made this device ask all members. */
   readonly probedAtMs?: number
   /** The last time during which envelopes for this device may have expired, by the nodes' clocks. */
