@@ -19,8 +19,6 @@ export interface MessageContext {
   readonly arrivedAtMs: number
   /** True if the message arrived shortly after the sender's device was removed (`../receive/authority.ts`). */
   readonly isAfterRemoval?: boolean
-  /** True if the message came in the answer to a gap request. */
-  readonly fillsGap?: boolean
   /** For such a message, the time at which it would normally have arrived, if that can be trusted. */
   readonly datedAtMs?: number
   /** True if another of our devices has passed the message on, so that only that device vouches for its author. */

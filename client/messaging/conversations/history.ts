@@ -38,6 +38,9 @@ const positionTimeMsMax = 9_000_000_000_000
 /** The most that a sender's clock may be ahead. Beyond that, our next message is dated by the arrival time instead. */
 const clockAheadMsMax = 86_400_000
 
+/** Messages that are older than a Welcome by more than this were sent again. They arrive in any order, and need their own times. */
+const welcomeTransitMsMax = 120_000
+
 /** The number of recent messages that a new message of ours is dated after. */
 const recentMessagesMax = 20
 
@@ -162,8 +165,6 @@ export interface NewMessage extends Presentation {
   readonly lifetime?: MessageLifetime | undefined
   /** True if the user has just written the message on this device. */
   readonly isWrittenHere?: boolean
-  /** True if the message was supplied later. It may then precede the Welcome by which this device has joined. */
-  readonly fillsGap?: boolean | undefined
 }
 
 export async function addMessageToHistory(
@@ -182,17 +183,17 @@ export async function addMessageToHistory(
     isDoubtful,
     lifetime,
     isWrittenHere,
-    fillsGap,
     ...others
   } = input
   const { sentAtMs, arrivedAtMs } = input
   const byTimes = positionFromTimestamps(sentAtMs, arrivedAtMs, transaction.nextNumber())
   const nowMs = deps.timeMs()
-  // A join note precedes all messages, because a new member cannot read earlier ones. A row dated in the future got its
+  // A join note precedes the messages that were written while the Welcome was on its way. A row dated in the future got its
   // position from a wrong clock, and also precedes this message.
   const wasSeenByAuthor = (row: HistoryRow) =>
     isWrittenHere ||
-    (!fillsGap && (row.note === 'joined' || row.note === 'unknown-members')) ||
+    ((row.note === 'joined' || row.note === 'unknown-members') &&
+      row.sentAtMs < sentAtMs + welcomeTransitMsMax) ||
     row.sentAtMs < sentAtMs ||
     (row.place ?? 0) >= (nowMs + 1) * 1_000
   const wanted = isWrittenHere

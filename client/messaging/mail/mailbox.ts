@@ -102,6 +102,7 @@ class OpenMailbox implements Mailbox {
   /** Resolves when the mailboxes at home nodes that the name no longer lists have closed. */
   #closingFormerHomes: Promise<void> = Promise.resolve()
   #closing: Promise<void> | undefined
+  #isFollowing = false
   #pushSetting: PushSetting | undefined
   #checkingSuspension: Promise<void> | undefined
 
@@ -147,6 +148,9 @@ class OpenMailbox implements Mailbox {
           message !== undefined &&
           incoming.offer(message, (outcome) => this.#arrangePushAcknowledgement(message, outcome))
         if (!isOffered) for (const home of this.#homeMailboxes) home.scheduleFetch()
+      }),
+      context.onPushed('decided', ({ certificate: { registration } }) => {
+        if (registration.name === name) this.#followPushedHomeNodes(registration.homeNodes)
       }),
       context.onPushed('expiring', () => {
         for (const home of this.#homeMailboxes) home.scheduleSessionPing()
@@ -244,6 +248,22 @@ class OpenMailbox implements Mailbox {
         this.#checkingSuspension = undefined
       })
     return this.#checkingSuspension
+  }
+
+  /** Follows a move that another of our devices has made. Anybody can push, so a lookup decides, one at a time. */
+  #followPushedHomeNodes(pushed: readonly Uint8Array[]): void {
+    const current = this.#homeMailboxes.map(({ node }) => bytesToHex(node))
+    if (this.#isFollowing || pushed.every((node) => current.includes(bytesToHex(node)))) return
+    this.#isFollowing = true
+    const deadline = backgroundDeadline(
+      this.#context.clock,
+      this.#timings.requestMs,
+      this.#stop.signal,
+    )
+    // After a failure, the regular lookup follows the move.
+    void Promise.allSettled([this.follow(deadline)]).then(() => {
+      this.#isFollowing = false
+    })
   }
 
   #emitChange(): void {

@@ -235,7 +235,6 @@ async function applyEntry(
   const isDated = isOwn || (absence && sentAtMs >= absence.sinceMs && sentAtMs <= absence.untilMs)
   if (awaitsTrustedKey(transaction, sender, content)) return
   const isAccepted = await apply(bytes, {
-    fillsGap: true,
     ...(isDated && { datedAtMs: sentAtMs }),
     ...(isOwn && { audience: [...confirmedBy, ...unconfirmedBy].sort() }),
   })

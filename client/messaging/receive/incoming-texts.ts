@@ -241,7 +241,6 @@ async function putNewText(
     ...authorshipFieldsOf(deps, transaction, context),
     ...(isAfterRemoval && { isAfterRemoval }),
     ...(isBrought && { isBrought }),
-    fillsGap: context.fillsGap,
   })
   recordIfBackdated(transaction, row, context.arrivedAtMs)
   if (!isOwn) {

@@ -27,6 +27,7 @@ import {
   recordDelivery,
   withCurrentRowIfPresent,
 } from './outbox-rows.js'
+import { queueRedundantCopy } from './outgoing-envelopes.js'
 import {
   failAsUnreadable,
   finaliseUnconfirmedDelivery,
@@ -285,5 +286,8 @@ async function scheduleNextStatusCheck(
   const envelope = isKept ? new Uint8Array() : row.envelope
   if (isExtra) return transaction.put('outbox', { ...row, envelope })
   const attempts = row.attempts + 1
-  transaction.put('outbox', { ...row, attempts, envelope, dueAtMs: checkAtMs(deps, attempts) })
+  const { spare, ...tracked } = row
+  if (spare && row.takenBy)
+    queueRedundantCopy(deps, transaction, { ...row, envelope: spare }, row.takenBy)
+  transaction.put('outbox', { ...tracked, attempts, envelope, dueAtMs: checkAtMs(deps, attempts) })
 }

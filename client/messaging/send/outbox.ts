@@ -175,6 +175,7 @@ async function handleSendResult(
     untilMs: keptUntilMs,
     // The bytes of an envelope that a mailbox has stored are dropped, because it need not be posted again.
     envelope: isStored ? new Uint8Array() : row.envelope,
+    ...(isStored && row.invited && !row.needsSpare && { spare: row.envelope }),
     dueAtMs:
       isStored && isInDirectConversation(transaction, row)
         ? firstCheckAtMs(deps)

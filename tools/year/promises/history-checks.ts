@@ -5,7 +5,7 @@ import type { WrittenMessage } from './delivery-checks.js'
 import type { DeviceView } from './device-view.js'
 import type { Facts } from './facts.js'
 import { running } from './online-times.js'
-import { turnMs } from './rules.js'
+import { type Excuse, turnMs } from './rules.js'
 import { describeMessage, type Verdicts } from './verdicts.js'
 
 /** The messages that one device has written to one chat, oldest first. */
@@ -101,6 +101,16 @@ export class HistoryChecks {
     return waiver === undefined && !this.isHeld(message, device)
   }
 
+  /** Returns why a device cannot learn from all others that nothing is missing. */
+  #excuseForNote(device: Device, chat: string, all: readonly Device[]): Excuse | undefined {
+    const { facts } = this
+    if (all.some(({ isReleased }) => isReleased)) return '0.3.0'
+    const awaitsKey = (one: Device): boolean =>
+      facts.awaitsKeyDecision(one, [device.name]) || facts.awaitsKeyDecision(device, [one.name])
+    if (all.some(awaitsKey)) return 'key changed'
+    return all.some((one) => facts.isRequestOn(one, chat)) ? 'not accepted' : undefined
+  }
+
   #checkNotes(
     device: Device,
     chat: string,
@@ -127,14 +137,10 @@ export class HistoryChecks {
     if (notes <= count + facts.ownLosses.filter((one) => one === scope).length) return
     // A note may stand for a missed edit or reaction, so every device of the chat gets the time to supply that.
     const names = [device.name, ...(facts.chatOn(device, chat)?.members ?? [])]
-    if (
-      !isOverdue(
-        'many',
-        names.flatMap((name) => facts.devicesOf(name)),
-        4 * turnMs,
-      )
-    )
-      return
+    const devices = names.flatMap((name) => facts.devicesOf(name))
+    const excuse = this.#excuseForNote(device, chat, devices)
+    if (excuse !== undefined) verdicts.excuse(excuse, `note ${scope}`)
+    if (excuse !== undefined || !isOverdue('many', devices, 4 * turnMs)) return
     const details = `${device.id} has ${notes} for ${count} gaps in ${chat.slice(0, 8)}`
     verdicts.report(2, 'too many notes', scope, details)
   }
