@@ -67,8 +67,9 @@ export async function applyContactRegistration(
     const pinnedKey = name === deps.name ? ownerKey : before.pinnedKey
     const isNewDevice = devices.some((key) => !before.devices.some((one) => equalBytes(one, key)))
     const devicesSinceMs = isNewDevice ? issuedAtMs : before.devicesSinceMs
+    const { retiredAtMs: _, ...active } = before
     const after: ContactRow = {
-      ...before,
+      ...active,
       pinnedKey,
       ownerKey,
       ...positionOf(addressee),

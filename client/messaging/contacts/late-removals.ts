@@ -124,7 +124,11 @@ export async function applyRetirement(
       ...retirement,
       devices: [],
     })
-    transaction.put('contacts', { ...before, ...field })
+    transaction.put('contacts', {
+      ...before,
+      ...field,
+      retiredAtMs: Math.min(retirement.issuedAtMs, deps.timeMs()),
+    })
   })
 }
 

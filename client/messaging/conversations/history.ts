@@ -87,6 +87,8 @@ export async function nextSendTimeMs(
   const recentTimesMs = last.map(({ sentAtMs, arrivedAtMs }) => {
     return sentAtMs <= arrivedAtMs + clockAheadMsMax ? sentAtMs : arrivedAtMs
   })
+  const { lastSentAtMs = 0 } = transaction.find('streams', conversation) ?? {}
+  if (lastSentAtMs <= deps.timeMs() + clockAheadMsMax) recentTimesMs.push(lastSentAtMs)
   const { deletedUntilMs = 0 } = transaction.find('conversations', conversation) ?? {}
   const nextMs = Math.max(deps.timeMs(), deletedUntilMs + 1, ...recentTimesMs.map((ms) => ms + 1))
   // A received message may carry the largest valid time, which must not be exceeded.

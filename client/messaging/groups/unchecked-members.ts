@@ -4,6 +4,7 @@
  * when we first write to it.
  */
 
+import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { applyContactRegistration, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import { recordDevicesListed } from '../contacts/late-removals.js'
 import type { RecipientInfo } from '../mail/mail.js'
@@ -73,5 +74,9 @@ export function isSenderVerified(
   if (!hasKey(group.unchecked ?? [], deviceKey)) return true
   const isListed = deps.nameCache.isDeviceListed(name, deviceKey)
   verifyOrRemoveMemberDevices(deps, transaction, name)
-  return isListed
+  // A device that we have seen listed is genuine. The time of its removal decides which of its contents count.
+  return (
+    isListed ||
+    transaction.find('contacts', name)?.earliestRemovalMs?.[bytesToHex(deviceKey)] !== undefined
+  )
 }

@@ -129,7 +129,11 @@ export function unlistedAtMs(
 ): number | undefined {
   const contact = reading.find('contacts', name)
   if (contact === undefined || contact.sequence === unseenSequence) return undefined
-  if (hasKey(contact.devices, deviceKey)) return undefined
+  if (hasKey(contact.devices, deviceKey)) {
+    // A retired name may have been registered again with the same device.
+    if (contact.retiredAtMs !== undefined) deps.nameCache.requireRecentLookup(name)
+    return contact.retiredAtMs
+  }
   const atMs = contact.unlistedAtMs?.[bytesToHex(deviceKey)]
   if (atMs !== undefined) return atMs
   // The device may be newer than the registration that we have.

@@ -21,6 +21,7 @@ import {
   withRange,
 } from './number-ranges.js'
 import {
+  findByDevice,
   putStream,
   streamOf,
   streamsRowOf,
@@ -79,13 +80,17 @@ export function recordHead(
   { number, first }: StreamPosition,
   isArriving: boolean,
 ): void {
-  const stream = streamOf(streamsRowOf(transaction, key), author)
+  const row = streamsRowOf(transaction, key)
+  const stream = streamOf(row, author)
+  // A device that has not joined before us has written everything for us.
+  const hasSeenJoin =
+    stream.highest === 0 && findByDevice(row.readers, author.deviceKey)?.joinedEpoch !== undefined
   if (number <= stream.highest && stream.expectedFrom !== undefined) return
   const highest = Math.max(stream.highest, number)
   putStream(deps, transaction, key, {
     ...stream,
     highest,
-    expectedFrom: stream.expectedFrom ?? first,
+    expectedFrom: stream.expectedFrom ?? (hasSeenJoin ? 1 : first),
   })
   if (number <= stream.highest + (isArriving ? 1 : 0)) return
   for (const name of new Set([deps.name, author.name]))

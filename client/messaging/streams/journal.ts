@@ -60,6 +60,8 @@ export async function appendToOwnStream(
     received: [{ first: 1, last: number, tag }],
   })
   putJournalRow(transaction, row.key, own, { ...position, content, atMs: deps.timeMs(), ownId: id })
+  if (content.kind === 'text')
+    updateStreamsRow(transaction, row.key, { lastSentAtMs: content.sentAtMs })
   const setting = settingByKind[content.kind]
   const change = { atMs: deps.timeMs(), epoch: group.epoch }
   if (setting)

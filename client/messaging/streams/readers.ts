@@ -33,7 +33,8 @@ export function updateReaders(
     const isFurther =
       !known && isSupported && wasMember && contact && hasKey(contact.devices, device)
     const listed = isFurther && { listedAtMs: contact.devicesSinceMs ?? 0 }
-    const joined = !known && row.readers.length > 0 && { joinedEpoch: group.epoch }
+    const isFounding = group.epoch === 1 && !row.key.startsWith('@')
+    const joined = !known && (row.readers.length > 0 || isFounding) && { joinedEpoch: group.epoch }
     return { name, device, isSupported, fromIndex: row.nextIndex, ...listed, ...joined }
   })
   const added = readers.filter((reader) => !row.readers.includes(reader))
@@ -55,7 +56,10 @@ export function updateReaders(
     streams,
     readers,
     answers: [...row.answers, ...further.map(({ device }) => ({ device, dueAtMs }))],
-    ...(added.length > 0 && { first: ownStreamOf(deps, row).highest + 1 }),
+    // Our own new device gets its answer before a note would be due.
+    ...(added.some(({ name }) => name !== deps.name) && {
+      first: ownStreamOf(deps, row).highest + 1,
+    }),
   })
 }
 

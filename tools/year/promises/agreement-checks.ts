@@ -18,6 +18,8 @@ interface Comparison {
   readonly valueOn: (device: Device) => string | number | boolean | undefined
   /** The names that can vouch for the value, of which one must be online. By default any device can. */
   readonly sources?: readonly string[] | undefined
+  /** Further names that may have set the value. A device ignores them until it has accepted their changed key. */
+  readonly authors?: readonly string[]
   /** Set if a device has to ask other users for the value, which it does only in an accepted chat. */
   readonly isRequestOn?: (device: Device) => boolean
 }
@@ -61,13 +63,14 @@ export class AgreementChecks {
       const devices = [...views.keys()]
       const admins = [...views.values()].flatMap(({ roles }) => roles?.admins ?? [])
       const sources = admins.length > 0 ? admins : undefined
+      const authors = [...views.values()].flatMap(({ members }) => members)
       const chatOn = (device: Device): Conversation => views.get(device) as Conversation
       const honest = devices.filter(
         (one) => !facts.simulation.ledger.isForgingMember(chatOn(one).key, one.name),
       )
       if (honest.length < devices.length) this.verdicts.excuse('forger', subject)
       const isRequestOn = (device: Device): boolean => chatOn(device).standing === 'request'
-      const setting = { subject, devices: honest, sources, isRequestOn }
+      const setting = { subject, devices: honest, sources, authors, isRequestOn }
       this.#compare({ ...setting, property: 'timer', valueOn: (one) => chatOn(one).lifetimeMs })
       if (devices.some((one) => chatOn(one).kind === 'pair')) continue
       this.#compare({ ...setting, property: 'title', valueOn: (one) => chatOn(one).title })
@@ -178,7 +181,7 @@ export class AgreementChecks {
 
   /** Two devices must agree once they have been online for four turns, together with a source of the value. */
   #isOverdue(
-    { property, subject, sources, isRequestOn }: Comparison,
+    { property, subject, sources, authors = [], isRequestOn }: Comparison,
     pair: readonly Device[],
     difference: Expectation,
   ): boolean {
@@ -189,7 +192,9 @@ export class AgreementChecks {
     const current = all.filter(({ isReleased }) => !isReleased)
     if (current.length === 0) verdicts.excuse(all.length > 0 ? '0.3.0' : 'writer left', key)
     const excuse =
-      isRequestOn && pair.some(isRequestOn) ? 'not accepted' : this.#postponementOf(pair, current)
+      isRequestOn && pair.some(isRequestOn)
+        ? 'not accepted'
+        : this.#postponementOf(pair, current, authors)
     if (verdicts.postpone(difference, excuse, key)) return false
     const parties = [running, ...pair.map(({ id }) => id)]
     const deadlines = current.map(({ id }) =>
@@ -198,11 +203,16 @@ export class AgreementChecks {
     return verdicts.isOverdue(Math.min(...deadlines))
   }
 
-  #postponementOf(pair: readonly Device[], sources: readonly Device[]): Postponement | undefined {
+  #postponementOf(
+    pair: readonly Device[],
+    sources: readonly Device[],
+    authors: readonly string[],
+  ): Postponement | undefined {
     const { facts } = this
     const devices = [...pair, ...sources]
     const names = devices.map(({ name }) => name)
     if (devices.some((device) => facts.awaitsKeyDecision(device, names))) return 'key changed'
+    if (pair.some((device) => facts.awaitsKeyDecision(device, authors))) return 'key changed'
     return facts.isNodeOffSince(0) ? 'node off' : undefined
   }
 }

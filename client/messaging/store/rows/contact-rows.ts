@@ -30,6 +30,8 @@ export interface ContactRow extends Row {
   readonly lostEarlier?: readonly Uint8Array[]
   /** The earliest time at which each removed device (hex) may have been removed (`../../contacts/late-removals.ts`). */
   readonly earliestRemovalMs?: Readonly<Record<string, number>>
+  /** When the name was retired. Its last devices have had no rights since then. */
+  readonly retiredAtMs?: number
   /** The latest time at which `devices` is known to have been current, by the nodes' clocks. */
   readonly listedAtMs?: number
   /** The lowest history position that the name's recent edits and backdated messages have reached, and their latest arrival. */

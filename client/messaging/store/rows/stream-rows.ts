@@ -22,7 +22,7 @@ export interface Reader {
   readonly isSupported: boolean
   /** The `index` of the first journal row that was written while the device was in the conversation. */
   readonly fromIndex: number
-  /** The epoch in which the device joined, if it joined after this one. */
+  /** The epoch in which the device joined, unless it joined before this one. */
   readonly joinedEpoch?: number
   /** When a member's name listed this further device. It may request the contents since then too. */
   readonly listedAtMs?: number
@@ -60,8 +60,10 @@ export interface StreamsRow extends Row {
   readonly answers: readonly PendingAnswer[]
   /** The `index` of the next journal row. */
   readonly nextIndex: number
-  /** The first number of our stream that was sent to all current readers. */
+  /** The first number of our stream that was sent to all current readers of other names. */
   readonly first: number
+  /** The date of our last message. The next one is dated later, even if that one has disappeared. */
+  readonly lastSentAtMs?: number
   /** When this device last changed each setting, and the epoch in which it has sent the change. */
   readonly ownChanges?: Partial<Record<Setting, { readonly atMs: number; readonly epoch: number }>>
   /** When the note about the current gap is due, and the key of its history row once it is shown. */
