@@ -14,6 +14,7 @@ import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Setting } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { scheduleRequest } from '../streams/gaps.js'
 import { streamsRowOf, updateStreamsRow } from '../streams/streams.js'
 import { reportedTitleOf } from './group-title.js'
 
@@ -114,4 +115,18 @@ export async function resendOutdatedSettings(
     })
     await sendSharedSettings(deps, transaction, key, group.members, (one) => one === setting)
   }
+}
+
+/** Asks one more member for the settings of a group that we have joined, because the inviter may have missed or withheld one. */
+export function requestSecondSnapshot(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  inviter: string,
+): void {
+  const name = readerNamesOf(transaction, group).find(
+    (one) => one !== deps.name && one !== inviter && hasPermission(group, one, 'manage'),
+  )
+  if (name !== undefined)
+    scheduleRequest(deps, transaction, group.conversation, name, { isProbe: true })
 }

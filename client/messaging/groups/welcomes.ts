@@ -53,6 +53,7 @@ import { requestAnotherWelcome } from './resync/refused-welcomes.js'
 import { resyncStateOf } from './resync/resync-state.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
 import { isUnconfirmedAfterAbsence } from './resync/unconfirmed-absence.js'
+import { requestSecondSnapshot } from './shared-settings.js'
 import { trustInWelcome } from './welcome-trust.js'
 
 /**
@@ -243,6 +244,8 @@ async function acceptWelcome(
   await refreshReaders(deps, transaction, group)
   // This device may have been unable to read the state that the Welcome replaces.
   if (before?.groups.length) probeAllMembers(deps, transaction, conversation.key)
+  else if (conversation.kind === 'group' && group.epoch > 1)
+    requestSecondSnapshot(deps, transaction, group, inviter)
   if (known === undefined && conversation.kind === 'pair') {
     const former = transaction.find('groups', before?.groups.at(-1) ?? '')
     if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, group)

@@ -3,13 +3,14 @@
  * elsewhere.
  */
 
-import { activeGroupOf, hasKey, loadMlsState } from '../membership/group-states.js'
+import { hasKey, loadMlsState } from '../membership/group-states.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { requestCopyGroupsSearchedMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { encryptAndQueueContent } from './outgoing-messages.js'
+import { groupsForOwnDevices } from './sync-own-devices.js'
 
 /** Asks our other devices to send their waiting copies at once. Older clients do not delay copies. */
 export async function requestCopiesFromOwnDevices(
@@ -31,15 +32,14 @@ async function findSharedGroup(
   transaction: Transaction,
 ): Promise<GroupRow | undefined> {
   const { name, engine } = deps
-  const shared = transaction.list('conversations').flatMap((conversation) => {
-    const group =
-      conversation.standing === 'open' ? activeGroupOf(transaction, conversation) : undefined
-    const others = (group?.members ?? []).filter(
+  const shared = groupsForOwnDevices(transaction, '').flatMap((group) => {
+    const isOpen = transaction.find('conversations', group.conversation)?.standing === 'open'
+    const others = group.members.filter(
       (leaf) => leaf.name === name && !hasKey([engine.deviceKey], leaf.deviceKey),
     )
-    return group && others.length > 0 ? [{ group, others }] : []
+    return isOpen && others.length > 0 ? [{ group, others }] : []
   })
-  for (const { group, others } of shared.slice(-requestCopyGroupsSearchedMax)) {
+  for (const { group, others } of shared.slice(0, requestCopyGroupsSearchedMax)) {
     const opened = await loadMlsState(deps, transaction, group.key)
     if (others.every(({ leafIndex }) => supportsMessageStates(opened, leafIndex))) return group
   }
