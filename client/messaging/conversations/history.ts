@@ -97,12 +97,12 @@ export async function nextSendTimeMs(
 
 /**
  * Returns the position of a new message: the one that its times give it, but after every message that its author had
- * seen. A position never changes afterwards.
+ * seen. A position never changes afterwards. Those from `future` on stem from a wrong clock.
  */
 async function positionAfterSeenMessages(
   transaction: Transaction,
   conversation: string,
-  byTimes: number,
+  { byTimes, future }: { readonly byTimes: number; readonly future: number },
   wasSeenByAuthor: (row: HistoryRow) => boolean,
 ): Promise<number> {
   const below: number[] = []
@@ -113,7 +113,12 @@ async function positionAfterSeenMessages(
     const end = page.findIndex((row) => (row.place ?? 0) < byTimes || wasSeenByAuthor(row))
     below.push(...page.slice(0, end === -1 ? page.length : end).map((row) => row.place ?? 0))
     const last = page[end]
-    if (last !== undefined) place = Math.max(byTimes, (last.place ?? 0) + 1)
+    if (last?.place !== undefined) {
+      // After a row from a wrong clock, times no longer space the rows. So room is left for messages that arrive late.
+      const room =
+        last.place < future ? 0 : Math.min(2 ** 24, (below.at(-1) ?? Infinity) - last.place)
+      place = Math.max(byTimes, last.place + 1 + Math.floor(room / 16))
+    }
     if (last !== undefined || page.length < rows) break
     before = below.at(-1) ?? 0
   }
@@ -190,6 +195,9 @@ export async function addMessageToHistory(
   const { sentAtMs, arrivedAtMs } = input
   const byTimes = positionFromTimestamps(sentAtMs, arrivedAtMs, transaction.nextNumber())
   const nowMs = deps.timeMs()
+  const future = (nowMs + 60_000) * 1_000
+  const isLaterOfAuthor = (row: HistoryRow): boolean =>
+    row.kind === 'text' && row.sender === sender && row.sentAtMs > sentAtMs && row.sentAtMs <= nowMs
   // A join note precedes the messages that were written while the Welcome was on its way. A row dated in the future got its
   // position from a wrong clock, and also precedes this message.
   const wasSeenByAuthor = (row: HistoryRow) =>
@@ -197,7 +205,7 @@ export async function addMessageToHistory(
     ((row.note === 'joined' || row.note === 'unknown-members') &&
       row.sentAtMs < sentAtMs + welcomeTransitMsMax) ||
     row.sentAtMs < sentAtMs ||
-    (row.place ?? 0) >= (nowMs + 1) * 1_000
+    ((row.place ?? 0) >= (nowMs + 1) * 1_000 && !isLaterOfAuthor(row))
   const wanted = isWrittenHere
     ? byTimes
     : await positionBeforeLaterMessages(transaction, input, byTimes)
@@ -206,7 +214,12 @@ export async function addMessageToHistory(
   const row: HistoryRow = {
     key,
     shelf: conversation,
-    place: await positionAfterSeenMessages(transaction, conversation, wanted, wasSeenByAuthor),
+    place: await positionAfterSeenMessages(
+      transaction,
+      conversation,
+      { byTimes: wanted, future },
+      wasSeenByAuthor,
+    ),
     kind: 'text',
     direction: sender === deps.name ? 'out' : 'in',
     conversation,

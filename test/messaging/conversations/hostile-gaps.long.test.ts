@@ -202,3 +202,23 @@ t.test('a late leave note does not end a later membership', async (t) => {
   await clock.pass(hour)
   t.strictSame(alice.messenger.conversation(key)?.members, ['bob', 'carol'])
 })
+
+t.test('repeated resets create one orphan stream, and copy no content', async (t) => {
+  const { clock, alice, bob, key } = await createSettledGroup(30)
+  const forge = await takeOver(bob, key)
+  const parts = [{ name: 'bob', device: bob.signer.publicKey, entries: [], isReset: true }]
+  for (let i = 0; i < 5; i++) {
+    const text: Content = {
+      kind: 'text',
+      id: new Uint8Array(16).fill(i),
+      text: `${i}`,
+      sentAtMs: clock.nowMs(),
+    }
+    await forge(alice, answerOf(bob, [text]))
+    for (let again = 0; again < 2; again++)
+      await forge(alice, { kind: 'gap-answer', parts, snapshot: [], hasMore: false })
+  }
+  const { streams = [] } = (await alice.memory.get('streams', key)) ?? {}
+  t.strictSame(streams.map(({ highest }) => highest).sort(), [0, 5])
+  t.equal((await alice.memory.all('journal')).length, 5)
+})

@@ -1,0 +1,107 @@
+/** Tests contents that arrive late or out of order, or that are read after their author's device has gone. */
+import t from 'tap'
+import type { Content } from '../../../client/messaging/content/content.js'
+import { countGapNotes, createSettledGroup, day, hour, minute, whileLosing } from './gaps.js'
+import { takeOver } from './hostile.js'
+import { Device, openUser, register } from './people.js'
+
+const idOf = (number: number) => new Uint8Array(16).fill(number)
+const textOf = (number: number, sentAtMs: number): Content => ({
+  kind: 'text',
+  id: idOf(number),
+  text: `${number}`,
+  sentAtMs,
+})
+
+t.test('messages from before the Welcome are sorted by their dates', async (t) => {
+  const { clock, alice, bob, key } = await createSettledGroup(1)
+  const forge = await takeOver(alice, key)
+  for (const number of [3, 1, 2])
+    await forge(bob, textOf(number, clock.nowMs() - day + number * hour))
+  t.strictSame(await bob.texts(key), ['1', '2', '3'])
+})
+
+t.test('late messages keep their order after a row from a wrong clock', async (t) => {
+  const { clock, alice, bob, key } = await createSettledGroup(2)
+  const [note] = await bob.memory.all('history')
+  if (note === undefined) throw new Error('Bob has no join note.')
+  const place = (clock.nowMs() + 60 * day) * 1_000
+  await bob.memory.commit([{ table: 'history', put: { ...note, place } }])
+  const forge = await takeOver(alice, key)
+  const sinceMs = clock.nowMs() - hour
+  for (const number of [4, 5, 1, 3, 2]) await forge(bob, textOf(number, sinceMs + number))
+  t.strictSame(await bob.texts(key), ['1', '2', '3', '4', '5'])
+})
+
+t.test("a member's date cannot reverse the messages of another", async (t) => {
+  const { clock, alice, bob, phone, key } = await createSettledGroup(3)
+  const forge = await takeOver(bob, key)
+  await forge(alice, textOf(1, clock.nowMs() + 20 * hour))
+  await alice.messenger.sendGroup(key, 'first')
+  await clock.pass(hour)
+  const rows = await alice.memory.all('history')
+  await alice.memory.commit(rows.map((row) => ({ table: 'history', remove: row.key })))
+  await alice.messenger.sendGroup(key, 'second')
+  await clock.pass(hour)
+  t.strictSame(await phone.texts(key), ['first', 'second'])
+})
+
+t.test('a timer with an impossible date loses in either order', async (t) => {
+  const { clock, alice, bob, phone, key } = await createSettledGroup(4)
+  const forge = await takeOver(bob, key)
+  const timers = [0, 3_000 * day].map((aheadMs, i): Content => {
+    const lifetime = { seconds: 3_600 * (i + 1), setAtMs: clock.nowMs() + aheadMs }
+    return { kind: 'lifetime', id: idOf(i), lifetime, isKnown: false }
+  })
+  for (const timer of timers) await forge(alice, timer)
+  for (const timer of timers.toReversed()) await forge(phone, timer)
+  for (const one of [alice, phone]) t.equal(one.messenger.conversation(key)?.lifetimeMs, hour)
+})
+
+t.test('a waiting message is shown although its device was replaced later', async (t) => {
+  const { world, clock, alice, bob, phone } = await createSettledGroup(5)
+  await bob.messenger.checkContact('carol')
+  const key = await alice.messenger.createGroup('Later', ['bob'])
+  await clock.pass(hour)
+  await bob.messenger.close()
+  await alice.messenger.invite(key, ['carol'])
+  await clock.pass(hour)
+  await phone.messenger.sendGroup(key, 'in time')
+  await clock.pass(day)
+  register(world, 'carol', [new Device(world, 'carol')], 2)
+  await bob.open()
+  await clock.pass(5 * minute)
+  t.strictSame(await bob.texts(key), ['in time'])
+})
+
+t.test('the device of a retired name can change nothing', async (t) => {
+  const { world, clock, alice, bob } = await createSettledGroup(6)
+  await alice.messenger.send('bob', 'before')
+  await clock.pass(hour)
+  const forge = await takeOver(bob, '@alice')
+  world.office.retire('bob')
+  await clock.pass(day)
+  const lifetime = { seconds: 60, setAtMs: clock.nowMs() }
+  await forge(alice, { kind: 'lifetime', id: idOf(1), lifetime, isKnown: false })
+  await forge(alice, textOf(2, clock.nowMs()))
+  t.strictSame(
+    [await alice.texts('@bob'), alice.messenger.conversation('@bob')?.lifetimeMs],
+    [['before'], 0],
+  )
+})
+
+t.test(
+  "a gap before an author's first known message gets a note, also if somebody has joined since",
+  async (t) => {
+    const { world, clock, alice, bob, key } = await createSettledGroup(7)
+    await whileLosing(bob, () => alice.messenger.sendGroup(key, 'missed'))
+    await openUser(world, 'dave')
+    await alice.messenger.invite(key, ['dave'])
+    await clock.pass(minute)
+    await alice.messenger.sendGroup(key, 'seen')
+    await clock.pass(minute / 3)
+    await alice.messenger.close()
+    await clock.pass(hour)
+    t.strictSame([await bob.texts(key), await countGapNotes(bob, key)], [['seen'], 1])
+  },
+)
