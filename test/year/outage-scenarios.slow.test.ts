@@ -11,3 +11,4 @@ testScenarios(t, [
   'order-gone',
   'missed-change',
 ])
+testScenarios(t, ['restored', 'moved-by-other-device', 'stranded-welcome'], ['sqlite'])

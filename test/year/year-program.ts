@@ -19,12 +19,18 @@ export function year(
   })
 }
 
-/** Adds a test for each scenario, which runs it on both stores. */
-export function testScenarios(t: Test, scenarios: readonly string[]): void {
+/** Adds a test for each scenario, which runs it on the given stores. */
+export function testScenarios(
+  t: Test,
+  scenarios: readonly string[],
+  stores = ['sqlite', 'page'],
+): void {
   for (const scenario of scenarios) {
-    t.test(`the scenario ${scenario} passes on both stores`, async (t) => {
-      const { status, said } = await year(`--scenario ${scenario}`)
-      for (const store of ['sqlite', 'page']) {
+    t.test(`the scenario ${scenario} passes on ${stores.join(' and ')}`, async (t) => {
+      const { status, said } = await year(
+        `--scenario ${scenario} --store ${stores.length > 1 ? 'mixed' : stores[0]}`,
+      )
+      for (const store of stores) {
         t.match(said, new RegExp(`^${scenario} holds on ${store}$`, 'm'))
       }
       t.equal(status, 0, said)

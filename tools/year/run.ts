@@ -116,7 +116,8 @@ async function runScenarioOnEachStore(
   const { away = chosen.away } = options
   log(`${name}: ${chosen.describe}; --away ${away}`)
   let exitCode = 0
-  for (const store of options.store === 'mixed' ? storeKinds : [options.store]) {
+  const wanted = chosen.store ?? options.store
+  for (const store of wanted === 'mixed' ? storeKinds : [wanted]) {
     const town = await startSimulatedFederation(
       join(directory, store),
       chosen.members ?? 4,

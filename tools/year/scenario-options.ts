@@ -16,6 +16,9 @@ export const scenarioNames = [
   'two-devices',
   'blocked',
   'new-device',
+  'restored',
+  'moved-by-other-device',
+  'stranded-welcome',
 ] as const
 export type ScenarioName = (typeof scenarioNames)[number]
 

@@ -4,6 +4,7 @@
  */
 import { countTextsToOverflow } from './mailbox-quota.js'
 import { missedChange } from './missed-change-scenario.js'
+import { movedByOtherDevice, restored, strandedWelcome } from './promptness-scenarios.js'
 import type { ScenarioName } from './scenario-options.js'
 import { minuteMs } from './simulated-time.js'
 import {
@@ -384,6 +385,9 @@ export const scenarios: Readonly<Record<ScenarioName, ScriptedScenario>> = {
   stale,
   'order-gone': sequencerGone,
   'missed-change': missedChange,
+  restored,
+  'moved-by-other-device': movedByOtherDevice,
+  'stranded-welcome': strandedWelcome,
   moved,
   'moved-without': movedWithout,
   'late-member': lateMember,

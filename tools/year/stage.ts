@@ -7,6 +7,8 @@ import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 import type { SimulatedFederation } from './town.js'
 
 export interface ScriptedScenario {
+  /** The only kind of storage for which the story makes sense, if there is one. */
+  readonly store?: StoreKind
   readonly describe: string
   readonly away: number
   /** The number of nodes in the scenario's federation. The default is 4. */

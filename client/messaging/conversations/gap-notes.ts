@@ -105,7 +105,7 @@ export async function noteOwnContentsLost(
   { last, tag }: NumberRange,
 ): Promise<void> {
   const { name: sender, engine } = deps
-  const { ownLoss } = streamsRowOf(transaction, conversation)
+  const { ownLoss, readers } = streamsRowOf(transaction, conversation)
   // A member who has been away reports the same loss later.
   if (
     last <= (ownLoss?.last ?? 0) ||
@@ -117,7 +117,9 @@ export async function noteOwnContentsLost(
   // Any member can claim such a loss, so a week has at most one note.
   const id = noteIdOf(engine.deviceKey, `restored ${Math.floor(deps.timeMs() / dayMs / 7)}`)
   const note = messageKeyOf(conversation, sender, id)
-  updateStreamsRow(transaction, conversation, { ownLoss: { note, last, tag } })
+  const unaware =
+    ownLoss?.note === note ? ownLoss.unaware : readers.map(({ name, device }) => ({ name, device }))
+  updateStreamsRow(transaction, conversation, { ownLoss: { note, last, tag, unaware } })
   if ((await transaction.get('history', note)) === undefined)
     addSystemMessage(deps, transaction, {
       conversation,

@@ -11,6 +11,7 @@ import {
 } from '../membership/pending-changes.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { probeIntervalMs } from '../runtime/timings.js'
+import { restores } from '../store/group-records.js'
 import type { HomeNodeRow } from '../store/rows/queue-rows.js'
 import { isDiskFullError, type Transaction } from '../store/transactions.js'
 import { probeAfterAbsence, probeAfterSignOfLoss } from '../streams/gaps.js'
@@ -71,6 +72,7 @@ function resyncAfterRestore(
   for (const { key } of joinedUnreplacedGroups(transaction)) {
     if (!transaction.find('doubts', key))
       startResync(deps, transaction, key, nowMs, { isAfterGap: true })
+    restores.put(transaction, key, { ...restores.find(transaction, key), atMs: nowMs })
     // Any pending change replaces our keys too.
     if (isOnlyLeafUpdatePending(transaction, key))
       queueGroupChange(deps, transaction, key, { want: 'refresh', name: deps.name })

@@ -44,6 +44,7 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 import { appendToOwnStream, findOwnPosition, messageFieldsOf } from '../streams/journal.js'
 import { reportFor, streamsRowOf, supportingDevicesOf } from '../streams/streams.js'
 import { type OutgoingMessage, sealAndQueueEnvelopes } from './outgoing-envelopes.js'
+import { loadStateWithUnusedKeys } from './used-keys.js'
 
 export interface ContentSendOptions {
   /** The recipients. Defaults to all members of the group. */
@@ -109,7 +110,7 @@ async function encryptAndQueue(
     text !== undefined && isMemberWithoutDevice(group, name)
       ? (transaction.find('contacts', name)?.devices ?? [])
       : memberDevicesOf(group, name).filter((key) => devices === undefined || hasKey(devices, key))
-  const opened = await loadMlsState(deps, transaction, group.key)
+  const opened = await loadStateWithUnusedKeys(deps, transaction, group)
   const payload = withContactToken(deps, transaction, { group, opened, names }, content)
   const bytes = encodeContent(
     groupAcceptsFullText(opened) ? payload : adaptContentForOlderClients(payload),

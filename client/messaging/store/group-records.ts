@@ -122,3 +122,6 @@ export const unrecordedMoves: GroupRecords<
     readonly dueAtMs: number
   }
 > = recordsOfKind('unrecorded-move')
+
+/** When this device found that it may have been restored, and the epoch in which it has since skipped message keys. */
+export const restores: GroupRecords<{ readonly skippedIn?: number }> = recordsOfKind('restored')

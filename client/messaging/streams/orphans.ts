@@ -5,12 +5,24 @@
 
 import { concatBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
+import type { Content } from '../content/content.js'
+import type { StreamProgress } from '../content/content-extensions.js'
 import type { StreamPart } from '../content/sync-content.js'
 import { journalRowsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { Reader } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { readJournal } from './journal.js'
-import { journalPartitionOf, putStream, streamOf, streamsRowOf, withoutDevice } from './streams.js'
+import { containsRange } from './number-ranges.js'
+import {
+  findByDevice,
+  journalPartitionOf,
+  putStream,
+  streamOf,
+  streamsRowOf,
+  updateStreamsRow,
+  withoutDevice,
+} from './streams.js'
 
 /** An orphan stream's id begins like the key of its author, so that the marks for a lost device apply to its messages. */
 const prefixBytes = 8
@@ -92,4 +104,25 @@ export async function areOwnContentsReturned(
   let tag: number | undefined = lastTag
   for (let steps = previousTags.size; tag && steps > 0; steps--) tag = previousTags.get(tag)
   return tag === 0
+}
+
+/**
+ * Returns the note for a device that has missed our lost contents, once. Their numbers are in use again, so it sees no gap.
+ * @param stale The device's report of our stream, if that has lost numbers. It passes their contents on to its other devices.
+ */
+export function takeLossNoteFor(
+  transaction: Transaction,
+  key: string,
+  { name, device }: Reader,
+  stale: StreamProgress | undefined,
+): Content[] {
+  const { ownLoss } = streamsRowOf(transaction, key)
+  if (ownLoss === undefined || !findByDevice(ownLoss.unaware, device)) return []
+  const end = { first: ownLoss.last, last: ownLoss.last }
+  const hasContents = stale !== undefined && !containsRange(stale.unshown, end)
+  const unaware = withoutDevice(ownLoss.unaware, device).filter(
+    (one) => !hasContents || one.name !== name,
+  )
+  updateStreamsRow(transaction, key, { ownLoss: { ...ownLoss, unaware } })
+  return hasContents ? [] : [{ kind: 'history-note', note: 'messages-lost', text: '' }]
 }

@@ -29,6 +29,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingAnswer, PendingRequest, StreamsRow } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasGap, hasUnansweredProbe, scheduleRequest } from '../streams/gaps.js'
+import { takeLossNoteFor } from '../streams/orphans.js'
 import { refreshReaders } from '../streams/readers.js'
 import {
   findByDevice,
@@ -170,6 +171,8 @@ async function sendAnswer(
   ].map(encodeContent)
   if (!streams && !isOwn && parts.length + settings.length === 0) return
   const [snapshot = [], ...earlier] = batchesOf(settings, bytes)
+  const isReset = parts.some((part) => part.isReset)
+  const stale = isReset ? findByDevice(streams ?? [], deps.engine.deviceKey) : undefined
   // A content of the largest size leaves no room for the list.
   const listsGroups = streams && !hasMore && bytes <= answerBytesMax
   const groupIds = listsGroups ? groupsSharedWith(transaction, reader, askedIn) : []
@@ -180,6 +183,7 @@ async function sendAnswer(
     reader.name,
     [device],
     [
+      ...(streams ? takeLossNoteFor(transaction, row.key, reader, stale) : []),
       ...earlier.map(
         (batch): Content => ({ kind: 'gap-answer', parts: [], snapshot: batch, hasMore: false }),
       ),
@@ -194,8 +198,7 @@ async function sendAnswer(
     ],
   )
   // After a reset, that device has an orphan stream with the contents that we have lost.
-  if (isOwn && parts.some(({ isReset }) => isReset))
-    scheduleRequest(deps, transaction, row.key, deps.name, { isProbe: true })
+  if (isOwn && isReset) scheduleRequest(deps, transaction, row.key, deps.name, { isProbe: true })
   if (isOwn) return
   const cost = settings.reduce((sum, { length }) => sum + length, Math.max(bytes, answerCostMin))
   const nowMs = deps.clock.nowMs()

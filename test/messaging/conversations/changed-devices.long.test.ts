@@ -202,3 +202,17 @@ t.test(
     t.strictSame(await recovered.texts(key), ['Welcome back'])
   },
 )
+
+t.test('a member is told of messages that expired, and that their author has lost', async (t) => {
+  const { clock, alice, bob, key } = await createSettledGroup(23)
+  const restore = await backUp(bob)
+  await alice.messenger.close()
+  await bob.messenger.sendGroup(key, 'lost')
+  await clock.pass(hour)
+  await restore()
+  await bob.messenger.sendGroup(key, 'new')
+  await clock.pass(20 * day)
+  await alice.open()
+  await clock.pass(3 * hour)
+  t.strictSame([await alice.texts(key), await countGapNotes(alice, key)], [['new'], 1])
+})

@@ -169,22 +169,10 @@ export class PostOffice {
     this.#names.delete(name)
   }
 
-  readonly #retirements = new Map<string, ClientError['details']>()
-
-  retire(name: string): void {
-    const holder = { sequence: this.registered(name).sequence + 1, sinceMs: this.nowMs }
-    this.#retirements.set(name, { holder } as ClientError['details'])
-    this.forget(name)
-  }
-
   registered(name: string): RecipientInfo {
     const addressee = this.#names.get(name)
     if (addressee === undefined)
-      throw new ClientError(
-        'unknown-name',
-        `'${name}' is not registered.`,
-        this.#retirements.get(name),
-      )
+      throw new ClientError('unknown-name', `'${name}' is not registered.`)
     return addressee
   }
 

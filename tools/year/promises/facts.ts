@@ -40,8 +40,8 @@ export class Facts {
   changedAtMs = 0
   /** The number of times that a message has entered the mailbox of a device. */
   arrivalCount = 0
-  /** Has an entry `device chat` for each restore that has destroyed the only copy of a user's own contents. */
-  readonly ownLosses: string[] = []
+  /** The chats in which a restore has destroyed the author's only copy of some contents. */
+  readonly ownLosses: Pick<TrackedMessage, 'from' | 'conversation'>[] = []
   /** The messages whose author's edit or deletion was among those contents. */
   readonly lostUpdates = new Set<string>()
   readonly #views = new Map<Device, DeviceView>()
@@ -97,7 +97,10 @@ export class Facts {
   }
 
   /** Returns the key under which a reader has the chat of a message. */
-  chatKeyFor({ name }: Device, { conversation, from }: TrackedMessage): string {
+  chatKeyFor(
+    { name }: Device,
+    { conversation, from }: Pick<TrackedMessage, 'from' | 'conversation'>,
+  ): string {
     return isDirect(conversation) && name !== from ? `@${from}` : this.originOf(conversation)
   }
 
@@ -168,7 +171,7 @@ export class Facts {
     )
     if (hasWitness) return
     for (const [key, atMs] of before.sentAtMs)
-      if (atMs >= savedAtMs) this.ownLosses.push(`${device.id} ${this.originOf(key)}`)
+      if (atMs >= savedAtMs) this.ownLosses.push({ from: device.name, conversation: key })
     for (const [head, { message }] of before.copies) {
       if (message.sender === device.name && message.text !== after.copies.get(head)?.message.text)
         this.lostUpdates.add(head)

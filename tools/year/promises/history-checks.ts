@@ -134,7 +134,8 @@ export class HistoryChecks {
         scope,
         `${describeMessage(noticeable)} on ${device.id}`,
       )
-    if (notes <= count + facts.ownLosses.filter((one) => one === scope).length) return
+    const losses = facts.ownLosses.filter((one) => facts.chatKeyFor(device, one) === chat)
+    if (notes <= count + losses.length) return
     // A note may stand for a missed edit or reaction, so every device of the chat gets the time to supply that.
     const names = [device.name, ...(facts.chatOn(device, chat)?.members ?? [])]
     const devices = names.flatMap((name) => facts.devicesOf(name))

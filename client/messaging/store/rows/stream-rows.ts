@@ -49,6 +49,17 @@ export interface PendingAnswer {
   readonly askedIn?: string
 }
 
+/** The contents that this device wrote, and has lost in a restore. */
+export interface OwnLoss {
+  /** The key of the note that stands for them. */
+  readonly note: string
+  /** The number and the tag of the last one. */
+  readonly last: number
+  readonly tag: number
+  /** The devices that were not told of the loss, and whose names have not reported any of the contents. */
+  readonly unaware: readonly Pick<Reader, 'name' | 'device'>[]
+}
+
 /** Names the title, the lifetime and the join link by the right that a member needs to change them. */
 export type Setting = 'rename' | 'timer' | 'manage'
 
@@ -73,10 +84,7 @@ export interface StreamsRow extends Row {
   readonly unreadable?:
     | { readonly notes: readonly string[]; readonly devices: readonly Uint8Array[] }
     | undefined
-  /** The note for our own contents that a restore has lost, with the number and the tag of the last one. */
-  readonly ownLoss?:
-    | { readonly note: string; readonly last: number; readonly tag: number }
-    | undefined
+  readonly ownLoss?: OwnLoss | undefined
   /** When an unreadable message last made this device ask all members. */
   readonly probedAtMs?: number
   /** The last time during which envelopes for this device may have expired, by the nodes' clocks. */
