@@ -56,7 +56,7 @@ import {
 } from './groups/join-links/outgoing-join-requests.js'
 import { continueInNewMlsGroup } from './groups/recreate-group.js'
 import { queueRoleChange, type RoleChange } from './groups/roles/role-changes.js'
-import { latestSuccessorKeyOf } from './membership/membership.js'
+import { latestSuccessorKeyOf, predecessorsOf } from './membership/membership.js'
 import { historyPageMax } from './runtime/limits.js'
 import {
   directConversationKey,
@@ -113,12 +113,7 @@ export function createSendMethods(deps: MessengerDeps, retryHomeNodes: () => voi
     if (id === undefined) return undefined
     return deps.transactions.step(async (transaction) => {
       // A successor may have replaced the group since the first call, so the groups that it continues are searched too.
-      const predecessors = transaction
-        .list('conversations')
-        .filter(
-          ({ key, continuedIn }) =>
-            continuedIn && latestSuccessorKeyOf(transaction, key) === conversation,
-        )
+      const predecessors = predecessorsOf(transaction, conversation)
       for (const key of [conversation, ...predecessors.map((row) => row.key)]) {
         const row = await transaction.get('history', messageKeyOf(key, deps.name, id))
         if (row !== undefined) return row
@@ -208,7 +203,16 @@ export function createReadMethods(deps: MessengerDeps) {
   return {
     async history(conversation: string, { before, limit = 50 }: HistoryOptions = {}) {
       const from = before ?? Number.MAX_SAFE_INTEGER
-      const rows = await readVisibleRows(deps, conversation, from, Math.min(limit, historyPageMax))
+      const count = Math.min(limit, historyPageMax)
+      const keys = [
+        conversation,
+        ...predecessorsOf(transactions, conversation).map(({ key }) => key),
+      ]
+      const pages = await Promise.all(keys.map((key) => readVisibleRows(deps, key, from, count)))
+      const rows = pages
+        .flat()
+        .sort((a, b) => (b.place ?? 0) - (a.place ?? 0))
+        .slice(0, count)
       return rows.map(messageFromRow).reverse()
     },
     async texts(conversation: string, { before = Number.MAX_SAFE_INTEGER }: TextsOptions = {}) {

@@ -117,6 +117,11 @@ export interface Conversation {
   readonly ownDevices: number
   /** The key of the conversation that has replaced this one. */
   readonly successor?: string
+  /**
+   * The key of the group in which this chat continues, if it was replaced automatically. The history of that group includes
+   * this one's messages, so a list of chats should leave this one out.
+   */
+  readonly continuedIn?: string
   /** The number of our changes to the group that are not confirmed yet. */
   readonly changesWaiting: number
   /** Whether the user has archived the conversation. */

@@ -46,7 +46,7 @@ export async function openConversationView(
 class ConversationViewModel implements ConversationView {
   readonly port: ChatPort
   readonly #calls: HomeCalls
-  readonly #conversation: string
+  #conversation: string
   readonly #conversations = new Map<string, Conversation>()
   #homes: readonly HomeNodeState[] = []
   readonly #announcer: Announcer
@@ -235,6 +235,7 @@ class ConversationViewModel implements ConversationView {
     if (kind === 'contact-changed') this.#announcer.handleContact(data)
     if (kind === 'group-changed') {
       this.#conversations.set(data.key, data)
+      if (data.key === this.#conversation) this.#conversation = data.continuedIn ?? data.key
       // Rebuild the items, because the actions that a message offers depend on the user's role.
       if (data.key === this.#conversation) this.#items = new WeakMap()
       this.#announcer.announceJoinRequests()
@@ -260,7 +261,8 @@ class ConversationViewModel implements ConversationView {
 
   #handleMessage(kind: 'message' | 'state-change' | 'message-changed', message: Message): void {
     if (kind === 'message') this.#announcer.announceMessage(message)
-    if (message.conversation !== this.#conversation) return
+    const { continuedIn } = this.#conversations.get(message.conversation) ?? {}
+    if (![message.conversation, continuedIn].includes(this.#conversation)) return
     if (message.note === 'deleted') this.#removeViewsOfMessageContent(message.key)
     // Ignore a change to a message older than the loaded ones. Its page will have the current state when it is loaded.
     const isLoaded = this.#messages.has(message.key) || message.place > this.#oldestPosition

@@ -79,3 +79,23 @@ t.test(
     chats.close()
   },
 )
+
+t.test('lists a replaced group and its successor as one chat', async (t) => {
+  const conversations = async () => [
+    { key: '#old', standing: 'open', continuedIn: '#new' },
+    { key: '#new', standing: 'open' },
+  ]
+  const account = {
+    name: signal('alice'),
+    turn: signal(0),
+    onEvent: () => () => {},
+    rookery: async () => ({ ...rookeryWith(['new', 'old']), conversations }),
+  } as unknown as Account
+  const chats = new ChatListStore(account, new EncryptedLocalStorage(vault, emptyStorage()))
+  while (!chats.isRead.value) await new Promise(setImmediate)
+  matches(t, chats.ordered.value, [
+    { conversation: { key: '#new' }, unread: 2, last: { text: 'old' } },
+  ])
+  t.equal(chats.currentKeyOf('#old'), '#new')
+  chats.close()
+})

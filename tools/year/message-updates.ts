@@ -69,7 +69,10 @@ export class MessageUpdates {
     const last = await device.runInSimulatedTime((one) =>
       one.history(conversation, { limit: recentMessagesMax }),
     )
-    const message = chance.pick(last.filter(({ kind }) => kind === 'text'))
+    // The history of a successor includes the replaced group, in which nothing can be written.
+    const message = chance.pick(
+      last.filter((one) => one.kind === 'text' && one.conversation === conversation),
+    )
     if (message === undefined) return
     const isEditOrDeletion = message.sender === person.name && chance.oneIn(2)
     const kind = isEditOrDeletion ? (chance.oneIn(3) ? 'deletion' : 'edit') : 'reaction'

@@ -39,10 +39,16 @@ export function listConversations(
       context.options.typedHome,
     )
     const rows: (readonly [string, string])[] = []
-    for (const one of sorted) {
+    for (const one of sorted.filter(({ continuedIn }) => continuedIn === undefined)) {
+      const unread = sorted
+        .filter(({ continuedIn }) => continuedIn === one.key)
+        .reduce((sum, earlier) => sum + earlier.unread, one.unread)
       // If an older version has the home open, it does not support the `draft` request.
       const draft = await ask('draft', { conversation: one.key }).catch(() => undefined)
-      rows.push([conversationLabelOf(one), describeConversationState(one, draft?.text ?? '')])
+      rows.push([
+        conversationLabelOf(one),
+        describeConversationState({ ...one, unread }, draft?.text ?? ''),
+      ])
     }
     context.print(
       { ok: true, name, conversations: sorted },

@@ -54,15 +54,17 @@ export function listGroups(context: CommandContext, as: As): Promise<ExitCode> {
   return withHomeCalls(context, { as, isOfflineToo: true }, async ({ name, ask }) => {
     // An older version that has the home open does not return `joining`.
     const { groups, joining = [] } = await ask('groups.list', {})
-    const rows = groups.map((group) => {
-      const requesters = (group.knocks ?? []).map((one) => one.name).join(', ')
-      const lines = [
-        `${group.title}${membershipStatusSuffix(group, context)}`,
-        formatMemberList(group),
-      ]
-      if (requesters !== '') lines.push(`ask to join: ${requesters}`)
-      return [shortKeyOf(group.key), lines] as const
-    })
+    const rows = groups
+      .filter(({ continuedIn }) => continuedIn === undefined)
+      .map((group) => {
+        const requesters = (group.knocks ?? []).map((one) => one.name).join(', ')
+        const lines = [
+          `${group.title}${membershipStatusSuffix(group, context)}`,
+          formatMemberList(group),
+        ]
+        if (requesters !== '') lines.push(`ask to join: ${requesters}`)
+        return [shortKeyOf(group.key), lines] as const
+      })
     const none = 'No groups yet. Create one: rookery group create TITLE NAME…'
     context.print(
       { ok: true, name, groups, joining },

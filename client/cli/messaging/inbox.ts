@@ -122,7 +122,8 @@ async function tryFetchNewMessages(
 }
 
 /**
- * Returns the conversation that the name or group selects, or all conversations if neither is given.
+ * Returns the conversation that the name or group selects, or all conversations if neither is given. A group is
+ * followed by those that it continues.
  * @throws ClientError `unknown-name`, UsageError
  */
 export async function selectedOrAllConversations(
@@ -131,12 +132,11 @@ export async function selectedOrAllConversations(
 ): Promise<readonly Conversation[]> {
   const { conversations } = await ask('conversations', {})
   if (group !== undefined) {
-    return [
-      resolveGroup(
-        conversations.filter(({ kind }) => kind === 'group'),
-        group,
-      ),
-    ]
+    const found = resolveGroup(
+      conversations.filter(({ kind }) => kind === 'group'),
+      group,
+    )
+    return [found, ...conversations.filter(({ continuedIn }) => continuedIn === found.key)]
   }
   if (name === undefined) return conversations
   const other = normalizeName(name)
@@ -155,7 +155,9 @@ async function printMessagesOfConversations(
   if (all && calls.isOnline) await refreshDeliveryStates(context, calls, chosen)
   const shown: (PrintedConversation & { readonly left: number })[] = []
   for (const conversation of chosen) {
-    const { key, unread } = conversation
+    const { key, unread, continuedIn } = conversation
+    // The history of a successor includes this group's.
+    if (all && chosen.some((one) => one.key === continuedIn)) continue
     const messages = all
       ? await readLatestMessages(calls, key, limit ?? allLimitDefault)
       : await readUnreadMessages(calls, key, Math.min(unread, limit ?? unread))

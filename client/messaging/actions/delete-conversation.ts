@@ -20,6 +20,7 @@ import {
   rowsPossiblyArrivedAfter,
 } from '../conversations/message-times.js'
 import { leaveGroupAndPredecessors } from '../groups/change-group.js'
+import { predecessorsOf } from '../membership/membership.js'
 import { deletedMessageIdsMax, historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
@@ -102,6 +103,8 @@ async function clearHistoryAndDeleteIfEmpty(
   untilMs: number,
   deletedUntilMs: number,
 ): Promise<void> {
+  for (const earlier of predecessorsOf(transaction, key))
+    await clearHistoryAndDeleteIfEmpty(deps, transaction, earlier.key, untilMs, deletedUntilMs)
   const rows = await rowsPossiblyArrivedAfter(deps, transaction, key, untilMs)
   const clearsAll = !rows.some((row) => row.kind === 'text' && messageTimeMs(row) > untilMs)
   const gone = clearsAll ? rows : rows.filter((row) => messageTimeMs(row) <= untilMs)

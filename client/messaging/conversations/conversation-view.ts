@@ -7,6 +7,7 @@ import {
   memberNamesOf,
   namesWithOlderClients,
 } from '../membership/group-states.js'
+import { latestSuccessorKeyOf } from '../membership/membership.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
@@ -17,6 +18,7 @@ export function conversationOf(
 ): Conversation {
   const { key, kind, title, creator, inviter, standing, successor, archived, lifetime, door } = row
   const { isAwaited } = row
+  const continuedIn = latestSuccessorKeyOf(reading, key)
   const group = activeGroupOf(reading, row)
   const members = group === undefined ? [] : memberNamesOf(group).filter((name) => name !== ownName)
   const changes = reading.list('wishes').filter((change) => change.group === group?.key)
@@ -37,6 +39,7 @@ export function conversationOf(
     members: kind === 'pair' ? [key.slice(1)] : members,
     ownDevices: group === undefined ? 0 : memberDevicesOf(group, ownName).length,
     ...(successor !== undefined && { successor }),
+    ...(continuedIn !== key && { continuedIn }),
     changesWaiting: changes.filter(({ want }) => want !== 'refresh').length,
     isArchived: archived !== undefined,
     ...(row.isMuted && { isMuted: true }),

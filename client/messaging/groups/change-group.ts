@@ -10,7 +10,7 @@ import {
   memberNamesOf,
   requireGroupConversation,
 } from '../membership/group-states.js'
-import { isMemberWithoutDevice, latestSuccessorKeyOf } from '../membership/membership.js'
+import { isMemberWithoutDevice, predecessorsOf } from '../membership/membership.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
 import { assertPermission } from '../membership/permissions.js'
 import { isFromFuture, type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'
@@ -134,12 +134,7 @@ export async function leaveGroupAndPredecessors(
   transaction: Transaction,
   row: ConversationRow,
 ): Promise<void> {
-  const replaced = transaction
-    .list('conversations')
-    .filter(
-      ({ key, continuedIn }) => continuedIn && latestSuccessorKeyOf(transaction, key) === row.key,
-    )
-  for (const one of [row, ...replaced.filter(({ key }) => key !== row.key)])
+  for (const one of [row, ...predecessorsOf(transaction, row.key)])
     await leaveOneGroup(deps, transaction, one)
 }
 

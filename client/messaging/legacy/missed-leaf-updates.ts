@@ -13,10 +13,9 @@
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
-import type { AppliedCommit } from '../groups/commits/after-commit.js'
-import { leavesSupportingRejoin } from '../groups/resync/stale-groups.js'
 import { memberDevicesOf } from '../membership/group-states.js'
 import { hasUncommittedRemoval, recipientNamesWithOwn } from '../membership/membership.js'
+import type { Member } from '../mls/group.js'
 import { keptUpdatesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { missedLeafUpdateRepeatIntervalMs } from '../runtime/timings.js'
@@ -43,7 +42,12 @@ export function keepLeafUpdate(
     after,
     leafUpdate: commit,
     committer: { name, deviceKey },
-  }: AppliedCommit,
+  }: {
+    readonly before: GroupRow
+    readonly after: GroupRow
+    readonly leafUpdate: Uint8Array | undefined
+    readonly committer: Pick<Member, 'name' | 'deviceKey'>
+  },
 ): void {
   pruneLeafUpdates(transaction, group, after.upkeep ? 0 : after.epoch - 1)
   if (after.upkeep || commit === undefined) return
@@ -138,15 +142,14 @@ function queueKeptLeafUpdate(
  * Whether to put off recreating a direct conversation, because its waiting messages become readable once another device
  * repeats the missed leaf updates. If a message of ours may be unreadable for the peer, only one request is awaited.
  */
-export async function awaitsLeafUpdates(
+export function awaitsLeafUpdates(
   deps: MessengerDeps,
   transaction: Transaction,
   row: GroupRow,
   { sinceMs, attempts }: ResyncRow,
-): Promise<boolean> {
+): boolean {
   if (row.upkeep || !transaction.list('waiting').some(({ group }) => group === row.key))
     return false
   const isWriting = transaction.list('outbox').some(({ group, text }) => group === row.key && text)
-  if (attempts > 1 && (isWriting || deps.timeMs() - sinceMs > deps.timings.doubtMs)) return false
-  return (await leavesSupportingRejoin(deps, transaction, row)).length > 0
+  return attempts <= 1 || (!isWriting && deps.timeMs() - sinceMs <= deps.timings.doubtMs)
 }

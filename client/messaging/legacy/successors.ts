@@ -8,8 +8,9 @@
 
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
-import { conversationOf } from '../conversations/conversation-view.js'
+import { putConversationAndEmit } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
+import { marksOf, winningMarks, withMarks } from '../conversations/stored-marks.js'
 import {
   announceAndQueueRemoval,
   notifyNameOfRemoval,
@@ -138,13 +139,16 @@ async function switchToSuccessorGroup(
   const row = transaction.find('conversations', old.key)
   if (row === undefined || row.continuedIn !== undefined) return
   await moveChangesToSuccessor(deps, transaction, old, next)
-  const replaced = { ...row, successor: next.key, continuedIn: next.key }
-  transaction.put('conversations', replaced)
   const note = { note: 'recreated', sender: next.creator, text: sequencerGoneReason } as const
-  for (const { key } of [old, next])
-    addSystemMessage(deps, transaction, { ...note, conversation: key })
-  const conversation = conversationOf(transaction, replaced, deps.name)
-  transaction.emitAfterCommit({ kind: 'group-changed', conversation })
+  addSystemMessage(deps, transaction, { ...note, conversation: old.key })
+  putConversationAndEmit(deps, transaction, { ...row, successor: next.key, continuedIn: next.key })
+  const successor = transaction.find('conversations', next.key)
+  if (successor === undefined) return
+  // Each device carries over its own marks and the join link, unless they have been set in the successor since.
+  const { door } = (row.door?.setAtMs ?? 0) > (successor.door?.setAtMs ?? 0) ? row : successor
+  const marks = winningMarks(successor, marksOf(row), deps.timeMs())
+  const marked = Object.keys(marks).length > 0 ? withMarks(successor, marks) : successor
+  putConversationAndEmit(deps, transaction, { ...marked, ...(door && { door }) })
 }
 
 /** Moves the changes that waited for the old sequencer to the successor. */

@@ -5,6 +5,7 @@
 
 import { hasMoved } from '../mls/sequencer-move.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
@@ -54,4 +55,13 @@ export function latestSuccessorKeyOf(reading: RowReader, key: string): string {
 /** Returns the name that has created a group, and may turn admins on. */
 export function founderOf(reading: RowReader, { conversation, creator, epoch }: GroupRow): string {
   return (hasMoved(epoch) && reading.find('conversations', conversation)?.creator) || creator
+}
+
+/** Returns the groups from which the group `key` has automatically taken over. They are shown as one chat with it. */
+export function predecessorsOf(reading: RowReader, key: string): ConversationRow[] {
+  return reading
+    .list('conversations')
+    .filter(
+      (row) => row.continuedIn && row.key !== key && latestSuccessorKeyOf(reading, row.key) === key,
+    )
 }

@@ -23,7 +23,7 @@ import { handleJoinRequest } from '../groups/join-links/incoming-join-requests.j
 import { handleJoinRefusal } from '../groups/join-links/outgoing-join-requests.js'
 import { repeatLeaveNote } from '../groups/leave-notes.js'
 import { handleRemovalNotice } from '../groups/own-removal.js'
-import { dueAfterFetch } from '../groups/resync/absence.js'
+import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
 import { isMissingCommits } from '../groups/resync/missed-commits.js'
 import { handleRejoinRequest } from '../groups/resync/rejoin-requests.js'
 import { resyncAfterUndecryptable, seekCommitsWithoutLog } from '../groups/resync/stale-groups.js'

@@ -109,6 +109,7 @@ export function conversationToJson(conversation: Conversation) {
     members,
     ownDevices,
     successor,
+    continuedIn: conversation.continuedIn,
     changesWaiting,
     isArchived,
     isMuted: conversation.isMuted,

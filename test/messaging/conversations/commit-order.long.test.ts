@@ -83,6 +83,8 @@ t.test(
     await openedWith(mallory, lyingTo(['bob']))
     await mallory.messenger.remove(key, 'carol')
     await place.clock.until(() => seen(bob, key) === 'alice,mallory', 'bob took it')
+    // Her client would end the fork by a move to her branch, as any member of a group without admins may.
+    await mallory.messenger.close()
     await alice.messenger.invite(key, ['dave'])
     await place.clock.until(() => seen(carol, key) === 'alice,bob,dave,mallory', 'the others go on')
     await alice.messenger.sendGroup(key, 'To the lake?')

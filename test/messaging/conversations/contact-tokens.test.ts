@@ -37,11 +37,10 @@ t.test('the recipient of a message learns the token and counts as a contact', as
   ]
   const first = await contactsIn(place, 'bob', () => alice.messenger.send('bob', 'Tea?'))
   t.notOk(first.includes(true), 'bob does not know her yet')
-  // Accepting triggers bob's first leaf update, which is repeated with his first message.
   await bob.messenger.acceptRequest('@alice')
   await clock.pass(hourMs)
   const answer = await contactsIn(place, 'alice', () => bob.messenger.send('alice', 'At five'))
-  t.strictSame(answer, [true, true], 'the text, and a repeat of his leaf update')
+  t.strictSame(answer, [true])
   // Alice's receipt is sent during this hour, so it is not counted below.
   await clock.pass(hourMs)
   const next = await contactsIn(place, 'bob', () => alice.messenger.send('bob', 'Fine'))
@@ -92,7 +91,6 @@ t.test('a flood that uses the token causes a new one, which contacts learn', asy
   const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
   await alice.messenger.send('bob', 'Tea?')
   await clock.pass(hourMs)
-  // Accepting triggers bob's first leaf update, which is repeated with his first message.
   await bob.messenger.acceptRequest('@alice')
   const numbers = () => (office.words.get('alice') ?? []).map(({ number }) => number)
   t.strictSame(numbers(), [1])
@@ -102,7 +100,7 @@ t.test('a flood that uses the token causes a new one, which contacts learn', asy
   await clock.pass(6 * dayMs)
   t.strictSame(numbers(), [2, 1])
   const before = await contactsIn(place, 'alice', () => bob.messenger.send('alice', 'Yes'))
-  t.strictSame(before, [true, true], 'the one before still counts')
+  t.strictSame(before, [true], 'the one before still counts')
   office.flooded.delete('alice')
   await alice.messenger.send('bob', 'At five')
   await clock.pass(hourMs)

@@ -2,6 +2,7 @@
 import t, { type Test } from 'tap'
 import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/missed-successors.js'
 import { sequencerGoneReason } from '../../../client/messaging/legacy/successors.js'
+import { matches } from '../../support/matches.js'
 import { takeOver } from './hostile.js'
 import { createWorld, Device, openUser, register } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
@@ -43,7 +44,8 @@ t.test('after a day without its sequencer, a group moves with its waiting change
   t.strictSame(membersAt(bob), ['alice', 'dave'])
   await alice.messenger.sendGroup(next, 'It goes on')
   await clock.pass(hourMs)
-  for (const each of [bob, dave]) t.strictSame(await each.texts(next), ['It goes on'])
+  t.strictSame(await bob.texts(next), ['Hello', 'Hello', 'Hello', 'It goes on'])
+  t.strictSame(await dave.texts(next), ['It goes on'])
   t.strictSame(
     carol.messenger.conversations().map(({ standing }) => standing),
     ['removed'],
@@ -71,7 +73,7 @@ t.test('a send that is repeated after the group has moved writes no second messa
   t.not(current(bob), key)
   t.equal((await bob.messenger.sendGroup(current(bob), 'Once', options)).key, first.key)
   await clock.pass(120_000)
-  const texts = [...(await carol.texts(key)), ...(await carol.texts(current(carol)))]
+  const texts = await carol.texts(current(carol))
   t.equal(texts.filter((text) => text === 'Once').length, 1)
 })
 
@@ -271,4 +273,32 @@ t.test('a member who missed the successor and the removal from it is told so', a
   await clock.pass(dayMs)
   t.equal(carol.messenger.conversation(key)?.standing, 'removed')
   t.strictSame(alice.messenger.conversation(current(alice))?.members, ['bob', 'dave'])
+})
+
+t.test('a successor is the same chat, with its history, marks and join link', async (t) => {
+  const { clock, office, bob, carol, dave, key, current, membersAt } = await walks(t, 5049)
+  await bob.messenger.changeLink(key, { entry: 'anybody' })
+  const link = (await bob.messenger.link(key)) ?? ''
+  await carol.messenger.mark(key, { isMuted: true, isPinned: true })
+  await clock.pass(hourMs)
+  office.silent.add('alice')
+  await bob.messenger.remove(key, 'alice')
+  await clock.pass(26 * hourMs)
+  const next = current(carol)
+  await bob.messenger.sendGroup(next, 'It goes on')
+  await dave.messenger.join(link)
+  await clock.pass(hourMs)
+  t.strictSame(membersAt(carol), ['bob', 'dave'])
+  matches(t, carol.messenger.conversations(), [
+    { key, continuedIn: next },
+    { key: next, isMuted: true, isPinned: true, entry: 'anybody' },
+  ])
+  t.strictSame(await carol.texts(next), ['Hello', 'Hello', 'Hello', 'It goes on'])
+  const all = await carol.messenger.history(next)
+  t.strictSame(
+    await carol.messenger.history(next, { before: all.at(-1)?.place ?? 0, limit: 4 }),
+    all.slice(-5, -1),
+  )
+  await carol.messenger.deleteConversation(next)
+  t.strictSame([carol.messenger.conversations(), await carol.texts(key)], [[], []])
 })

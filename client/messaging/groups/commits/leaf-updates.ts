@@ -22,7 +22,7 @@ import type { WorkQueue } from '../../runtime/work-queues.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { updateReaders } from '../../streams/readers.js'
-import { isUpToDate } from '../resync/absence.js'
+import { isUpToDate } from '../resync/fetch-progress.js'
 
 type Schedule = NonNullable<GroupRow['leafUpdate']>
 

@@ -64,7 +64,11 @@ export async function handleJoinRequest(deps: MessengerDeps, message: Uint8Array
   const knock = verifyJoinRequest(deps, message)
   if (knock === undefined) return
   await transactions.step(async (transaction) => {
-    const rows = transaction.list('conversations').filter(hasLinkState)
+    // A successor has the link of the group that it continues, and goes first.
+    const rows = transaction
+      .list('conversations')
+      .filter(hasLinkState)
+      .sort((a, b) => Number('continuedIn' in a) - Number('continuedIn' in b))
     const row = rows.find(({ door }) => door.link && provesLinkSecret(knock, door.link.secret))
     const isGone = row && (row.standing === 'left' || row.standing === 'removed')
     if (isGone) return refuseJoinRequest(deps, transaction, row, knock, 'not-in-group')

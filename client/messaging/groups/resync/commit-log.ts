@@ -28,7 +28,7 @@ import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order
 import { nextSlot } from '../commits/commit-slots.js'
 import { applyCommit } from '../commits/incoming-commits.js'
 import { askSequencer, isSequencerLost, silentSinceMs } from '../commits/sequencer-failover.js'
-import { dueAfterFetch, isAboutToBeRead } from './absence.js'
+import { dueAfterFetch, isAboutToBeRead } from './fetch-progress.js'
 import { isMissingCommits } from './missed-commits.js'
 import { resyncStateOf } from './resync-state.js'
 import { resyncIfRestored, seekCommitsWithoutLog } from './stale-groups.js'

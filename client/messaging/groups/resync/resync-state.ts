@@ -14,7 +14,7 @@ export type ResyncState =
   | 'confirmed'
   /** The log cannot tell whether our state is current, so a member has to. */
   | 'asking-members'
-  /** Commits are missing that the log lacks. A member has to resend them, or add this device again. */
+  /** Commits are missing that the log lacks. A member has to add this device again. */
   | 'stale'
   /** A commit has replaced our leaf, and its Welcome is due. */
   | 'awaiting-welcome'

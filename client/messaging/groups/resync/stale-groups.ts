@@ -43,7 +43,7 @@ import { groupsLeftSince } from '../leave-notes.js'
 import { deviceKeysByName } from '../new-group.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
-import { dueAfterFetch } from './absence.js'
+import { dueAfterFetch } from './fetch-progress.js'
 import { isMissingCommits, recordFalseAlarm } from './missed-commits.js'
 import { dropRequestedRenewal } from './rejoin-requests.js'
 import { isStateCurrent, logVerdictOf, resyncStateOf } from './resync-state.js'
@@ -302,8 +302,10 @@ async function advanceResync(
     case 'stale':
     case 'awaiting-welcome': {
       const isPair = transaction.find('conversations', group.conversation)?.kind === 'pair'
-      if (isPair && !(await awaitsLeafUpdates(deps, transaction, group, next)))
-        return group.conversation
+      const mayGetUpdates =
+        awaitsLeafUpdates(deps, transaction, group, next) &&
+        (await leavesSupportingRejoin(deps, transaction, group)).length > 0
+      if (isPair && !mayGetUpdates) return group.conversation
       await askMembersIfStateIsCurrent(deps, transaction, group, next)
       return undefined
     }
@@ -340,7 +342,7 @@ async function awaitMemberAnswer(
 }
 
 /** Returns the other devices whose clients answer rejoin requests. */
-export async function leavesSupportingRejoin(
+async function leavesSupportingRejoin(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, members, ownLeaf }: GroupRow,

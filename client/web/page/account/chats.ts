@@ -26,7 +26,7 @@ export class ChatListStore {
   readonly isRead = signal(false)
   /** The chats, with the most recent message first. */
   readonly ordered: ReadonlySignal<readonly ChatListEntry[]> = computed(() =>
-    [...this.byKey.value.values()].sort(
+    mergeContinuedChats(this.byKey.value).sort(
       (a, b) => lastMessagePositionOf(b) - lastMessagePositionOf(a),
     ),
   )
@@ -35,7 +35,7 @@ export class ChatListStore {
    * user.
    */
   readonly unread: ReadonlySignal<number> = computed(() =>
-    [...this.byKey.value.values()]
+    this.ordered.value
       .filter(({ conversation }) => conversation.standing === 'open')
       .filter(({ conversation }) => !conversation.isMuted)
       .reduce((sum, chat) => sum + chat.unread, 0),
@@ -61,7 +61,12 @@ export class ChatListStore {
   }
 
   isMuted(key: string): boolean {
-    return this.byKey.value.get(key)?.conversation.isMuted ?? false
+    return this.byKey.value.get(this.currentKeyOf(key))?.conversation.isMuted ?? false
+  }
+
+  /** Returns the key under which a conversation is shown. It differs for a group that was replaced automatically. */
+  currentKeyOf(key: string): string {
+    return this.byKey.value.get(key)?.conversation.continuedIn ?? key
   }
 
   /** Marks the incoming messages as read, for this page and every other client that uses the same home. */
@@ -159,6 +164,7 @@ export class ChatListStore {
       const { conversation } = event
       const known = this.byKey.value.get(conversation.key)
       if (known) this.#updateChat(conversation.key, (chat) => ({ ...chat, conversation }))
+      if (conversation.continuedIn !== known?.conversation.continuedIn) this.#reloadAllChats()
       // The user may have read messages on another device.
       if (known?.unread !== 0) void this.refresh(conversation.key).catch(() => {})
     } else if (event.kind === 'history-progress') {
@@ -217,4 +223,17 @@ async function loadChatListEntry(
 
 function lastMessagePositionOf({ last }: ChatListEntry): number {
   return last?.place ?? 0
+}
+
+/** Lists a group that was replaced automatically as a part of its successor. */
+function mergeContinuedChats(byKey: ReadonlyMap<string, ChatListEntry>): ChatListEntry[] {
+  const chats = new Map(byKey)
+  for (const [key, earlier] of byKey) {
+    const chat = chats.get(earlier.conversation.continuedIn ?? '')
+    if (chat === undefined) continue
+    const { last } = lastMessagePositionOf(earlier) > lastMessagePositionOf(chat) ? earlier : chat
+    chats.set(chat.conversation.key, { ...chat, last, unread: chat.unread + earlier.unread })
+    chats.delete(key)
+  }
+  return [...chats.values()]
 }

@@ -28,6 +28,8 @@ export class OpenChat {
   #loading: Promise<void> = Promise.resolve()
   #deliveryCheckTimer: ReturnType<typeof setTimeout> | undefined
   #isClosed = false
+  /** The keys of the groups that this chat continues. Late messages may still arrive in them. */
+  #predecessors: readonly string[] = []
 
   /** @param at The position of the message to show first. If it is undefined, the newest messages are shown. */
   constructor(account: Account, key: string, at?: number) {
@@ -85,7 +87,7 @@ export class OpenChat {
    * message.
    */
   upsertMessage(message: Message): void {
-    if (message.conversation !== this.key || this.hasNewer.value) return
+    if (!this.#includes(message.conversation) || this.hasNewer.value) return
     const others = this.messages.value.filter(({ key }) => key !== message.key)
     this.messages.value = [...others, message].sort((a, b) => a.place - b.place)
     if (message.direction === 'out') this.#scheduleDeliveryCheck(0)
@@ -149,20 +151,29 @@ export class OpenChat {
 
   async #readHistory(options: { limit: number; before?: number }): Promise<readonly Message[]> {
     const rookery = await this.#account.rookery()
+    const groups = this.key.startsWith('@') ? [] : await rookery.conversations()
+    this.#predecessors = groups.filter((one) => one.continuedIn === this.key).map(({ key }) => key)
     return rookery.history(this.key, options)
+  }
+
+  #includes(conversation: string): boolean {
+    return conversation === this.key || this.#predecessors.includes(conversation)
   }
 
   #handleEvent(event: RookeryEvent): void {
     if (event.kind === 'message') this.upsertMessage(event.message)
     else if (event.kind === 'message-removed') {
       const { key } = event
-      if (event.conversation !== this.key) return
+      if (!this.#includes(event.conversation)) return
       this.messages.value = this.messages.value.filter((one) => one.key !== key)
+    } else if (event.kind === 'group-changed') {
+      const { key, continuedIn } = event.conversation
+      if (continuedIn === this.key && !this.#includes(key)) void this.jumpToNewestPage()
     } else if (event.kind === 'conversation-deleted' && event.conversation === this.key) {
       void this.jumpToNewestPage()
     } else if (
       (event.kind === 'state-change' || event.kind === 'message-changed') &&
-      event.conversation === this.key
+      this.#includes(event.conversation)
     ) {
       const { message } = event
       this.messages.value = this.messages.value.map((one) =>

@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import { translations } from '../i18n/translations.js'
+import { conversationHrefOf } from '../links.js'
 import type { AccountSession, PageController } from '../page.js'
 import { navigateToConversation, route } from '../route.js'
 import { ChatList } from './chat-list.js'
@@ -27,6 +28,10 @@ export function ChatScreen({
   )
   const found = useSignal<SearchResultPosition | undefined>(undefined)
   const { conversation, groupLink } = route.value
+  const current = conversation && session.chats.currentKeyOf(conversation)
+  useEffect(() => {
+    if (current !== conversation) location.replace(conversationHrefOf(current))
+  }, [conversation, current])
   useEffect(() => {
     if (groupLink !== undefined) dialog.value = { kind: 'join', link: groupLink }
   }, [groupLink])
@@ -59,8 +64,8 @@ export function ChatScreen({
         opened={conversation}
         onDialog={show}
         onFound={(result) => {
-          found.value = result
-          navigateToConversation(result.conversation)
+          found.value = { ...result, conversation: session.chats.currentKeyOf(result.conversation) }
+          navigateToConversation(found.value.conversation)
         }}
       />
       {conversation === undefined ? (
