@@ -226,6 +226,11 @@ export class DeliveryLedger {
     return this.#ownDeletions.has(`${name} ${text}`)
   }
 
+  /** Records that a restore has undone a deletion of which no other device knew. */
+  forgetOwnDeletion(text: string, name: string): void {
+    this.#ownDeletions.delete(`${name} ${text}`)
+  }
+
   /** Records that the simulation cannot tell whether an invitation or a removal has taken effect. */
   doubtMembership(group: string, name: string): void {
     this.#doubtfulMemberships.add(this.rights.membershipRightOf(group, name))

@@ -42,7 +42,7 @@ export class Facts {
   arrivalCount = 0
   /** The chats in which a restore has destroyed the author's only copy of some contents. */
   readonly ownLosses: Pick<TrackedMessage, 'from' | 'conversation'>[] = []
-  /** The messages whose author's edit or deletion was among those contents. */
+  /** The messages that were among those contents, or whose edit or deletion was. */
   readonly lostUpdates = new Set<string>()
   readonly #views = new Map<Device, DeviceView>()
   /** The message in each envelope, and the keys of the devices for which it was encrypted. */
@@ -175,6 +175,7 @@ export class Facts {
     for (const [head, { message }] of before.copies) {
       if (message.sender === device.name && message.text !== after.copies.get(head)?.message.text)
         this.lostUpdates.add(head)
+      if (after.shown(head)) this.simulation.ledger.forgetOwnDeletion(head, device.name)
     }
   }
 

@@ -97,7 +97,13 @@ export class HistoryChecks {
   #needsNote(message: WrittenMessage, device: Device): boolean {
     const { writer, readers } = message
     if (writer.isReleased || writer === device || !readers.includes(device)) return false
-    const waiver = this.facts.simulation.ledger.waiverOf(message, device.name)
+    const { facts } = this
+    // If the only copy was lost in a restore, nothing is left that could reveal the message.
+    const isUntraceable =
+      facts.lostUpdates.has(message.text) &&
+      !facts.devices.some((one) => facts.viewOf(one).copies.has(message.text))
+    if (isUntraceable) return false
+    const waiver = facts.simulation.ledger.waiverOf(message, device.name)
     return waiver === undefined && !this.isHeld(message, device)
   }
 
