@@ -126,6 +126,8 @@ export const strangerEvents: readonly SimulationEvent[] = [
       const friend = simulation.chance.pick(known ?? [])
       if (person === undefined || friend === undefined) return undefined
       const conversation = `@${friend.name}`
+      // An invitation of this morning arrives first. The ledger could not tell whether the block has declined it.
+      await simulation.town.time.pass(30_000)
       await simulation.decisions.applyAndRecordDecision(person, conversation, 'block', device)
       const days = randomBetween(simulation, 2, 10)
       scheduleWhenOnline(simulation, days, person, () =>

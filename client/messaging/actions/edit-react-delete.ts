@@ -4,6 +4,7 @@ import { ClientError } from '../../core/errors.js'
 import { requireRecipients } from '../contacts/recipients.js'
 import { qualifyEmoji } from '../content/emoji.js'
 import { presentationOf } from '../content/message-presentation.js'
+import { messageFromKey } from '../conversations/deleted-for-me.js'
 import { putChangedMessage } from '../conversations/history.js'
 import { eraseDeletedMessage } from '../conversations/message-removal.js'
 import { putMessageUpdate } from '../conversations/message-updates.js'
@@ -13,10 +14,12 @@ import { activeGroupOf } from '../membership/group-states.js'
 import { isAdmin } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { queueMessageUpdate } from '../send/outgoing-message-updates.js'
+import { queueEmptyEntry } from '../send/outgoing-messages.js'
 import { makePostponedWorkDueNow } from '../send/retry-now.js'
 import { tombstoneOf, versionsOf, withVersionIfNew } from '../store/message-versions.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { findOwnPosition } from '../streams/journal.js'
 import { expectMessageInput } from '../user-input.js'
 
 /**
@@ -142,7 +145,7 @@ export function deleteForAll(deps: MessengerDeps, key: string): Promise<HistoryR
       ? remainingRecipientsOf(deps, transaction, row)
       : requireRecipients(deps, transaction, conversation)
     const after = { ...tombstoneOf(row), ...(!isOwn && { names: [deps.name] }) }
-    await eraseDeletedMessage(deps, transaction, row)
+    await eraseAndSettleUnsent(deps, transaction, row)
     putChangedMessage(transaction, after)
     // Without an MLS group the message was never sent, so no deletion needs to be.
     if (transaction.find('conversations', conversation)?.groups.length === 0) return after
@@ -152,4 +155,22 @@ export function deleteForAll(deps: MessengerDeps, key: string): Promise<HistoryR
     makePostponedWorkDueNow(deps, transaction, conversation)
     return after
   })
+}
+
+/** Erases a message. Its unsent envelopes are replaced by empty entries, or the deletion's number would reveal a gap. */
+async function eraseAndSettleUnsent(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: HistoryRow,
+): Promise<void> {
+  const unsent = transaction.list('outbox').filter(({ stage }) => stage === 'waiting')
+  await eraseDeletedMessage(deps, transaction, row)
+  for (const { key, text, group, recipient } of unsent) {
+    if (text === undefined || transaction.find('outbox', key)) continue
+    const position = await findOwnPosition(deps, transaction, {
+      ...row,
+      id: messageFromKey(text).id,
+    })
+    if (position) await queueEmptyEntry(deps, transaction, group, position, [recipient])
+  }
 }

@@ -122,7 +122,10 @@ export async function handleLifetime(
   // After a key change the sender may be a different person. No receipt is sent, so the sender repeats the setting.
   if (contact && hasKeyChanged(contact)) return
   if (!acceptOrWithholdUpdate(deps, transaction, scene, id, '')) return
-  await handleStatedLifetime(deps, transaction, scene, lifetime, isKnown ? 'reported' : 'set')
+  // A setting from a wrong clock counts from its arrival.
+  const isMisdated = !isKnown && isFromFuture(deps, lifetime.setAtMs)
+  const dated = isMisdated ? { ...lifetime, setAtMs: Math.floor(scene.arrivedAtMs) } : lifetime
+  await handleStatedLifetime(deps, transaction, scene, dated, isKnown ? 'reported' : 'set')
 }
 
 /** Handles the lifetime that a member with the right to set it has stated, or its statement that there is none. */

@@ -314,25 +314,21 @@ export async function encryptAndQueueMessage(
   const position =
     isNew && (await appendToOwnStream(deps, transaction, group, contentFromHistoryRow(row), row.id))
   await queueHistoryRow(deps, transaction, group, row, { names: all, text: row.key, timesAgain })
-  if (position)
-    await queueEmptyEntry(
-      deps,
-      transaction,
-      transaction.find('groups', group.key) ?? group,
-      position,
-      all,
-    )
+  // The other members do not get this content, as with the edit of a message from before they joined.
+  const others = readerNamesOf(transaction, group).filter((name) => !all.includes(name))
+  if (position) await queueEmptyEntry(deps, transaction, group.key, position, others)
 }
 
-/** Tells the members who do not get a content, such as the edit of a message from before they joined, that it is no gap. */
-async function queueEmptyEntry(
+/** Tells some members that a number of our stream holds nothing for them, so that they see no gap. */
+export async function queueEmptyEntry(
   deps: MessengerDeps,
   transaction: Transaction,
-  group: GroupRow,
+  key: string,
   { number, tag, previousTag }: StreamPosition,
-  recipients: readonly string[],
+  names: readonly string[],
 ): Promise<void> {
-  const names = readerNamesOf(transaction, group).filter((name) => !recipients.includes(name))
+  const group = transaction.find('groups', key)
+  if (group === undefined) return
   const devices = names.flatMap((name) =>
     supportingDevicesOf(streamsRowOf(transaction, group.conversation), name),
   )
@@ -340,7 +336,13 @@ async function queueEmptyEntry(
   const entries = [{ first: number, last: number, tag, previousTag }]
   const parts = [{ name: deps.name, device: deps.engine.deviceKey, entries, isReset: false }]
   const content = { kind: 'gap-answer', parts, snapshot: [], hasMore: false } as const
-  await encryptAndQueue(deps, transaction, group, content, { names, devices, isExpendable: true })
+  const isCopy = names.includes(deps.name)
+  await encryptAndQueue(deps, transaction, group, content, {
+    names,
+    devices,
+    isCopy,
+    isExpendable: true,
+  })
 }
 
 /** Sends a new title or join link. It gets a number, so that a member who misses it asks for a snapshot. */

@@ -46,12 +46,12 @@ t.test("a member's date cannot reverse the messages of another", async (t) => {
   t.strictSame(await phone.texts(key), ['first', 'second'])
 })
 
-t.test('a timer with an impossible date loses in either order', async (t) => {
+t.test('a reported timer with an impossible date loses in either order', async (t) => {
   const { clock, alice, bob, phone, key } = await createSettledGroup(4)
   const forge = await takeOver(bob, key)
   const timers = [0, 3_000 * day].map((aheadMs, i): Content => {
     const lifetime = { seconds: 3_600 * (i + 1), setAtMs: clock.nowMs() + aheadMs }
-    return { kind: 'lifetime', id: idOf(i), lifetime, isKnown: false }
+    return { kind: 'lifetime', id: idOf(i), lifetime, isKnown: true }
   })
   for (const timer of timers) await forge(alice, timer)
   for (const timer of timers.toReversed()) await forge(phone, timer)
@@ -105,3 +105,16 @@ t.test(
     t.strictSame([await bob.texts(key), await countGapNotes(bob, key)], [['seen'], 1])
   },
 )
+
+t.test('a message that is deleted before it has left leaves no gap', async (t) => {
+  const { clock, alice, bob, phone, laptop, key } = await createSettledGroup(8)
+  const readers = [alice, bob, laptop]
+  for (const one of readers) await one.messenger.close()
+  await phone.messenger.deleteForAll((await phone.messenger.sendGroup(key, 'oops')).key)
+  await clock.pass(hour)
+  await phone.messenger.close()
+  for (const one of readers) await one.open()
+  await clock.pass(hour)
+  for (const one of readers)
+    t.strictSame([await one.texts(key), await countGapNotes(one, key)], [[], 0])
+})
