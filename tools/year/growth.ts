@@ -28,6 +28,16 @@ export async function countDeviceRows({ memory }: Device): Promise<RowCounts> {
   return { ...rows, states: (rows.states ?? 0) - retainedEpochs, retainedEpochs }
 }
 
+/** Counts the old epochs whose keys a device keeps, except those that a commit has ended within the last hour. */
+export async function countOverdueEpochs({ memory }: Device): Promise<number> {
+  const recent =
+    (await memory?.all('returns'))?.filter(({ atMs }) => Math.abs(Date.now() - atMs) < 3_600_000) ??
+    []
+  const kept =
+    (await memory?.all('states'))?.filter(({ key }) => key.includes('/retained-epoch/')) ?? []
+  return kept.filter(({ key }) => !recent.some((one) => one.key === key)).length
+}
+
 /** Returns the highest row count of each table among the given devices or nodes. */
 export function maxRowCounts(all: readonly RowCounts[]): RowCounts {
   const most: Record<string, number> = {}

@@ -13,6 +13,7 @@ import type { ChangeProgress, RequestedChange } from './group-changes.js'
 import {
   countDeviceRows,
   countNodeRows,
+  countOverdueEpochs,
   type DailyWork,
   describeExcessRows,
   findWorkGrowth,
@@ -417,7 +418,9 @@ export class Simulation {
       const rows = await countDeviceRows(device)
       // The keys of old epochs may stay only until every home node has been read.
       const keepsOldKeys =
-        isQuiet && rows.retainedEpochs !== 0 && this.town.nodes.every(({ isOn }) => isOn)
+        isQuiet &&
+        (await countOverdueEpochs(device)) > 0 &&
+        this.town.nodes.every(({ isOn }) => isOn)
       const excess = keepsOldKeys
         ? `the keys of ${rows.retainedEpochs} old epochs`
         : describeExcessRows(rows, inFlight)

@@ -4,6 +4,7 @@ import type { Contact, Conversation, Message } from '../../../client/messaging/e
 import type { RowChange } from '../../../client/messaging/store/message-store.js'
 import type { GroupRow } from '../../../client/messaging/store/rows/group-rows.js'
 import type { HistoryRow } from '../../../client/messaging/store/rows/history-rows.js'
+import type { Stream } from '../../../client/messaging/store/rows/stream-rows.js'
 import { firstLineOf, forgedPrefix } from '../traces.js'
 
 /** One message on one device. */
@@ -24,6 +25,7 @@ export class DeviceView {
   readonly gapNotes = new Map<string, string>()
   /** The keys of the unread messages. */
   readonly unread = new Set<string>()
+  readonly streams = new Map<string, readonly Stream[]>()
   readonly groups = new Map<string, GroupRow>()
   /** The first lines of messages that were stored twice, and of those that came back after their deletion. */
   readonly doubled = new Set<string>()
@@ -53,6 +55,7 @@ export class DeviceView {
       if (!('put' in change)) continue
       if (change.table === 'history') this.#put(change.put, nowMs)
       if (change.table === 'news') this.unread.add(change.put.key)
+      if (change.table === 'streams') this.streams.set(change.put.key, change.put.streams)
       if (change.table === 'groups') this.groups.set(change.put.key, change.put)
       if (change.table !== 'conversations') continue
       if (change.put.standing === 'request') this.#requests.add(change.put.key)

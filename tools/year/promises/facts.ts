@@ -2,6 +2,7 @@
 
 import type { Conversation } from '../../../client/messaging/events.js'
 import type { RowChange } from '../../../client/messaging/store/message-store.js'
+import { hasExpectedGap } from '../../../client/messaging/streams/gaps.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { ContactDecisions, SimulationContext } from '../contact-decisions.js'
 import type { Device } from '../device.js'
@@ -83,6 +84,13 @@ export class Facts {
 
   isOwned(device: Device): boolean {
     return this.devicesOf(device.name).includes(device)
+  }
+
+  /** Returns whether a reader lacks numbers of a device that was lost or removed. A thief's contents are not in the ledger. */
+  lacksNumbersOfFormerDevice(reader: Device, chat: string): boolean {
+    const former = [...this.#views.keys()].filter((one) => !this.isOwned(one)).map(keyOf)
+    const streams = this.viewOf(reader).streams.get(this.chatOn(reader, chat)?.key ?? '') ?? []
+    return streams.some((one) => former.includes(bytesToHex(one.device)) && hasExpectedGap(one))
   }
 
   viewOf(device: Device): DeviceView {

@@ -145,7 +145,9 @@ export class HistoryChecks {
     // A note may stand for a missed edit or reaction, so every device of the chat gets the time to supply that.
     const names = [device.name, ...(facts.chatOn(device, chat)?.members ?? [])]
     const devices = names.flatMap((name) => facts.devicesOf(name))
-    const excuse = this.#excuseForNote(device, chat, devices)
+    const mayBePermanent =
+      notes === count + losses.length + 1 && facts.lacksNumbersOfFormerDevice(device, chat)
+    const excuse = mayBePermanent ? 'device gone' : this.#excuseForNote(device, chat, devices)
     if (excuse !== undefined) verdicts.excuse(excuse, `note ${scope}`)
     if (excuse !== undefined || !isOverdue('many', devices, 4 * turnMs)) return
     const details = `${device.id} has ${notes} for ${count} gaps in ${chat.slice(0, 8)}`
