@@ -7,6 +7,7 @@
 import type Database from 'better-sqlite3'
 import type { CommitSlots } from './commit-slots.js'
 import type { MailboxDatabase } from './database.js'
+import type { KeptWelcomes } from './kept-welcomes.js'
 import { messageTraceKey, roundUpToHour } from './message-traces.js'
 import { OwnerPseudonyms, UsageByOwner } from './owner-usage.js'
 import type { MailboxSettings } from './settings.js'
@@ -19,6 +20,7 @@ export interface MessageRow {
   readonly messageId: Uint8Array
   readonly receiptHash: Uint8Array
   readonly bytes: number
+  readonly storedAtMs: number
   readonly expiresAtMs: number
   /** The number of devices that still wait for the message. */
   readonly waiting: number
@@ -32,7 +34,8 @@ export interface MessageRow {
 
 export const messageColumns = `message, recipient, message_id AS messageId,
   receipt_hash AS receiptHash, bytes, expires_at_ms AS expiresAtMs, waiting, state,
-  order_key AS orderKey, order_secret AS orderSecret, by_stranger AS byStranger`
+  order_key AS orderKey, order_secret AS orderSecret, by_stranger AS byStranger,
+  stored_at_ms AS storedAtMs`
 
 type FinishedState = 'fetched' | 'expired'
 
@@ -54,6 +57,7 @@ export interface FinishedMessagesDeps {
   readonly database: Pick<MailboxDatabase, 'sql' | 'countWrittenOver'>
   readonly totals: MailboxTotalsStore
   readonly places: Pick<CommitSlots, 'take'>
+  readonly welcomes: KeptWelcomes
   readonly limits: Limits
 }
 
@@ -126,8 +130,9 @@ export class FinishedMessages {
    * @param state The final state, unless a device has already fetched the message.
    */
   #replaceMessageWithTrace(row: MessageRow, state: FinishedState): void {
-    const { recipient, messageId, receiptHash, expiresAtMs } = row
-    const { limits } = this.#deps
+    const { recipient, messageId, receiptHash } = row
+    const { limits, welcomes } = this.#deps
+    const expiresAtMs = welcomes.expiryOutsideMailbox(row)
     const owner = this.#owners.pseudonymOf(recipient)
     this.#keepCommitSlot(row, owner)
     this.#statements.insert.run({
@@ -143,8 +148,10 @@ export class FinishedMessages {
     this.#deleteTracesOverLimit(owner)
   }
 
-  #deleteMessageAndEnvelope({ message, recipient, bytes, byStranger }: MessageRow): void {
-    const { database, totals } = this.#deps
+  #deleteMessageAndEnvelope(row: MessageRow): void {
+    const { message, recipient, bytes, byStranger } = row
+    const { database, totals, welcomes } = this.#deps
+    welcomes.release(row)
     this.#statements.deleteEnvelope.run(message)
     this.#statements.removeMessage.run(message)
     database.countWrittenOver(bytes)

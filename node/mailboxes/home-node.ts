@@ -17,7 +17,7 @@ import { enforceRateLimit, type MessageRates } from '../messages/message-rates.j
 import type { Mailboxes } from './mailboxes.js'
 import { floodedNamesMax, undecidedRetryMs } from './settings.js'
 import type { SteadyClock } from './steady-clock.js'
-import type { QueuedMessageArrival } from './store-message.js'
+import type { QueuedMessageArrival, SentMessage } from './store-message.js'
 
 export interface HomeNodeDeps {
   readonly federation: Federation
@@ -53,7 +53,7 @@ export interface HomeNode {
    */
   keep(
     registration: Registration,
-    message: RelayedMessage,
+    message: SentMessage,
     nowMs: number,
     order?: CommitOrder,
   ): Promise<SendOutcome>
@@ -111,7 +111,7 @@ export function createHomeNode(deps: HomeNodeDeps): HomeNode {
 
   async function storeMessage(
     registration: Registration,
-    message: RelayedMessage,
+    message: SentMessage,
     nowMs: number,
     order?: CommitOrder,
   ): Promise<SendOutcome> {

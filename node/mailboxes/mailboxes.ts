@@ -16,11 +16,17 @@ import { ContactTokenStore } from './contact-tokens.js'
 import type { MailboxDatabase } from './database.js'
 import { DeviceQueues, type FetchResult } from './device-queues.js'
 import { FinishedMessages } from './finished-messages.js'
+import { KeptWelcomes } from './kept-welcomes.js'
 import { includesDevice, KeyPackages, type PublishedPackages } from './key-packages.js'
 import { type ForwardProgress, MovedMailboxes, type OfferToRelay } from './moved-mailboxes.js'
 import type { MailboxSettings } from './settings.js'
 import { acknowledgeBatchMax } from './settings.js'
-import { MessageStorage, type StoreOptions, type StoreResult } from './store-message.js'
+import {
+  MessageStorage,
+  type SentMessage,
+  type StoreOptions,
+  type StoreResult,
+} from './store-message.js'
 import { createSweeper, type Sweeper } from './sweeper.js'
 import { type MailboxTotalsStore, openMailboxTotalsStore } from './totals.js'
 
@@ -66,6 +72,7 @@ export class Mailboxes {
   readonly #packages: KeyPackages
   readonly #contactTokens: ContactTokenStore
   readonly #storage: MessageStorage
+  readonly #welcomes: KeptWelcomes
   readonly #moved: MovedMailboxes
   readonly #sweeper: Sweeper
   readonly #state: Database.Statement<[string, Uint8Array], StateRow>
@@ -76,7 +83,8 @@ export class Mailboxes {
     const totals = openMailboxTotalsStore(sql)
     const bytesTaken = () => this.#bytesTaken
     const places = new CommitSlots({ database, bytesTaken, limits: settings })
-    const finished = new FinishedMessages({ database, totals, places, limits: settings })
+    const welcomes = new KeptWelcomes(sql, settings)
+    const finished = new FinishedMessages({ database, totals, places, welcomes, limits: settings })
     const queues = new DeviceQueues(sql, finished)
     const roomFor = (bytes: number) => bytesTaken() + bytes <= bytesMax
     const packages = new KeyPackages(sql, { keyPackagesPerDevice, hasSpaceFor: roomFor })
@@ -89,8 +97,17 @@ export class Mailboxes {
     this.#queues = queues
     this.#packages = packages
     this.#contactTokens = new ContactTokenStore(sql)
-    this.#storage = new MessageStorage({ sql, totals, finished, places, settings, bytesTaken })
-    this.#moved = new MovedMailboxes(sql, finished)
+    this.#storage = new MessageStorage({
+      sql,
+      totals,
+      finished,
+      places,
+      welcomes,
+      settings,
+      bytesTaken,
+    })
+    this.#moved = new MovedMailboxes(sql, finished, welcomes)
+    this.#welcomes = welcomes
     this.#sweeper = createSweeper({
       database,
       finished,
@@ -110,7 +127,7 @@ export class Mailboxes {
    * Puts a message into the queue of each device. A repeated message is stored only once.
    * @throws RefusedError `malformed`, `superseded`, `stale`, `mailbox-full`, `busy`. Nothing has changed in that case.
    */
-  async store(message: RelayedMessage, options: StoreOptions): Promise<StoreResult> {
+  async store(message: SentMessage, options: StoreOptions): Promise<StoreResult> {
     const outcome = readOrFault(() => this.#storage.outcomeIfAlreadyStored(message, options.order))
     if (outcome !== undefined) return { outcome, arrivals: [] }
     this.#database.assertQueueHasSpace()
@@ -314,6 +331,7 @@ export class Mailboxes {
    * @returns Whether there is more to do.
    */
   sweepOneStep(nowMs: number, dateMs = nowMs): Promise<boolean> {
+    this.#welcomes.recordSweep(nowMs)
     return this.#sweeper.step(nowMs, dateMs)
   }
 

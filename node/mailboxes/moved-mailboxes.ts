@@ -6,6 +6,7 @@ import type Database from 'better-sqlite3'
 import { asPlainUint8Array } from '../../proto/basics/bytes.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
+import type { KeptWelcomes } from './kept-welcomes.js'
 import { forwardBatchMax } from './settings.js'
 
 export interface MessageToForward {
@@ -33,10 +34,12 @@ type Finished = Pick<FinishedMessages, 'handOn' | 'expire'>
 export class MovedMailboxes {
   readonly #statements: ReturnType<typeof prepareStatements>
   readonly #finished: Finished
+  readonly #welcomes: KeptWelcomes
 
-  constructor(sql: Database.Database, finished: Finished) {
+  constructor(sql: Database.Database, finished: Finished, welcomes: KeptWelcomes) {
     this.#statements = prepareStatements(sql)
     this.#finished = finished
+    this.#welcomes = welcomes
   }
 
   /** Forwards a batch of the messages that wait for a name's devices, oldest first. Must run inside a transaction. */
@@ -47,7 +50,8 @@ export class MovedMailboxes {
     // A damaged queue may count more messages than it has. Retrying would never change that, so treat it as empty.
     if (rows.length === 0) return 'all'
     for (const row of rows) {
-      const { recipient, expiresAtMs, state } = row
+      const { recipient, state } = row
+      const expiresAtMs = this.#welcomes.expiryOutsideMailbox(row)
       const [messageId, receiptHash] = [
         asPlainUint8Array(row.messageId),
         asPlainUint8Array(row.receiptHash),

@@ -2,11 +2,13 @@
 import type Database from 'better-sqlite3'
 import { asPlainUint8Array, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
-import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
+import { welcomeRetentionMs } from '../../proto/requests/kept-welcomes.js'
+import type { CommitOrder, SendBody, SendOutcome } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import type { CommitSlots } from './commit-slots.js'
 import { isWithinFairShare } from './fair-share.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
+import type { KeptWelcomes } from './kept-welcomes.js'
 import {
   type CommitSlotKeys,
   commitSlotKeysOf,
@@ -22,6 +24,9 @@ import {
   subtractTotals,
   totalsOfMessage,
 } from './totals.js'
+
+/** A message with the flag that only a client's Send can carry. Relay frames have no such field. */
+export type SentMessage = RelayedMessage & Pick<SendBody, 'isWelcome'>
 
 export interface StoreOptions {
   /** The login keys of the recipient's newest registration. Each of these devices gets the message. */
@@ -67,6 +72,7 @@ export interface StorageDeps {
   readonly totals: MailboxTotalsStore
   readonly finished: FinishedMessages
   readonly places: Pick<CommitSlots, 'winner'>
+  readonly welcomes: KeptWelcomes
   readonly settings: MailboxSettings
   /** Returns the bytes of the node's quota that messages and key packages use. */
   readonly bytesTaken: () => number
@@ -127,7 +133,7 @@ export class MessageStorage {
    * Stores a message, unless it is a repeat or its commit slot is taken. Must run inside a transaction.
    * @throws RefusedError `malformed`, `superseded`, `stale`, `mailbox-full`. Nothing has changed in that case.
    */
-  store(message: RelayedMessage, options: StoreOptions): StoreResult {
+  store(message: SentMessage, options: StoreOptions): StoreResult {
     const { recipient, envelope, sentAtMs } = message
     const { order, nowMs, retentionMs } = options
     const keys = order && commitSlotKeysOf(recipient, order)
@@ -135,12 +141,15 @@ export class MessageStorage {
       this.outcomeIfAlreadyStored(message, order) ?? (keys && this.#findCommitSlotConflict(keys))
     if (known !== undefined) return { outcome: known, arrivals: [] }
     // A relaying node's clock may be ahead. That must not extend the retention of the message.
-    const untilMs = Math.min(sentAtMs, nowMs) + retentionMs
+    let untilMs = Math.min(sentAtMs, nowMs) + retentionMs
     if (untilMs <= nowMs) throw new RefusedError('stale', 'The message expired before it arrived.')
     const { bytes = envelope.length, isByStranger = false } = options
     this.#assertNodeHasSpace(bytes)
     this.#evictIfFull(recipient, totalsOfMessage(bytes, isByStranger), nowMs)
     this.#deps.finished.deleteTrace(recipient, message.messageId)
+    const wantsLonger = message.isWelcome && order === undefined && retentionMs < welcomeRetentionMs
+    const welcome = { recipient, bytes, byStranger: Number(isByStranger) }
+    if (wantsLonger && this.#deps.welcomes.reserve(welcome)) untilMs = nowMs + welcomeRetentionMs
     return {
       outcome: { outcome: 'stored', untilMs },
       arrivals: this.#enqueueForEachDevice(message, options, untilMs, keys),

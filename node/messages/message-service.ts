@@ -11,14 +11,13 @@ import { RefusedError } from '../../proto/errors.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import { keysAllowedToLogIn, type Registration } from '../../proto/names/registration.js'
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
-import type { RelayedMessage } from '../../proto/requests/relay.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
 import { createHomeNode, type HomeNode, notHomeError } from '../mailboxes/home-node.js'
 import { type MailboxCounts, type Mailboxes, openMailboxes } from '../mailboxes/mailboxes.js'
 import type { MailboxSettings } from '../mailboxes/settings.js'
 import { type ClockDoubt, openSteadyClock, type SteadyClock } from '../mailboxes/steady-clock.js'
-import type { QueuedMessageArrival } from '../mailboxes/store-message.js'
+import type { QueuedMessageArrival, SentMessage } from '../mailboxes/store-message.js'
 import type { Federation } from '../membership/federation.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
 import type { DeferredOverlay } from '../peers/peering.js'
@@ -77,7 +76,7 @@ export interface MessageService {
    *   `mailbox-full`, `busy`; `not-home` if the name has no home node, or if a commit asks for a free slot at a node
    *   that is not a home node; `not-owner` if the name is suspended, unless the message is a commit
    */
-  take(message: RelayedMessage, order?: CommitOrder): Promise<SendOutcome>
+  take(message: SentMessage, order?: CommitOrder): Promise<SendOutcome>
   /**
    * Sets the listener that is called with the name whenever a message was stored in its mailbox. Call this once, at
    * startup.
@@ -199,7 +198,7 @@ function withSteadyClock({ after, defer }: Timers, { now }: SteadyClock): Timers
 async function storeOrRelayMessage(
   { home, relay, rates, now }: Pick<MessageService, 'home' | 'relay' | 'rates' | 'now'>,
   orders: Suspensions,
-  message: RelayedMessage,
+  message: SentMessage,
   order: CommitOrder | undefined,
 ): Promise<SendOutcome> {
   const { recipient } = message

@@ -49,6 +49,8 @@ export interface SendBody {
   /** The SHA-256 of the receipt key, 32 bytes. The receipt key authorises queries for the message's delivery state. */
   readonly receiptHash: Uint8Array
   readonly order?: CommitOrder | undefined
+  /** Asks a home node to keep the envelope for `welcomeRetentionMs`. The node must have listed `welcomeExtension`. */
+  readonly isWelcome?: boolean | undefined
 }
 
 /** Reads a commit slot without claiming it. The node must support `extensionsVersion`. */

@@ -5,11 +5,16 @@ import { type RefusalCode, RefusedError } from '../errors.js'
 import { refusalMessageLengthMax } from '../limits.js'
 import { describeReason, parameterNamesOf, type Reason } from '../reasons.js'
 import * as wire from '../wire.js'
+import { welcomeExtension } from './kept-welcomes.js'
 import { positionExtension } from './queue-position.js'
 
 export const reasonExtension = 1
 /** The extension types of requests and responses that this version knows, in ascending order. */
-export const requestExtensionTypes: readonly number[] = [reasonExtension, positionExtension]
+export const requestExtensionTypes: readonly number[] = [
+  reasonExtension,
+  positionExtension,
+  welcomeExtension,
+]
 
 /** A refusal with a reason from the catalog. A client that does not ask for reasons gets only the message. */
 export class RefusedWithReason extends RefusedError {

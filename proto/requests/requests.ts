@@ -30,6 +30,7 @@ import {
   invitationRequestToWire,
   readInvitationRequest,
 } from './invitations.js'
+import { welcomeExtension } from './kept-welcomes.js'
 import { type MessageRequestBody, messageRequestToWire, readMessageRequest } from './messages.js'
 import { type PollRequestBody, pollRequestToWire, readPollRequest } from './polls.js'
 import { type PushRequestBody, pushRequestToWire, readPushRequest } from './push.js'
@@ -172,6 +173,7 @@ export function encodeRequest({ id, body, wantsReason }: Request): Uint8Array {
   const extensions = writeExtensions([
     [reasonExtension, wantsReason ? new Uint8Array() : undefined],
     [positionExtension, body.kind === 'login' && body.wantsPosition ? new Uint8Array() : undefined],
+    [welcomeExtension, body.kind === 'send' && body.isWelcome ? new Uint8Array() : undefined],
   ])
   return addVersionByte(encode(wire.Request, { id, ...requestBodyToWire(body), extensions }))
 }
@@ -276,13 +278,11 @@ export function decodeRequest(bytes: Uint8Array): Request {
   const id = expectLength(message.id, requestIdBytes, 'Request id')
   const extensions = readExtensions(message.extensions, requestExtensionTypes, 'Request')
   const wantsReason = extensions.has(reasonExtension)
-  const body = readRequestBody(message)
-  const wantsPosition = body.kind === 'login' && extensions.has(positionExtension)
-  return {
-    id,
-    body: wantsPosition ? { ...body, wantsPosition } : body,
-    ...(wantsReason && { wantsReason }),
-  }
+  let body = readRequestBody(message)
+  if (body.kind === 'login' && extensions.has(positionExtension))
+    body = { ...body, wantsPosition: true }
+  if (body.kind === 'send' && extensions.has(welcomeExtension)) body = { ...body, isWelcome: true }
+  return { id, body, ...(wantsReason && { wantsReason }) }
 }
 
 function readRequestBody(message: wire.Request): RequestBody {

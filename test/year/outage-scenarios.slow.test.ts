@@ -10,5 +10,6 @@ testScenarios(t, [
   'stale',
   'order-gone',
   'missed-change',
+  'old-welcome',
 ])
 testScenarios(t, ['restored', 'moved-by-other-device', 'stranded-welcome'], ['sqlite'])

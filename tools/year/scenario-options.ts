@@ -7,6 +7,7 @@ export const scenarioNames = [
   'stale',
   'order-gone',
   'missed-change',
+  'old-welcome',
   'moved',
   'moved-without',
   'late-member',

@@ -4,6 +4,7 @@
  */
 import { countTextsToOverflow } from './mailbox-quota.js'
 import { missedChange } from './missed-change-scenario.js'
+import { oldWelcome } from './old-welcome-scenario.js'
 import { movedByOtherDevice, restored, strandedWelcome } from './promptness-scenarios.js'
 import type { ScenarioName } from './scenario-options.js'
 import { minuteMs } from './simulated-time.js'
@@ -388,6 +389,7 @@ export const scenarios: Readonly<Record<ScenarioName, ScriptedScenario>> = {
   restored,
   'moved-by-other-device': movedByOtherDevice,
   'stranded-welcome': strandedWelcome,
+  'old-welcome': oldWelcome,
   moved,
   'moved-without': movedWithout,
   'late-member': lateMember,

@@ -445,10 +445,15 @@ export class Federation {
     const response = await exchange.ask(address, request, deadline, { wantsReason })
     if (!wantsReason || !isMalformedRefusal(response)) return response
     // The operator may have gone back to a version without extensions since the node's Hello.
-    const plain = await exchange.ask(address, request, deadline)
+    const plain = await exchange.ask(address, withoutExtensions(request), deadline)
     if (!isMalformedRefusal(plain)) introduced.delete(address)
     return plain
   }
+}
+
+function withoutExtensions(request: RequestBody): RequestBody {
+  if (request.kind === 'login') return { ...request, wantsPosition: false }
+  return request.kind === 'send' ? { ...request, isWelcome: false } : request
 }
 
 function isMalformedRefusal({ body }: NodeResponse): boolean {

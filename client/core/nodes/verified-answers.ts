@@ -14,6 +14,7 @@ import {
 import type { Presence } from '../../../proto/members/presence.js'
 import type { SignedNameAbsence } from '../../../proto/names/absence.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
+import { welcomeExtension } from '../../../proto/requests/kept-welcomes.js'
 import { positionExtension } from '../../../proto/requests/queue-position.js'
 import { reasonExtension } from '../../../proto/requests/refusal-reasons.js'
 import {
@@ -91,6 +92,8 @@ export interface IntroducedNode {
   readonly givesReasons: boolean
   /** Whether a login can ask for the last position of the device's queue. */
   readonly givesPositions: boolean
+  /** Whether a Send can ask for the longer retention of a Welcome. */
+  readonly keepsWelcomes: boolean
   /** The name that this node announces for reports of abuse. One node's word is not enough: see report-recipient.ts. */
   readonly reportsTo?: string | undefined
 }
@@ -335,6 +338,7 @@ export class VerifiedAnswers {
       servesCommitLog: version >= extensionsVersion,
       givesReasons: extensionTypes.includes(reasonExtension),
       givesPositions: extensionTypes.includes(positionExtension),
+      keepsWelcomes: extensionTypes.includes(welcomeExtension),
       reportsTo,
     }
     this.#knowledge.nodes.markResponsive(address)

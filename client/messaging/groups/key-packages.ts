@@ -1,5 +1,6 @@
 /** Creates the key packages that this device publishes, and keeps their secrets until a Welcome uses them. */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { welcomeRetentionMs } from '../../../proto/requests/kept-welcomes.js'
 import type { KeyPackageSupply } from '../mail/mail.js'
 import {
   keyPackageExpiryMs,
@@ -7,6 +8,7 @@ import {
   makeKeyPackage,
   type OwnKeyPackage,
 } from '../mls/key-packages.js'
+import { readMessageHeader } from '../mls/messages.js'
 import { keyPackageSecretsMax, lastResortsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { keyPackageGraceMs } from '../runtime/timings.js'
@@ -145,6 +147,9 @@ function pruneKeyPackages({ clock, homes }: MessengerDeps, transaction: Transact
   const readAtMsOf = (node: Uint8Array) =>
     transaction.find('homes', bytesToHex(node))?.readAtMs ?? 0
   const allReadMs = Math.min(nowMs, ...homes().map(({ node }) => readAtMsOf(node)))
+  // A home node that has not been read since an absence may hold an old Welcome.
+  const expiredBeforeMs = Math.max(allReadMs, nowMs - welcomeRetentionMs)
+  const awaited = packagesOfWaitingWelcomes(transaction)
   const rows = transaction.list('packages').sort((a, b) => (b.place ?? 0) - (a.place ?? 0))
   for (const isLastResort of [false, true]) {
     const most = isLastResort ? lastResortsMax : keyPackageSecretsMax
@@ -154,7 +159,17 @@ function pruneKeyPackages({ clock, homes }: MessengerDeps, transaction: Transact
       const untilMs = isLastResort ? usableUntilMs(row.package, isLastResort) : row.untilMs
       const isObsolete =
         row.replacedAtMs !== undefined && row.replacedAtMs + keyPackageGraceMs < allReadMs
-      if (untilMs < nowMs || isObsolete || i >= most) transaction.remove('packages', row.key)
+      const isUnneeded = (untilMs < expiredBeforeMs || isObsolete) && !awaited.has(row.key)
+      if (isUnneeded || i >= most) transaction.remove('packages', row.key)
     }
   }
+}
+
+/** Returns the keys of the packages that fetched Welcomes refer to, while these wait for a lookup or for space. */
+function packagesOfWaitingWelcomes(reading: RowReader): Set<string> {
+  const refs = reading.list('waiting').flatMap(({ group, message }) => {
+    const header = group === '' ? readMessageHeader(message) : undefined
+    return header?.kind === 'welcome' ? header.keyPackageRefs : []
+  })
+  return new Set(refs.map((ref) => bytesToHex(ref)))
 }

@@ -6,7 +6,7 @@ import { groupDevicesMax } from '../../../proto/limits.js'
 import { pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import { isSenderSuspended } from '../contacts/suspended-names.js'
 import { conversationOf } from '../conversations/conversation-view.js'
-import { addSystemMessage } from '../conversations/history.js'
+import { addSystemMessage, clampedArrivalTimeMs } from '../conversations/history.js'
 import { pruneLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { resendInNewDirectGroup } from '../legacy/resend-to-new-devices.js'
 import {
@@ -49,6 +49,7 @@ import {
 } from './join-links/outgoing-join-requests.js'
 import { consumeKeyPackage } from './key-packages.js'
 import { queueLeaveNote } from './leave-notes.js'
+import { isOvertakenWelcome, resyncIfWelcomeIsOld } from './resync/old-welcomes.js'
 import { requestAnotherWelcome } from './resync/refused-welcomes.js'
 import { resyncStateOf } from './resync/resync-state.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
@@ -118,8 +119,9 @@ async function acceptWelcome(
   transaction: Transaction,
   joined: JoinedWith,
   description: GroupDescription,
-  arrivedAtMs: number,
+  storedAtMs: number,
 ): Promise<void> {
+  const arrivedAtMs = clampedArrivalTimeMs(storedAtMs, deps.timeMs())
   const key = bytesToHex(description.groupId)
   const known = transaction.find('groups', key)
   const isResyncing = transaction.find('doubts', key) !== undefined
@@ -187,13 +189,27 @@ async function acceptWelcome(
     saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation: `declined-${key}` })
     return declineInvitation(deps, transaction, key)
   }
-  const conversation = conversationRowAfterJoin(
-    deps,
-    transaction,
-    { ...description, creatorName: joined.founder ?? description.creatorName },
-    inviter,
-    isTrustedInvitation,
-  )
+  if (before && !known && isOvertakenWelcome(deps, before, storedAtMs)) {
+    // The group is only read, and must not replace the newer one.
+    if (before.groups.length > pairGroupsMax) return
+    transaction.put('conversations', { ...before, groups: [key, ...before.groups] })
+    saveMlsStateAndRow(transaction, joined.group, {
+      ...fresh,
+      conversation: before.key,
+      isSuperseded: true,
+    })
+    return retryWaitingMessages(transaction, key)
+  }
+  const conversation = {
+    ...conversationRowAfterJoin(
+      deps,
+      transaction,
+      { ...description, creatorName: joined.founder ?? description.creatorName },
+      inviter,
+      isTrustedInvitation,
+    ),
+    ...(description.kind === 'pair' && !known && { welcomedAtMs: storedAtMs }),
+  }
   transaction.put('conversations', conversation)
   if (conversation.standing === 'open') requestResendOfWithheld(deps, transaction, conversation.key)
   if (known !== undefined) {
@@ -242,6 +258,7 @@ async function acceptWelcome(
     addSystemMessage(deps, transaction, { ...noted, note: 'unknown-members' })
   }
   await refreshReaders(deps, transaction, group)
+  resyncIfWelcomeIsOld(deps, transaction, group, storedAtMs)
   // This device may have been unable to read the state that the Welcome replaces.
   if (before?.groups.length) probeAllMembers(deps, transaction, conversation.key)
   else if (conversation.kind === 'group' && group.epoch > 1)

@@ -187,7 +187,9 @@ async function sendThroughRelay(
     return await federation.withNodeFailover(
       deadline,
       async (node, share) => {
-        const answer = await sendToNode(context, outgoing, undefined, node, share)
+        // A relay cannot pass the flag on, so it need not learn that this is a Welcome.
+        const unmarked = { ...outgoing, isWelcome: false }
+        const answer = await sendToNode(context, unmarked, undefined, node, share)
         if (answer.outcome === 'conflict') throw new Error('Refused above')
         // Only a node that the known registration lists as a home node counts as storing the envelope, whatever this
         // one answers.
@@ -204,11 +206,19 @@ async function sendToNode(
   { federation }: Context,
   outgoing: OutgoingEnvelope,
   order: CommitOrder | undefined,
-  { address }: IntroducedNode,
+  { address, keepsWelcomes }: IntroducedNode,
   deadline: Deadline,
 ): Promise<SendOutcome> {
   const { recipient, messageId, envelope, receiptHash } = outgoing
-  const body: SendBody = { kind: 'send', recipient, messageId, envelope, receiptHash, order }
+  const body: SendBody = {
+    kind: 'send',
+    recipient,
+    messageId,
+    envelope,
+    receiptHash,
+    order,
+    ...(outgoing.isWelcome && keepsWelcomes && { isWelcome: true }),
+  }
   const answer = (await federation.ask(address, body, deadline)).body
   if (order === undefined && answer.outcome === 'conflict') {
     throw misbehaviour(address, 'answer', 'it finds a conflict where no order was asked for.')

@@ -65,6 +65,8 @@ export interface OutgoingEnvelope {
   readonly receiptHash: Uint8Array
   /** The key of a home node that already has the envelope. That node is tried only if no other home node answers. */
   readonly alreadyAt?: Uint8Array
+  /** Asks the home node to keep the envelope as long as commits. `PostResult.untilMs` shows whether it does. */
+  readonly isWelcome?: boolean
 }
 
 export interface PostResult {

@@ -137,7 +137,10 @@ async function decryptIncomingEnvelope(
     )
     return undefined
   }
-  const arrivedAtMs = clampedArrivalTimeMs(arrived.storedAtMs, deps.timeMs())
+  const clampedMs = clampedArrivalTimeMs(arrived.storedAtMs, deps.timeMs())
+  // A Welcome may be much older than any message, and its age decides how the device joins.
+  const arrivedAtMs =
+    facts.kind === 'welcome' ? Math.min(arrived.storedAtMs ?? clampedMs, clampedMs) : clampedMs
   return { key, message: inner.message, facts, arrivedAtMs }
 }
 

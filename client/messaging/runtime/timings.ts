@@ -297,6 +297,9 @@ export const lostChangeAgeMsMax = 3 * 86_400_000
  */
 export const keyPackageGraceMs = 28 * 86_400_000
 
+/** The longest interval between status checks of a Welcome that has outlived the normal retention. */
+export const keptWelcomeCheckMs = 7 * 86_400_000
+
 /**
  * The grace period after a removal. A message that arrives within it may have been sent before its sender was removed.
  */

@@ -15,7 +15,7 @@ import {
   rethrowIfFault,
 } from '../runtime/messenger-deps.js'
 import { lookUpIfRegistered } from '../runtime/step-with-lookups.js'
-import { firstReceiptTimeoutMs, jitteredBackoffMs } from '../runtime/timings.js'
+import { firstReceiptTimeoutMs, jitteredBackoffMs, keptWelcomeCheckMs } from '../runtime/timings.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -24,6 +24,7 @@ import {
   giveUpEnvelope,
   isDeliveryTracked,
   isInDirectConversation,
+  isKeptWelcome,
   recordDelivery,
   withCurrentRowIfPresent,
 } from './outbox-rows.js'
@@ -48,10 +49,15 @@ export function firstCheckAtMs({ clock, timings, random }: MessengerDeps): numbe
   return clock.nowMs() + jitteredBackoffMs(0, timings.firstCheckMs, timings.firstCheckMs, random)
 }
 
-export function checkAtMs({ clock, timings, random }: MessengerDeps, attempts: number): number {
-  return (
-    clock.nowMs() + jitteredBackoffMs(attempts, timings.checkFromMs, timings.checkMaxMs, random)
-  )
+export function longestCheckIntervalMs(deps: MessengerDeps, row: OutboxRow): number {
+  const isLongWait = isKeptWelcome(row) && hasOutboxExpired(deps, row.madeAtMs)
+  return isLongWait ? keptWelcomeCheckMs : deps.timings.checkMaxMs
+}
+
+export function checkAtMs(deps: MessengerDeps, row: OutboxRow, attempts: number): number {
+  const { clock, timings, random } = deps
+  const longestMs = longestCheckIntervalMs(deps, row)
+  return clock.nowMs() + jitteredBackoffMs(attempts, timings.checkFromMs, longestMs, random)
 }
 
 /**
@@ -117,7 +123,7 @@ export async function handleFailedCheck(
   if (isPastRetention(deps, row) && hasOutboxExpired(deps, row.madeAtMs))
     return handleEnvelopeUnknownToNodes(deps, transaction, row)
   const attempts = row.attempts + 1
-  transaction.put('outbox', { ...row, attempts, dueAtMs: checkAtMs(deps, attempts) })
+  transaction.put('outbox', { ...row, attempts, dueAtMs: checkAtMs(deps, row, attempts) })
 }
 
 async function handleStatus(
@@ -289,5 +295,10 @@ async function scheduleNextStatusCheck(
   const { spare, ...tracked } = row
   if (spare && row.takenBy)
     queueRedundantCopy(deps, transaction, { ...row, envelope: spare }, row.takenBy)
-  transaction.put('outbox', { ...tracked, attempts, envelope, dueAtMs: checkAtMs(deps, attempts) })
+  transaction.put('outbox', {
+    ...tracked,
+    attempts,
+    envelope,
+    dueAtMs: checkAtMs(deps, row, attempts),
+  })
 }

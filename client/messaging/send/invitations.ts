@@ -1,7 +1,7 @@
 /**
- * Tracks Welcomes after they were sent. Home nodes keep a Welcome for 14 days. If it expires unfetched, one commit
- * removes the device and adds it again with a fresh key package. A member who returns after months is therefore in the
- * group without having to ask.
+ * Tracks Welcomes after they were sent. Home nodes keep a Welcome for 400 days where they can, and otherwise for 14.
+ * If it expires unfetched, one commit removes the device and adds it again with a fresh key package.
+ * A member who returns after months is therefore in the group without having to ask.
  */
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'

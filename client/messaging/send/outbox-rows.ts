@@ -1,5 +1,6 @@
 /** The steps on an outbox row that sending (`outbox.ts`) and tracking (`delivery-tracking.ts`) have in common. */
 
+import { welcomeRetentionMs } from '../../../proto/requests/kept-welcomes.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import type { Delivery } from '../store/rows/history-rows.js'
@@ -34,6 +35,15 @@ export function isDeliveryTracked(
   return (text !== undefined || invited !== undefined) && recipient !== name
 }
 
+/** Whether a home node has granted the longer retention of a Welcome. */
+export function isKeptWelcome({
+  wantsLongRetention,
+  untilMs = 0,
+  postedAtMs = 0,
+}: OutboxRow): boolean {
+  return wantsLongRetention === true && untilMs - postedAtMs > welcomeRetentionMs / 2
+}
+
 export async function recordDelivery(
   transaction: Transaction,
   row: OutboxRow,
@@ -57,6 +67,11 @@ export async function giveUpEnvelope(
   transaction.remove('outbox', row.key)
   const group = transaction.find('groups', row.group)
   if (group === undefined || row.isExpendable) return
+  // The peer can still join from a Welcome that waits in its mailbox.
+  const isWelcomeWaiting = transaction
+    .list('outbox')
+    .some((one) => one.group === row.group && one.recipient === row.recipient && isKeptWelcome(one))
+  if (isWelcomeWaiting && row.invited === undefined) return
   if (isInDirectConversation(transaction, row) && !group.isConfirmed)
     await restartDirectConversation(deps, transaction, group)
   else if (row.invited === undefined) return

@@ -25,6 +25,7 @@ import {
   checkAtMs,
   firstCheckAtMs,
   handleFailedCheck,
+  longestCheckIntervalMs,
   queryEnvelopeStatus,
   resendUnconfirmed,
 } from './delivery-tracking.js'
@@ -59,7 +60,6 @@ const rowQueuePrefix = 'row '
 export function outboxDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { timings } = deps
   const delayMsMax = {
-    taken: timings.checkMaxMs,
     direct: timings.directPatienceMs,
     fetched: timings.confirmMs * 2 ** resendsMax,
     unfetched: timings.inviteAgainMs,
@@ -68,7 +68,9 @@ export function outboxDueTimes(deps: MessengerDeps): WorkQueue[] {
   const queues: WorkQueue[] = []
   for (const row of deps.transactions.list('outbox')) {
     if (row.stage !== 'waiting') {
-      const dueAtMs = clampDueTime(deps, row.dueAtMs, delayMsMax[row.stage])
+      const longestMs =
+        row.stage === 'taken' ? longestCheckIntervalMs(deps, row) : delayMsMax[row.stage]
+      const dueAtMs = clampDueTime(deps, row.dueAtMs, longestMs)
       // The check of an envelope that a home node has stored can be delayed. Any other envelope may turn out to need
       // resending.
       const extraDelayMs = row.envelope.length === 0 ? timings.loginPatienceMs : 0
@@ -144,7 +146,11 @@ async function sendEnvelope(deps: MessengerDeps, row: OutboxRow): Promise<void> 
     )
   }
   const { alreadyAt } = row
-  const outgoing = { ...outgoingEnvelopeOf(row.recipient, row), ...(alreadyAt && { alreadyAt }) }
+  const outgoing = {
+    ...outgoingEnvelopeOf(row.recipient, row),
+    ...(alreadyAt && { alreadyAt }),
+    ...(row.wantsLongRetention && { isWelcome: true }),
+  }
   const posted = await mail.post(outgoing, newRequestDeadline(deps))
   await withCurrentRowIfPresent(deps, row, (transaction, current) =>
     handleSendResult(deps, transaction, current, posted),
@@ -179,7 +185,7 @@ async function handleSendResult(
     dueAtMs:
       isStored && isInDirectConversation(transaction, row)
         ? firstCheckAtMs(deps)
-        : checkAtMs(deps, 0),
+        : checkAtMs(deps, row, 0),
   })
 }
 

@@ -12,8 +12,9 @@ import { createEnvelopeId } from '../contacts/contact-tokens.js'
 import { encodeInner, type InnerKind } from '../content/inner-message.js'
 import { sealEnvelope } from '../envelope/envelope.js'
 import type { OutgoingEnvelope } from '../mail/mail.js'
-import { hasKey } from '../membership/group-states.js'
+import { hasKey, peekMlsState } from '../membership/group-states.js'
 import { uncompressedKey } from '../mls/device-signatures.js'
+import { supportsStreams } from '../mls/leaf-capabilities.js'
 import { type MessengerDeps, queueTimeMs } from '../runtime/messenger-deps.js'
 import { randomBelow } from '../runtime/timings.js'
 import type { OutboxRow, StoredEnvelope } from '../store/rows/queue-rows.js'
@@ -127,6 +128,8 @@ export async function sealAndQueueEnvelopes(
       outgoing.message,
       outgoing.messageKind,
     )
+    const wantsLongRetention =
+      isInvitation && (await canUseOldWelcome(deps, transaction, group, keys))
     transaction.put('outbox', {
       key: text === undefined ? bytesToHex(part.messageId) : outboxKeyOf(text, recipient),
       place: transaction.nextNumber(),
@@ -140,6 +143,7 @@ export async function sealAndQueueEnvelopes(
         invited: keys,
         invitedAtMs: outgoing.invitedAtMs?.get(recipient) ?? deps.timeMs(),
       }),
+      ...(wantsLongRetention && { wantsLongRetention }),
       ...(outgoing.isChange && !conversation.startsWith('@') && { needsSpare: true }),
       ...(timesAgain > 0 && { timesAgain }),
       stage: 'waiting',
@@ -150,6 +154,20 @@ export async function sealAndQueueEnvelopes(
     // The first envelope is due at once, and the others at random times within `spreadMs`.
     if (!isCopy) dueAtMs = nowMs + delayMs + randomBelow(deps.timings.spreadMs, deps.random)
   }
+}
+
+/** Whether all these devices catch up after an old Welcome. For older clients it has to expire, so that it is repeated. */
+async function canUseOldWelcome(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: string,
+  deviceKeys: readonly Uint8Array[],
+): Promise<boolean> {
+  const members = transaction.find('groups', group)?.members ?? []
+  const leaves = members.filter(({ deviceKey }) => hasKey(deviceKeys, deviceKey))
+  if (leaves.length === 0) return false
+  const state = await peekMlsState(deps, transaction, group)
+  return leaves.every(({ leafIndex }) => supportsStreams(state, leafIndex))
 }
 
 /**
@@ -167,7 +185,8 @@ export function queueRedundantCopy(
     messageId,
     envelope,
     receiptKey,
-  }: StoredEnvelope & Pick<OutboxRow, 'recipient' | 'group'>,
+    wantsLongRetention,
+  }: StoredEnvelope & Pick<OutboxRow, 'recipient' | 'group' | 'wantsLongRetention'>,
   alreadyAt: Uint8Array,
 ): void {
   if (deps.mail.remembered(recipient)?.addressee?.homeNodes.length === 1) return
@@ -181,6 +200,7 @@ export function queueRedundantCopy(
     envelope,
     receiptKey,
     alreadyAt,
+    ...(wantsLongRetention && { wantsLongRetention }),
     isExpendable: true,
     stage: 'waiting',
     attempts: 0,

@@ -173,13 +173,22 @@ export function probeAfterAbsence(
   transaction: Transaction,
   sinceMs: number,
 ): void {
-  for (const { key, requests, absence } of transaction.list('streams')) {
-    const earlierMs = requests.length > 0 && absence ? absence.sinceMs : sinceMs
-    updateStreamsRow(transaction, key, {
-      absence: { sinceMs: Math.min(sinceMs, earlierMs), untilMs: deps.timeMs() },
-    })
-    probeAllMembers(deps, transaction, key)
-  }
+  for (const { key } of transaction.list('streams'))
+    probeConversationAfterAbsence(deps, transaction, key, sinceMs)
+}
+
+export function probeConversationAfterAbsence(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  sinceMs: number,
+): void {
+  const { requests, absence } = streamsRowOf(transaction, key)
+  const earlierMs = requests.length > 0 && absence ? absence.sinceMs : sinceMs
+  updateStreamsRow(transaction, key, {
+    absence: { sinceMs: Math.min(sinceMs, earlierMs), untilMs: deps.timeMs() },
+  })
+  probeAllMembers(deps, transaction, key)
 }
 
 /** Tells the devices that a commit has added again how far our stream is, because they may have lost all of it. */

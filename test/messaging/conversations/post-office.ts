@@ -25,6 +25,7 @@ import {
   contactMessageId,
   selectValidTokens,
 } from '../../../proto/requests/contact-tokens.js'
+import { welcomeRetentionMs } from '../../../proto/requests/kept-welcomes.js'
 import type { CommitOrder } from '../../../proto/requests/messages.js'
 import type { VirtualClock } from './virtual-clock.js'
 
@@ -96,10 +97,14 @@ export class PostOffice {
   areMovesForgotten = false
   /** If false, nodes refuse to read a commit slot, like those of 0.3.0. */
   servesCommitLog = true
+  /** If true, nodes grant the longer retention of Welcomes. */
+  keepsWelcomes = false
   /** If true, nodes keep a commit as long as its slot, also if the creator has not fetched it. */
   keepsUnfetchedCommits = false
   /** How often clients have read a commit slot. */
   slotReads = 0
+  /** How often clients have asked for the state of an envelope. */
+  statusChecks = 0
   /** Names whose clients fetch envelopes and then discard them. */
   readonly dropped = new Set<string>()
   /** How far the nodes' clock is ahead when key packages are published. */
@@ -228,12 +233,15 @@ export class PostOffice {
         asked(() => {
           if (this.silent.has(recipient))
             throw new ClientError('timeout', 'No answer came.', { node: 'silent' })
+          this.statusChecks++
           const key = letterKey({ recipient, messageId })
           const stored = this.#known(key)
           if (stored === undefined) return this.#relays.has(key) ? 'queued' : 'unknown'
           if (stored.isFetched) return 'fetched'
           if (stored.isDropped) return 'expired'
-          return this.nowMs > stored.storedAtMs + retentionMs ? 'expired' : 'stored'
+          return this.nowMs > stored.storedAtMs + this.#retentionOf(stored.letter)
+            ? 'expired'
+            : 'stored'
         }),
       takeKeyPackages: (name, _deadline, wanted) =>
         asked(() =>
@@ -342,7 +350,7 @@ export class PostOffice {
     const stored = this.#stored.get(key)
     if (stored === undefined) return undefined
     const isTaken = stored.waitingFor.size === 0
-    const knownMs = retentionMs + (isTaken ? 0 : expiredKnownMs)
+    const knownMs = this.#retentionOf(stored.letter) + (isTaken ? 0 : expiredKnownMs)
     return this.nowMs > stored.storedAtMs + knownMs ? undefined : stored
   }
 
@@ -390,6 +398,10 @@ export class PostOffice {
     this.#relays.clear()
   }
 
+  #retentionOf({ isWelcome }: OutgoingEnvelope): number {
+    return isWelcome && this.keepsWelcomes ? welcomeRetentionMs : retentionMs
+  }
+
   #expectUp(): void {
     if (this.isDown) throw new ClientError('unreachable', 'The mixnet cannot be reached.')
   }
@@ -414,7 +426,7 @@ export class PostOffice {
       const refusal = { code: 'mailbox-full', sentence, retry: true, retryAfterMs: 0 } as const
       throw new ClientError('refused', sentence, { refusal })
     }
-    const untilMs = this.nowMs + retentionMs
+    const untilMs = this.nowMs + this.#retentionOf(letter)
     if (this.relayed.has(letter.recipient)) {
       this.#relays.set(letterKey(letter), letter)
       return { outcome: 'queued', node, untilMs } as const
@@ -522,7 +534,7 @@ export class PostOffice {
         else await new Promise<void>((resolve) => (line.wake = resolve))
         continue
       }
-      if (this.nowMs > stored.storedAtMs + retentionMs) {
+      if (this.nowMs > stored.storedAtMs + this.#retentionOf(stored.letter)) {
         this.#queues.get(key)?.shift()
         continue
       }

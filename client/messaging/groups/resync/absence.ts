@@ -58,12 +58,8 @@ export async function recordMailboxRead(
     const reads = transaction.list('homes')
     const readAtOwnMs = deps.clock.nowMs()
     const key = bytesToHex(node)
-    transaction.put('homes', {
-      ...transaction.find('homes', key),
-      key,
-      readAtMs: atMs,
-      readAtOwnMs,
-    })
+    const home = { ...transaction.find('homes', key), key, readAtMs: atMs, readAtOwnMs }
+    transaction.put('homes', home)
     deleteObsoleteEpochs(deps, transaction)
     if (reads.length === 0) return
     const byNodes = reads.map((read) => read.readAtMs)
@@ -71,6 +67,7 @@ export async function recordMailboxRead(
     const awayMs = Math.min(msSinceLatestTime(atMs, byNodes), msSinceLatestTime(readAtOwnMs, byUs))
     if (awayMs <= deps.timings.awayMs) return
     const sinceMs = Math.min(atMs, deps.timeMs())
+    transaction.put('homes', { ...home, returnedAtMs: sinceMs })
     probeAfterAbsence(deps, transaction, sinceMs - awayMs)
     // A leave note that was written during the absence may be unreadable for the others.
     const groups = [

@@ -36,6 +36,8 @@ export interface ConversationRow extends Row {
   readonly successorOffers?: readonly SuccessorOffer[]
   /** The number of messages that arrived while the conversation was a request, and of their characters. */
   readonly requestTexts: number
+  /** In a direct conversation, when a home node stored the Welcome to its newest MLS group. */
+  readonly welcomedAtMs?: number
   readonly requestCharacters?: number
   /** For a group, the member who added us. */
   readonly inviter?: string

@@ -34,6 +34,8 @@ export interface OutboxRow extends Row, StoredEnvelope, AwaitsRecipient {
   readonly text?: string
   /** If the envelope carries a Welcome, the keys of the devices that it adds. */
   readonly invited?: readonly Uint8Array[]
+  /** True for a Welcome that home nodes are asked to keep as long as commits. */
+  readonly wantsLongRetention?: boolean
   /** If this invitation repeats an expired one, when the first was made, by the nodes' clocks. */
   readonly invitedAtMs?: number
   /** Whether the envelope may be lost, because nothing waits for it. */
@@ -131,6 +133,8 @@ export interface HomeNodeRow extends Row {
   readonly readAtMs: number
   /** The same time by our own clock. Absent if it was not recorded. */
   readonly readAtOwnMs?: number
+  /** When a read of this node last ended a long absence, by the nodes' clocks. */
+  readonly returnedAtMs?: number
   /** The position of the last envelope from this node, and when it was read, by the nodes' clocks. */
   readonly last?: { readonly position: number; readonly atMs: number }
   /** When the user was last warned of a gap in this node's positions. */

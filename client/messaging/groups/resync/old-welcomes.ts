@@ -1,0 +1,37 @@
+/** Handles a Welcome that has waited in the mailbox for so long that the commits and messages after it may have expired. */
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import type { ConversationRow } from '../../store/rows/conversation-rows.js'
+import type { GroupRow } from '../../store/rows/group-rows.js'
+import type { Transaction } from '../../store/transactions.js'
+import { probeConversationAfterAbsence } from '../../streams/gaps.js'
+import { startResync } from './stale-groups.js'
+
+function isOld({ timeMs, timings }: MessengerDeps, atMs: number): boolean {
+  return timeMs() - atMs > timings.awayMs
+}
+
+/** Whether a direct conversation has been recreated since an old Welcome to it. Home nodes are read in any order. */
+export function isOvertakenWelcome(
+  deps: MessengerDeps,
+  conversation: ConversationRow | undefined,
+  storedAtMs: number,
+): boolean {
+  return isOld(deps, storedAtMs) && storedAtMs < (conversation?.welcomedAtMs ?? 0)
+}
+
+/** Catches up with a group that this device has just joined, if the Welcome is old. */
+export function resyncIfWelcomeIsOld(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  storedAtMs: number,
+): void {
+  if (!isOld(deps, storedAtMs)) return
+  // An absence widens the trust in further Welcomes, so a home node's word is not enough. If `absence.ts` has yet to notice
+  // the absence, it will include this group.
+  const isAfterAbsence = transaction
+    .list('homes')
+    .some(({ returnedAtMs = 0 }) => !isOld(deps, returnedAtMs))
+  startResync(deps, transaction, group.key, deps.timeMs(), isAfterAbsence ? { isAfterAbsence } : {})
+  probeConversationAfterAbsence(deps, transaction, group.conversation, storedAtMs)
+}

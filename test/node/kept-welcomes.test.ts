@@ -1,0 +1,63 @@
+/** Tests the longer retention of Welcomes, and its limits. */
+import t from 'tap'
+import { dayMs } from '../../proto/basics/days.js'
+import {
+  messageTo,
+  openTestMailboxes,
+  phone,
+  startMs,
+  type TestMailboxes,
+} from './support/mailboxes.js'
+
+const welcomeTo = (name: string) => ({ ...messageTo(name), isWelcome: true })
+
+/** Stores a Welcome, and returns for how many days it is kept. */
+async function daysKept(box: TestMailboxes, name: string, { isByStranger = false } = {}) {
+  const { outcome } = await box.store(welcomeTo(name), { isByStranger })
+  return outcome.outcome === 'stored' && Math.round((outcome.untilMs - startMs) / dayMs)
+}
+
+t.test('strangers and contacts each have a small share of a mailbox', async (t) => {
+  const box = openTestMailboxes(t, { settings: { messagesPerName: 32 } })
+  t.equal(await daysKept(box, 'ada', { isByStranger: true }), 400)
+  t.equal(await daysKept(box, 'ada', { isByStranger: true }), 14)
+  t.equal(await daysKept(box, 'ada'), 400)
+  box.reopen()
+  t.equal(await daysKept(box, 'ada'), 14, 'a restart frees nothing')
+  await box.sweepAll(startMs + 399 * dayMs)
+  t.equal(box.fetch('ada').waiting, 2)
+  await box.sweepAll(startMs + 401 * dayMs)
+  t.equal(box.fetch('ada').waiting, 0)
+  t.equal(await daysKept(box, 'ada'), 400, 'the share is free again')
+})
+
+t.test('many names together get a small share of the node', async (t) => {
+  const box = openTestMailboxes(t, { settings: { bytesMax: 16 * 10_000 } })
+  t.strictSame([await daysKept(box, 'ada'), await daysKept(box, 'bob')], [400, 14])
+})
+
+t.test(
+  'the trace and the forwarded copy of a Welcome last as long as those of a message',
+  async (t) => {
+    const box = openTestMailboxes(t)
+    const fetched = welcomeTo('ada')
+    for (const welcome of [fetched, welcomeTo('ada')]) await box.store(welcome)
+    await box.sweepAll(startMs + 200 * dayMs)
+    await box.mailboxes.acknowledge('ada', phone, [fetched.messageId])
+    const expiries: number[] = []
+    await box.database.write(() =>
+      box.mailboxes.handOn('ada', ({ expiresAtMs }) => {
+        expiries.push(expiresAtMs)
+        return 'taken'
+      }),
+    )
+    t.strictSame(expiries, [startMs + 214 * dayMs])
+    for (const [day, state] of [
+      [303, 'fetched'],
+      [305, 'unknown'],
+    ] as const) {
+      await box.sweepAll(startMs + day * dayMs)
+      t.equal(box.mailboxes.stateOf('ada', fetched.messageId, fetched.receiptKey), state)
+    }
+  },
+)
