@@ -33,7 +33,12 @@ export async function applyOwnRemoval(
 ): Promise<void> {
   // Pending receipts are sent first. The members can still decrypt messages of the epoch before the removal.
   await flushReceipts(deps, transaction, group.conversation)
+  // A message from after the next epoch may follow a new invitation, whose Welcome has yet to be handled.
+  const later = transaction
+    .list('waiting')
+    .filter((row) => row.group === group.key && row.epoch > group.epoch + 1)
   removeMlsGroupRows(transaction, group.key)
+  for (const row of later) transaction.put('waiting', { ...row, why: 'unknown-group' })
   transaction.remove('doubts', group.key)
   const current = transaction.find('conversations', group.conversation)
   if (current === undefined || current.groups.length > 0) return
