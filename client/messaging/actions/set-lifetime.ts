@@ -162,7 +162,7 @@ export async function handleStatedLifetime(
 }
 
 /** The later setting wins, but one with an impossible date loses to any other. The order of arrival makes no difference. */
-function takesPrecedence(
+export function takesPrecedence(
   deps: MessengerDeps,
   stated: MessageLifetime,
   known: MessageLifetime | undefined,

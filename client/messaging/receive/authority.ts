@@ -4,9 +4,9 @@
  */
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { takesPrecedence } from '../actions/set-lifetime.js'
 import type { Content } from '../content/content.js'
 import { isValidTitle } from '../content/group-title.js'
-import { isLaterLifetime } from '../content/message-lifetime.js'
 import { settingAheadMsMax } from '../conversations/stored-marks.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { type Action, hasPermission, isAdmin, mayRecreateGroup } from '../membership/permissions.js'
@@ -77,7 +77,7 @@ export function checkSenderMaySendContent(
   if (!isAllowedByContentRule(deps, reading, arrival) || !isInRange(deps, reading, arrival))
     return 'refused'
   // Members would disagree for good if some of them followed a stolen device, and others already knew of the theft.
-  if (isIrreversible(arrival.content) || changesSetting(reading, arrival))
+  if (isIrreversible(arrival.content) || changesSetting(deps, reading, arrival))
     deps.nameCache.requireRecentLookup(arrival.sender.name)
   const endMs = isOpenToFormerMembers(arrival)
     ? (unlistedAtMs(deps, reading, arrival.sender) ?? Number.POSITIVE_INFINITY)
@@ -138,14 +138,18 @@ function isIrreversible(content: Content): boolean {
 }
 
 /** Whether the content would change the title, lifetime or join link, which this device then passes on as its own. */
-function changesSetting(reading: RowReader, { group, content }: ReceivedContent): boolean {
+function changesSetting(
+  deps: MessengerDeps,
+  reading: RowReader,
+  { group, content }: ReceivedContent,
+): boolean {
   const { title, lifetime, door } = reading.find('conversations', group.conversation) ?? {}
   if (content.kind === 'group-note') return content.note === 'renamed' && content.text !== title
   if (content.kind === 'group-link') return door === undefined || !equalBytes(content.id, door.id)
   return (
     'lifetime' in content &&
     content.lifetime !== undefined &&
-    isLaterLifetime(content.lifetime, lifetime)
+    takesPrecedence(deps, content.lifetime, lifetime)
   )
 }
 
