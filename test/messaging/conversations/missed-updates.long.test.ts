@@ -181,8 +181,10 @@ async function afterAbsence(
   const { alice, bob, carol } = members
   closeAtEnd(t, alice, bob, carol)
   if (hasReleasedClient) {
-    await (await personOf(place, 'olga', true)).messenger.close()
+    const olga = await personOf(place, 'olga', true)
     await alice.messenger.invite(members.key, ['olga'])
+    await place.clock.pass(minuteMs)
+    await olga.messenger.close()
   }
   await place.clock.pass(hourMs)
   await carol.messenger.close()

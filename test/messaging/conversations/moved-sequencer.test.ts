@@ -41,14 +41,9 @@ t.test(
     t.strictSame(await carol.texts(key), ['Together again'])
     t.strictSame(
       carol.messenger.conversation(key)?.members,
-      ['alice'],
-      'the removal stands, and her invitation is lost',
+      ['alice', 'dave'],
+      'the removal stands, and her invitation is repeated',
     )
-    await dave.messenger.acceptRequest(key)
-    await carol.messenger.invite(key, ['dave'])
-    await clock.pass(hourMs)
-    await alice.messenger.sendGroup(key, 'Welcome')
-    await clock.pass(hourMs)
-    t.strictSame(await dave.texts(key), ['Welcome'])
+    t.strictSame(await dave.texts(key), ['Together again'])
   },
 )
