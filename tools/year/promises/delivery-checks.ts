@@ -175,6 +175,15 @@ export class DeliveryChecks {
     return this.#hasWriterLeft(message) ? 'writer left' : 'no copy'
   }
 
+  #needsAbsentAdmin({ writer, readers }: WrittenMessage, chat: string): boolean {
+    const { facts } = this
+    const admins = facts.chatOn(writer, chat)?.roles?.admins
+    if (admins === undefined || !readers.some(({ isReleased }) => isReleased)) return false
+    return !admins
+      .flatMap((name) => facts.devicesOf(name))
+      .some((one) => one.isOpen && facts.chatOn(one, chat))
+  }
+
   #postponementOf({ message, reader }: ExpectedMessage): Postponement | undefined {
     const { facts } = this
     const { text, writer, conversation, from, atMs } = message
@@ -195,6 +204,7 @@ export class DeliveryChecks {
       facts.awaitsKeyDecision(reader, [from])
     )
       return 'key changed'
+    if (!hasJoined && this.#needsAbsentAdmin(message, chat)) return 'older group'
     const isRequest = facts.isRequestOn(reader, chat)
     if (isRequest && reader.isOpen) return 'not accepted'
     const waiting = facts.arrivalsOf(text, reader).filter(({ isWaiting }) => isWaiting)

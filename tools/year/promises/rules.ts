@@ -33,6 +33,7 @@ const postponements = {
   held: 'the reader has blocked the writer, or holds back the excess of a stranger',
   'not accepted': 'the chat is still a request, in which a client asks for no repair',
   joining: 'the device has waited less than a day to be added to the group',
+  'older group': 'a client of 0.3.0 accepts a new device only from an admin, and none is online',
 } as const
 
 /** These excuses end an expectation. */
