@@ -110,7 +110,9 @@ export async function attackFromCopy(
   subject: RevocableRight,
 ): Promise<void> {
   const { rights } = simulation.ledger
-  const courier = simulation.chance.pick(simulation.here.flatMap(({ open }) => open))
+  const courier = simulation.chance.pick(
+    simulation.here.flatMap(({ open }) => open).filter(({ isReleased }) => !isReleased),
+  )
   // A name that was invited again is a member again, and may use its old keys.
   if (courier === undefined || !rights.isRevoked(subject)) return
   const all = forgeOneOfEachKind(copy.setting)

@@ -27,6 +27,8 @@ interface SentMessageLifetime {
 }
 
 interface ShownMessage {
+  /** Whether the reader had not accepted the sender's key, and so has kept its own timer. */
+  readonly isDoubtful: boolean
   readonly head: string
   readonly device: Device
   readonly key: string
@@ -155,6 +157,7 @@ export class LifetimeChecker {
       readAtMs: undefined,
       arrivedAtMs: message.arrivedAtMs,
       repliedAtMs: answeredAtMs,
+      isDoubtful: message.isDoubtful === true,
     })
   }
 
@@ -228,7 +231,7 @@ export class LifetimeChecker {
     if (isUncertain) return 0
     // docs/protocol/messages.md, on a lifetime: "It affects only messages that arrived after it."
     if (forgedTimerAtMs !== undefined && one.arrivedAtMs >= forgedTimerAtMs) return 0
-    if (ms === 0) return Number.POSITIVE_INFINITY
+    if (ms === 0) return one.isDoubtful ? 0 : Number.POSITIVE_INFINITY
     if (one.isOwn) return writtenAtMs + ms
     const readAtMs = this.#firstReadAtMs.get(`${one.device.name} ${one.key}`)
     const hereAtMs = one.repliedAtMs ?? countsAsReadAtMs(one)

@@ -98,7 +98,7 @@ export class Forger {
 
 /**
  * Sends MLS messages to the mailboxes of the given names, in order. Envelopes do not name their sender, so any open
- * device can act as the courier.
+ * device with the current client can act as the courier.
  */
 export function postToMailboxes(
   courier: Device,

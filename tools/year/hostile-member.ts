@@ -127,7 +127,10 @@ export const hostileMemberEvent: SimulationEvent = {
   everyDays: 12,
   async perform(simulation) {
     const membership = await pickDeviceAndGroup(simulation)
-    return membership && (await areRolesSettled(simulation, membership))
+    // Forgeries are posted through the internals of the current client.
+    return membership &&
+      !membership.device.isReleased &&
+      (await areRolesSettled(simulation, membership))
       ? sendForgeriesAsMember(simulation, membership)
       : undefined
   },

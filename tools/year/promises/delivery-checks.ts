@@ -111,6 +111,10 @@ export class DeliveryChecks {
     const { facts } = this
     const deadlines = facts.arrivalsOf(message.text, reader).map((arrival) => {
       if (arrival.atMs < fetchedSinceMs && !arrival.isWaiting) return Infinity
+      // Nodes do not keep the Welcome of a client of 0.3.0 for longer than a message.
+      const isBeforeJoin =
+        arrival.epoch < (facts.viewOf(reader).firstEpochs.get(arrival.group) ?? Infinity)
+      if (isBeforeJoin && message.readers.some(({ isReleased }) => isReleased)) return Infinity
       const sinceMs = Math.max(arrival.atMs, fetchedSinceMs)
       const dueAtMs = facts.online.afterTogether([reader.id, arrival.node, awake], sinceMs, showMs)
       return dueAtMs < arrival.droppedAtMs ? dueAtMs : Infinity

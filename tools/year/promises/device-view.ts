@@ -26,6 +26,8 @@ export class DeviceView {
   /** The keys of the unread messages. */
   readonly unread = new Set<string>()
   readonly streams = new Map<string, readonly Stream[]>()
+  /** The epoch in which the device first joined each MLS group. */
+  readonly firstEpochs = new Map<string, number>()
   readonly groups = new Map<string, GroupRow>()
   /** The first lines of messages that were stored twice, and of those that came back after their deletion. */
   readonly doubled = new Set<string>()
@@ -56,6 +58,8 @@ export class DeviceView {
       if (change.table === 'history') this.#put(change.put, nowMs)
       if (change.table === 'news') this.unread.add(change.put.key)
       if (change.table === 'streams') this.streams.set(change.put.key, change.put.streams)
+      if (change.table === 'groups' && !this.groups.has(change.put.key))
+        this.firstEpochs.set(change.put.key, change.put.epoch)
       if (change.table === 'groups') this.groups.set(change.put.key, change.put)
       if (change.table !== 'conversations') continue
       if (change.put.standing === 'request') this.#requests.add(change.put.key)

@@ -23,6 +23,9 @@ export interface Arrival {
   /** The data directory of the node, which also names it in `OnlineTimes`. */
   readonly node: string
   readonly atMs: number
+  /** The MLS group and the epoch for which the message was encrypted. */
+  readonly group: string
+  readonly epoch: number
   /** The time at which the node dropped the envelope, although the device had not fetched it. */
   droppedAtMs: number
   isWaiting: boolean
@@ -47,7 +50,10 @@ export class Facts {
   readonly lostUpdates = new Set<string>()
   readonly #views = new Map<Device, DeviceView>()
   /** The message in each envelope, and the keys of the devices for which it was encrypted. */
-  readonly #envelopes = new Map<string, { readonly head: string; readonly keys: string[] }>()
+  readonly #envelopes = new Map<
+    string,
+    Pick<Arrival, 'group' | 'epoch'> & { readonly head: string; readonly keys: string[] }
+  >()
   readonly #arrivals = new Map<string, Arrival[]>()
 
   constructor(
@@ -153,12 +159,17 @@ export class Facts {
       }
       if (change.table === 'history') this.changedAtMs = this.nowMs
       if (change.table !== 'outbox' || !('put' in change)) continue
-      const { text = '', messageId, group } = change.put
+      const { text = '', messageId, group, epoch = Infinity } = change.put
       const head = view.heads.get(text)
       const envelope = bytesToHex(messageId)
       if (head === undefined || this.#envelopes.has(envelope)) continue
       const leaves = view.groups.get(group)?.members ?? []
-      this.#envelopes.set(envelope, { head, keys: leaves.map((one) => bytesToHex(one.deviceKey)) })
+      this.#envelopes.set(envelope, {
+        head,
+        group,
+        epoch,
+        keys: leaves.map((one) => bytesToHex(one.deviceKey)),
+      })
       if (!this.firstAudiences.has(head))
         this.firstAudiences.set(
           head,
@@ -219,7 +230,15 @@ export class Facts {
     const arrivals = this.#arrivals.get(key) ?? []
     this.#arrivals.set(key, arrivals)
     if (change === 'added') {
-      arrivals.push({ node, atMs: this.nowMs, droppedAtMs: Infinity, isWaiting: true })
+      const { group, epoch } = content
+      arrivals.push({
+        node,
+        group,
+        epoch,
+        atMs: this.nowMs,
+        droppedAtMs: Infinity,
+        isWaiting: true,
+      })
       this.arrivalCount += 1
       return
     }
