@@ -217,6 +217,8 @@ for (const [missed, awayDays] of [
       matches(t, alice.messenger.conversation(key), { title: 'Hikes', entry: 'by-hand' })
       const additions = missed > keptUpdatesMax ? 1 : 0
       t.equal(await epochOf(carol), epoch + additions, 'she is added again only beyond the limit')
+      // A device that was added again updates its leaf within the hour.
+      await clock.pass(hourMs)
       await updateLeaf(alice, pastEpochsMax + 1)
       const renamings = (await notesOf(alice, key)).filter((note) => note.includes('renamed'))
       t.equal(renamings.length, 1)

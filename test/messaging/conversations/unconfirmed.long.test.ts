@@ -109,6 +109,7 @@ t.test(
     const { clock, office } = place
     const { alice, bob, carol, key } = await createGroupOfThree(place)
     const dave = await openUser(place, 'dave')
+    await alice.messenger.changeRoles(key, {})
     // Let bob's first leaf update finish. Otherwise the sequencer would answer it with the commit that he is meant to
     // miss.
     await clock.pass(hourMs)
@@ -118,6 +119,8 @@ t.test(
     await clock.pass(hourMs)
     office.swallowed.clear()
     office.silent.add('alice')
+    // The admin would move the group to add him again.
+    await alice.messenger.close()
     await carol.messenger.sendGroup(key, 'To the lake?')
     const told = async () => (await carol.messenger.history(key)).at(-1)?.deliveries?.bob
     await clock.pass(dayMs)

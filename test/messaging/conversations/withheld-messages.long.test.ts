@@ -94,7 +94,8 @@ t.test('delivers a withheld message if the resend request overtakes the held not
 })
 
 t.test('repeats the resend request for a sender who is offline for months', async (t) => {
-  const { clock, bob, eve } = await friends(205)
+  const { place, clock, bob, eve } = await friends(205)
+  place.office.keepCommitLog()
   await bob.messenger.block('eve')
   await eve.messenger.send('bob', 'three')
   await clock.pass(3 * hourMs)
