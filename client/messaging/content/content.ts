@@ -50,6 +50,7 @@ import {
 } from './message-updates.js'
 import {
   contactProfileFromWire,
+  expectConversation,
   localDeletionFromWire,
   marksFromWire,
   type OwnDeviceContent,
@@ -261,7 +262,7 @@ function toWire(content: Content): wire.Content.$Properties {
     case 'gap-answer':
       return { gapAnswer: gapAnswerToWire(content) }
     case 'unread-list':
-      return { unreadList: { messages: [...content.messages] } }
+      return { unreadList: { ...content, messages: [...content.messages] } }
     case 'marks':
       return { marks: content }
     case 'contact-profile':
@@ -297,6 +298,9 @@ function bodyFromWire(message: wire.Content.$Properties): ContentBody {
     return {
       kind: 'unread-list',
       messages: readMessageList(message.unreadList.messages, 'Unread list'),
+      ...(message.unreadList.conversation && {
+        conversation: expectConversation(message.unreadList),
+      }),
     }
   if (message.text) return textContentFromWire(message.text)
   if (message.receipt) return receiptFromWire(message.receipt)

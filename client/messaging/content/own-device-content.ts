@@ -98,7 +98,11 @@ function markFromWire(mark: wire.Mark.$Properties | null | undefined, valueMax: 
   return { value, setAtMs: expectTimestampMs(mark?.setAtMs, 'Mark set at') }
 }
 
-function expectConversation({ conversation }: { readonly conversation?: string | null }): string {
+export function expectConversation({
+  conversation,
+}: {
+  readonly conversation?: string | null
+}): string {
   const key = conversation ?? ''
   if (key.startsWith('@')) return `@${expectNormalName(key.slice(1))}`
   if (/^[0-9a-f]{64}$/.test(key)) return key

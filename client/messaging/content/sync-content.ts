@@ -59,6 +59,8 @@ export interface GapAnswerContent {
 export interface UnreadListContent {
   readonly kind: 'unread-list'
   readonly messages: readonly DeletedMessage[]
+  /** Set for a closed conversation, whose list travels in another one. */
+  readonly conversation?: string
 }
 
 export type SyncContent = GapRequestContent | GapAnswerContent | UnreadListContent

@@ -200,7 +200,7 @@ async function applyContent(
   const conversation = transaction.find('conversations', group.conversation)
   if (content.kind === 'gap-request') return handleGapRequest(deps, transaction, context, content)
   if (content.kind === 'unread-list')
-    return handleUnreadList(deps, transaction, group.conversation, content)
+    return handleUnreadList(deps, transaction, content.conversation ?? group.conversation, content)
   if (content.kind === 'gap-answer') {
     return handleGapAnswer(deps, transaction, context, content, async (bytes, overrides) => {
       const inner = {

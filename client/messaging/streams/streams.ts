@@ -99,9 +99,11 @@ export function endStreams(transaction: Transaction, key: string): void {
   const streams = streamsRowOf(transaction, key).streams.map(
     ({ expectedFrom: _, ...stream }) => stream,
   )
+  const { absence } = streamsRowOf(transaction, key)
   transaction.remove('streams', key)
   const conversation = transaction.find('conversations', key)
-  if (conversation && !conversation.isDeleted) updateStreamsRow(transaction, key, { streams })
+  if (conversation && !conversation.isDeleted)
+    updateStreamsRow(transaction, key, { streams, absence })
 }
 
 /** Returns the devices of a name that answer gap requests, without this one. */

@@ -25,6 +25,7 @@ import type { WorkQueue } from '../runtime/work-queues.js'
 import { earliestPerQueue } from '../runtime/work-queues.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import { makeOwnCopiesDueWithin } from '../send/own-copies.js'
+import { groupsForOwnDevices, otherOwnDevices } from '../send/sync-own-devices.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingAnswer, PendingRequest, StreamsRow } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -69,6 +70,7 @@ export function runSync(deps: MessengerDeps, key: string): Promise<void> {
 /** Returns the scheduled work that is possible now. The rest stays scheduled, for example until a name is unblocked. */
 function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task[] {
   const { key, requests, answers, noteDueAtMs } = row
+  if (row.absence && hasEnded(reading, key)) return closedGroupTasksOf(deps, reading, key)
   if (requests.length + answers.length === 0 && noteDueAtMs === undefined) return []
   const conversation = reading.find('conversations', key)
   const isBlocked =
@@ -108,6 +110,32 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
     add(name, answer.dueAtMs, (transaction) => sendAnswer(deps, transaction, group, answer))
   }
   return tasks
+}
+
+function hasEnded(reading: RowReader, key: string): boolean {
+  const { standing } = reading.find('conversations', key) ?? {}
+  return standing === 'left' || standing === 'removed'
+}
+
+/** After an absence, asks our other devices in another conversation what they have read of a group that we are no longer in. */
+function closedGroupTasksOf(deps: MessengerDeps, reading: RowReader, key: string): Task[] {
+  if (otherOwnDevices(deps, reading).length === 0) return []
+  const devicesIn = ({ conversation }: GroupRow): Uint8Array[] =>
+    supportingDevicesOf(streamsRowOf(reading, conversation), deps.name)
+  const group = groupsForOwnDevices(reading, key).find(
+    (one) => isStateCurrent(reading, one.key) && devicesIn(one).length > 0,
+  )
+  if (group === undefined) return []
+  const run = async (transaction: Transaction): Promise<void> => {
+    updateStreamsRow(transaction, key, { absence: undefined })
+    const lists = (await unreadListsOf(transaction, key)).map((list) => ({
+      ...list,
+      conversation: key,
+    }))
+    if (lists.length > 0)
+      await queueContents(deps, transaction, group, deps.name, devicesIn(group), lists)
+  }
+  return [{ dueAtMs: 0, run }]
 }
 
 /** Sends a request. While a gap remains, it is repeated often enough that one is always in the author's mailbox. */

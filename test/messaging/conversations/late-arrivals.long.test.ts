@@ -1,7 +1,15 @@
 /** Tests contents that arrive late or out of order, or that are read after their author's device has gone. */
 import t from 'tap'
 import type { Content } from '../../../client/messaging/content/content.js'
-import { countGapNotes, createSettledGroup, day, hour, minute, whileLosing } from './gaps.js'
+import {
+  countGapNotes,
+  createSettledGroup,
+  day,
+  hour,
+  minute,
+  unreadTextsOf,
+  whileLosing,
+} from './gaps.js'
 import { takeOver } from './hostile.js'
 import { Device, openUser, register } from './people.js'
 
@@ -118,3 +126,21 @@ t.test('a message that is deleted before it has left leaves no gap', async (t) =
   for (const one of readers)
     t.strictSame([await one.texts(key), await countGapNotes(one, key)], [[], 0])
 })
+
+t.test(
+  'a device that was away learns what was read in a group that has removed its user',
+  async (t) => {
+    const { clock, alice, phone, laptop, key } = await createSettledGroup(9)
+    await phone.messenger.send('bob', 'hello')
+    const read = await alice.messenger.sendGroup(key, 'read')
+    await alice.messenger.sendGroup(key, 'unread')
+    await clock.pass(hour)
+    await laptop.messenger.close()
+    await phone.messenger.noteShown([read.key])
+    await alice.messenger.remove(key, 'carol')
+    await clock.pass(16 * day)
+    await laptop.open()
+    await clock.pass(2 * hour)
+    t.strictSame(await unreadTextsOf(laptop), ['unread'])
+  },
+)

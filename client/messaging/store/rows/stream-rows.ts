@@ -88,7 +88,7 @@ export interface StreamsRow extends Row {
   /** When an unreadable message last made this device ask all members. */
   readonly probedAtMs?: number
   /** The last time during which envelopes for this device may have expired, by the nodes' clocks. */
-  readonly absence?: { readonly sinceMs: number; readonly untilMs: number }
+  readonly absence?: { readonly sinceMs: number; readonly untilMs: number } | undefined
 }
 
 /**
