@@ -166,6 +166,8 @@ t.test(
     await openedWith(mallory, lyingTo(['bob']))
     await mallory.messenger.remove(key, 'carol')
     await place.clock.until(() => seen(bob, key) === 'alice,dave,mallory', 'bob took both')
+    // Her client would go on to remove carol for all, as any member of a group without admins may.
+    await mallory.messenger.close()
     await alice.messenger.invite(key, ['erin'])
     await place.clock.until(() => seen(carol, key) === 'alice,bob,dave,erin,mallory', 'placed')
     await alice.messenger.sendGroup(key, 'To the lake?')
@@ -256,4 +258,23 @@ t.test('fetching after an absence applies every missed change in order', async (
   place.office.faults = noFaults
   await place.clock.pass(10_000)
   for (const each of [alice, bob, carol, dave, erin, mallory]) await each.messenger.close()
+})
+
+t.test('a member whom only the winning branch has removed learns of that', async (t) => {
+  const place = createWorld(67)
+  const { alice, bob, carol, mallory, key } = await four(place)
+  const dave = await openUser(place, 'dave')
+  await openedWith(mallory, lyingTo(['bob']))
+  const bringBack = await cutFromSequencer(bob)
+  await mallory.messenger.remove(key, 'carol')
+  await place.clock.until(() => seen(bob, key) === 'alice,mallory', 'bob took it')
+  await alice.messenger.invite(key, ['dave'])
+  await place.clock.until(() => seen(carol, key) === 'alice,bob,dave,mallory', 'placed')
+  await alice.messenger.sendGroup(key, 'To the lake?')
+  await place.clock.pass(60_000)
+  bringBack()
+  await place.clock.pass(3 * hourMs)
+  t.equal(seen(alice, key), 'bob,dave,mallory')
+  t.equal(carol.messenger.conversation(key)?.standing, 'removed')
+  for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
 })

@@ -3,12 +3,20 @@
  * members, roles and join link. `../../mls/sequencer-move.ts` explains how rival moves end.
  */
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import { loadMlsState, memberNamesOf, saveMlsStateAndRow } from '../../membership/group-states.js'
+import { encodeContent } from '../../content/content.js'
+import {
+  loadMlsState,
+  memberDevicesOf,
+  memberNamesOf,
+  saveGroupAfterMessage,
+  saveMlsStateAndRow,
+} from '../../membership/group-states.js'
 import { recipientNamesWithOwn } from '../../membership/membership.js'
 import { queueGroupChange } from '../../membership/pending-changes.js'
 import { hasPermission, isAdmin, isCommitAllowed } from '../../membership/permissions.js'
 import { createPendingMlsCommit } from '../../mls/committing.js'
 import { encodeGroup } from '../../mls/group.js'
+import { encryptApplicationMessage } from '../../mls/messages.js'
 import { hasMovesLeft, isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { changesPerGroupMax, historyPageMax } from '../../runtime/limits.js'
 import {
@@ -19,7 +27,7 @@ import {
 } from '../../runtime/messenger-deps.js'
 import { lostChangeAgeMsMax, moveRecordIntervalMs, moveRecordMsMax } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
-import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
+import { outgoingEnvelopeOf, sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { unrecordedMoves } from '../../store/group-records.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
@@ -153,7 +161,6 @@ export async function repeatChangesOfLostBranch(
   lost: GroupRow,
   group: GroupRow,
 ): Promise<void> {
-  if (!isOnLaterBranch(group.epoch, lost.epoch)) return
   const isIn = (one: GroupRow, name: string): boolean => memberNamesOf(one).includes(name)
   const mayManage = hasPermission(group, deps.name, 'manage')
   const notes = await transaction.readHistoryPage(
@@ -161,6 +168,16 @@ export async function repeatChangesOfLostBranch(
     Number.MAX_SAFE_INTEGER,
     historyPageMax,
   )
+  // A name that was added on the lost branch is added again by its inviter.
+  const newcomers = notes.flatMap(({ note, names = [], arrivedAtMs }) =>
+    note === 'added' && deps.timeMs() - arrivedAtMs < lostChangeAgeMsMax ? names : [],
+  )
+  const dropped = recipientNamesWithOwn(lost).filter(
+    (name) => !isIn(group, name) && !newcomers.includes(name),
+  )
+  // Two branches can also have the same rank, if a member has bypassed the sequencer.
+  if (mayManage && canMove(group)) await revealWinningBranch(deps, transaction, lost, dropped)
+  if (!isOnLaterBranch(group.epoch, lost.epoch)) return
   for (const { note, sender, names = [], text, arrivedAtMs } of notes) {
     const isRecent = deps.timeMs() - arrivedAtMs < lostChangeAgeMsMax
     const isOwn = sender === deps.name && isRecent
@@ -186,4 +203,27 @@ export async function repeatChangesOfLostBranch(
         queue('promote')
     }
   }
+}
+
+/** Sends the names that the winning branch lacks a message that they cannot read. They then ask, and learn of their removal. */
+async function revealWinningBranch(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  lost: GroupRow,
+  names: readonly string[],
+): Promise<void> {
+  const row = transaction.find('groups', lost.key)
+  if (row === undefined || names.length === 0) return
+  const filler = encodeContent({ kind: 'text-state', state: 'wanted', ids: [] })
+  const state = await loadMlsState(deps, transaction, row.key)
+  const { group, message } = await encryptApplicationMessage(deps.engine, state, filler)
+  saveGroupAfterMessage(deps, transaction, group, row)
+  const recipients = new Map(names.map((name) => [name, memberDevicesOf(lost, name)]))
+  await sealAndQueueEnvelopes(deps, transaction, {
+    conversation: row.conversation,
+    group: row.key,
+    message,
+    recipients,
+    isExpendable: true,
+  })
 }
