@@ -1,8 +1,7 @@
 /**
  * Repeats leaf updates in conversations with a client of 0.3.0 or older, which does not read the sequencer's log. A mailbox
  * drops a commit after 14 days, and its owner could then read none of the newer messages that it still holds.
- * So each device keeps the last commits that changed no
- * membership, and sends them again in two cases:
+ * Each device therefore keeps the latest commits that neither add nor remove a device, and sends them again in two cases:
  *
  * - Along with its own messages, until another name has shown that it has them. In a direct conversation, no third
  *   member could help.

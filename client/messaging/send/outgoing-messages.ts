@@ -314,9 +314,10 @@ export async function encryptAndQueueMessage(
   const position =
     isNew && (await appendToOwnStream(deps, transaction, group, contentFromHistoryRow(row), row.id))
   await queueHistoryRow(deps, transaction, group, row, { names: all, text: row.key, timesAgain })
+  if (!position) return
   // The other members do not get this content, as with the edit of a message from before they joined.
   const others = readerNamesOf(transaction, group).filter((name) => !all.includes(name))
-  if (position) await queueEmptyEntry(deps, transaction, group.key, position, others)
+  await queueEmptyEntry(deps, transaction, group.key, position, others)
 }
 
 /** Tells some members that a number of our stream holds nothing for them, so that they see no gap. */

@@ -303,6 +303,7 @@ async function advanceResync(
     case 'awaiting-welcome': {
       const isPair = transaction.find('conversations', group.conversation)?.kind === 'pair'
       const mayGetUpdates =
+        isPair &&
         awaitsLeafUpdates(deps, transaction, group, next) &&
         (await leavesSupportingRejoin(deps, transaction, group)).length > 0
       if (isPair && !mayGetUpdates) return group.conversation
