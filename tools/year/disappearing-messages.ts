@@ -60,6 +60,7 @@ export class LifetimeChecker {
    * The lifetime that was last set in each conversation, by a key that is the same for all participants (`sharedKey`).
    */
   readonly #currentLifetimes = new Map<string, number>()
+  readonly #shortestLifetimes = new Map<string, number>()
   readonly #shown = new Map<string, ShownMessage>()
   /** The device and time of each message that a user has sent, by name and conversation. */
   readonly #replies = new Map<string, { readonly device: Device; readonly atMs: number }[]>()
@@ -73,7 +74,10 @@ export class LifetimeChecker {
   }
 
   recordLifetimeSetting(device: Device, conversation: string, lifetimeMs: number): void {
-    this.#currentLifetimes.set(sharedKey(device, conversation), lifetimeMs)
+    const key = sharedKey(device, conversation)
+    this.#currentLifetimes.set(key, lifetimeMs)
+    const shortestMs = this.#shortestLifetimes.get(key) ?? Infinity
+    if (lifetimeMs > 0) this.#shortestLifetimes.set(key, Math.min(lifetimeMs, shortestMs))
   }
 
   /**
@@ -121,6 +125,8 @@ export class LifetimeChecker {
       ['queued', 'stored', 'delivered', 'held'].includes(state),
     )
     if (one?.device !== device || !hasReachedNode || one.leftAtMs !== undefined) return
+    // The timer waits for the upload, which a closed device cannot finish.
+    if (message.upload?.state === 'waiting') return
     one.leftAtMs = this.#nowMs
     // A message with a file is sent later than it was written, and gets any lifetime that was set in the meantime.
     one.isUncertain ||=
@@ -231,7 +237,10 @@ export class LifetimeChecker {
     if (isUncertain) return 0
     // docs/protocol/messages.md, on a lifetime: "It affects only messages that arrived after it."
     if (forgedTimerAtMs !== undefined && one.arrivedAtMs >= forgedTimerAtMs) return 0
-    if (ms === 0) return one.isDoubtful ? 0 : Number.POSITIVE_INFINITY
+    const keptMs = one.isDoubtful
+      ? this.#shortestLifetimes.get(sent?.conversation ?? '')
+      : undefined
+    if (ms === 0) return writtenAtMs + (keptMs ?? Infinity)
     if (one.isOwn) return writtenAtMs + ms
     const readAtMs = this.#firstReadAtMs.get(`${one.device.name} ${one.key}`)
     const hereAtMs = one.repliedAtMs ?? countsAsReadAtMs(one)

@@ -51,8 +51,11 @@ const neighboursMax = 200
  * Returns the arrival time of a message, limited to the last 30 days.
  * @param storedAtMs When the home node stored it, by that node's clock, which may be wrong.
  */
-export function clampedArrivalTimeMs(storedAtMs: number | undefined, nowMs: number): number {
-  return Math.max(nowMs - ageMaxMs, Math.min(storedAtMs ?? nowMs, nowMs))
+export function clampedArrivalTimeMs(
+  { timeMs, earliestTimeMs }: MessengerDeps,
+  storedAtMs: number = timeMs(),
+): number {
+  return Math.max(earliestTimeMs() - ageMaxMs, Math.min(storedAtMs, timeMs()))
 }
 
 /**

@@ -49,10 +49,12 @@ interface ExpiryInput extends Pick<HistoryRow, 'sentAtMs' | 'arrivedAtMs'> {
 
 /** Returns when a received message expires if it is never read, or undefined if it has no lifetime. */
 export function unreadExpiryMs(
-  { timeMs }: MessengerDeps,
-  { lifetime }: ExpiryInput,
+  deps: MessengerDeps,
+  { lifetime, arrivedAtMs }: ExpiryInput,
 ): number | undefined {
-  return lifetime?.seconds ? timeMs() + expiryUnreadMsMax + lifetimeMsOf(lifetime) : undefined
+  if (!lifetime?.seconds) return undefined
+  const nowMs = Math.max(currentTimeForExpiry(deps).nowMs, arrivedAtMs)
+  return nowMs + expiryUnreadMsMax + lifetimeMsOf(lifetime)
 }
 
 /**

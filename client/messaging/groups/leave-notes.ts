@@ -1,6 +1,6 @@
 /**
- * Sends and repeats the note that tells a group that we have left. The note expires in a mailbox like any envelope, so
- * a member who was away for longer would otherwise keep writing to us and add our new devices.
+ * Sends and repeats the note that tells a group that we have left. Where the note expires like any envelope, as for an
+ * older client, a member who was away for longer would otherwise keep writing to us and add our new devices.
  */
 
 import type { Member } from '../mls/group.js'

@@ -121,7 +121,7 @@ async function acceptWelcome(
   description: GroupDescription,
   storedAtMs: number,
 ): Promise<void> {
-  const arrivedAtMs = clampedArrivalTimeMs(storedAtMs, deps.timeMs())
+  const arrivedAtMs = clampedArrivalTimeMs(deps, storedAtMs)
   const key = bytesToHex(description.groupId)
   const known = transaction.find('groups', key)
   const isResyncing = transaction.find('doubts', key) !== undefined
@@ -240,7 +240,7 @@ async function acceptWelcome(
   const isBrought =
     before?.groups.length === 0 && (await hasTransferredHistory(transaction, before.key))
   if (isResyncing || (known && isOnLaterBranch(group.epoch, known.epoch)))
-    await completeRejoin(deps, transaction, group)
+    await completeRejoin(deps, transaction, group, known)
   else if (isLateJoin ? !isBrought : conversation.kind === 'group') {
     addSystemMessage(deps, transaction, {
       conversation: conversation.key,

@@ -137,7 +137,7 @@ async function decryptIncomingEnvelope(
     )
     return undefined
   }
-  const clampedMs = clampedArrivalTimeMs(arrived.storedAtMs, deps.timeMs())
+  const clampedMs = clampedArrivalTimeMs(deps, arrived.storedAtMs)
   // A Welcome may be much older than any message, and its age decides how the device joins.
   const arrivedAtMs =
     facts.kind === 'welcome' ? Math.min(arrived.storedAtMs ?? clampedMs, clampedMs) : clampedMs

@@ -99,6 +99,8 @@ export interface OutgoingMessage {
   readonly isChange?: boolean
   /** True for a Welcome, whose delivery to the recipients is tracked. */
   readonly isInvitation?: boolean
+  /** True for a leave note. Nodes keep it as long as a Welcome, because its sender may never come back to repeat it. */
+  readonly isLasting?: boolean
   /** For each name whose earlier Welcomes have expired, the time of its first invitation. */
   readonly invitedAtMs?: ReadonlyMap<string, number>
 }
@@ -129,7 +131,8 @@ export async function sealAndQueueEnvelopes(
       outgoing.messageKind,
     )
     const wantsLongRetention =
-      isInvitation && (await canUseOldWelcome(deps, transaction, group, keys))
+      (isInvitation || outgoing.isLasting) &&
+      (await canUseOldWelcome(deps, transaction, group, keys))
     transaction.put('outbox', {
       key: text === undefined ? bytesToHex(part.messageId) : outboxKeyOf(text, recipient),
       place: transaction.nextNumber(),

@@ -132,6 +132,7 @@ async function encryptAndQueue(
     ...(isExpendable && { isExpendable }),
     ...(isCopy && { isCopy }),
     ...(isAside && { isAside }),
+    ...(content.kind === 'group-note' && content.note === 'left' && { isLasting: true }),
     ...(timesAgain && { timesAgain }),
     ...(delayMs && { delayMs }),
   }

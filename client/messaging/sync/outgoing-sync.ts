@@ -7,6 +7,7 @@ import { suspensionOf } from '../contacts/suspended-names.js'
 import type { Content } from '../content/content.js'
 import { encodeContent } from '../content/content.js'
 import { showGapNote } from '../conversations/gap-notes.js'
+import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
 import { isStateCurrent } from '../groups/resync/resync-state.js'
 import { sharedSettingsOf } from '../groups/shared-settings.js'
 import { activeGroupOf, hasKey } from '../membership/group-states.js'
@@ -23,6 +24,7 @@ import { clampDueTime } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs, gapRequestAgainMs, jitteredBackoffMs } from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import { earliestPerQueue } from '../runtime/work-queues.js'
+import { sendToMissedMember } from '../send/missed-members.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import { makeOwnCopiesDueWithin } from '../send/own-copies.js'
 import { groupsForOwnDevices, otherOwnDevices } from '../send/sync-own-devices.js'
@@ -69,9 +71,10 @@ export function runSync(deps: MessengerDeps, key: string): Promise<void> {
 
 /** Returns the scheduled work that is possible now. The rest stays scheduled, for example until a name is unblocked. */
 function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task[] {
-  const { key, requests, answers, noteDueAtMs } = row
+  const { key, requests, answers, missedMembers = [], noteDueAtMs } = row
   if (row.absence && hasEnded(reading, key)) return closedGroupTasksOf(deps, reading, key)
-  if (requests.length + answers.length === 0 && noteDueAtMs === undefined) return []
+  if (requests.length + answers.length + missedMembers.length === 0 && noteDueAtMs === undefined)
+    return []
   const conversation = reading.find('conversations', key)
   const isBlocked =
     conversation?.kind === 'pair' && reading.find('contacts', key.slice(1))?.isBlocked
@@ -103,6 +106,12 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
     const patienceMs = request.name === deps.name ? 0 : deps.timings.loginPatienceMs
     add(request.name, request.dueAtMs + patienceMs, (transaction) =>
       sendRequest(deps, transaction, group, request),
+    )
+  }
+  for (const member of missedMembers) {
+    if (reading.list('waiting').some((one) => one.group === group.key)) break
+    add(member.name, dueAfterFetch(deps, member.dueAtMs), (transaction) =>
+      sendToMissedMember(deps, transaction, group, member),
     )
   }
   for (const answer of answers) {

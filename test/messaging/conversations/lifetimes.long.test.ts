@@ -271,6 +271,32 @@ t.test(
   },
 )
 
+t.test('a message that arrives while the clock is weeks ahead disappears in time', async (t) => {
+  const { place, clock, bob, laptop, phone } = await friends(4271)
+  let aheadMs = 0
+  await bob.messenger.close()
+  bob.options = {
+    timeMs: () => clock.elapsedMs() + aheadMs,
+    earliestTimeMs: () => clock.elapsedMs(),
+  }
+  await bob.open()
+  await laptop.messenger.setLifetime('@bob', dayMs)
+  const arrive = async (text: string) => {
+    aheadMs = 60 * dayMs
+    await laptop.messenger.send('bob', text)
+    await clock.pass(60_000)
+    aheadMs = 0
+  }
+  await arrive('read')
+  await read(bob, '@alice')
+  await arrive('unread')
+  await clock.pass(2 * dayMs)
+  t.strictSame(await bob.texts('@alice'), ['one', 'unread'])
+  await clock.pass(14 * dayMs)
+  t.strictSame(await bob.texts('@alice'), ['one'])
+  await closeAll(place, bob, laptop, phone)
+})
+
 const noMailbox: NonNullable<Device['options']['openMailbox']> = async () => ({
   homes: [],
   onChange: () => () => {},

@@ -18,6 +18,8 @@ interface Comparison {
   readonly valueOn: (device: Device) => string | number | boolean | undefined
   /** The names that can vouch for the value, of which one must be online. By default any device can. */
   readonly sources?: readonly string[] | undefined
+  /** True if a restore has destroyed the author's copy of the value. Only the devices of one name must then agree. */
+  readonly isLostAtSource?: boolean
   /** Further names that may have set the value. A device ignores them until it has accepted their changed key. */
   readonly authors?: readonly string[]
   /** Set if a device has to ask other users for the value, which it does only in an accepted chat. */
@@ -89,13 +91,9 @@ export class AgreementChecks {
 
   #compareText(message: WrittenMessage, devices: readonly Device[]): void {
     const { facts } = this
-    const { ledger, decisions, updates } = facts.simulation
+    const { ledger, updates } = facts.simulation
     const { text, from, conversation } = message
     if (!updates.isComparable(text)) return
-    if (facts.lostUpdates.has(text)) {
-      this.verdicts.excuse('no copy', `update ${text}`)
-      return
-    }
     const hasWriterLeft = ledger.hasLeftSince(message, from)
     this.#compare({
       property: 'edits and deletions',
@@ -103,10 +101,11 @@ export class AgreementChecks {
       scope: conversation,
       devices: devices.filter(({ name }) =>
         isDirect(conversation)
-          ? !decisions.isBlocked(name, from)
+          ? !facts.isEitherBlocked(name, from)
           : !ledger.hasLeftSince(message, name),
       ),
       sources: hasWriterLeft ? [] : [from],
+      isLostAtSource: facts.lostUpdates.has(text),
       isRequestOn: (device) => facts.isRequestOn(device, facts.chatKeyFor(device, message)),
       valueOn: (device) => {
         const copy = facts.viewOf(device).copies.get(text)
@@ -181,13 +180,17 @@ export class AgreementChecks {
 
   /** Two devices must agree once they have been online for four turns, together with a source of the value. */
   #isOverdue(
-    { property, subject, sources, authors = [], isRequestOn }: Comparison,
+    { property, subject, sources, authors = [], isRequestOn, isLostAtSource }: Comparison,
     pair: readonly Device[],
     difference: Expectation,
   ): boolean {
     const { facts, verdicts } = this
     const key = `${property} ${subject}`
     if (pair.some(({ isOpen }) => !isOpen)) return false
+    if (isLostAtSource && pair[0]?.name !== pair[1]?.name) {
+      verdicts.excuse('no copy', key)
+      return false
+    }
     const all = sources?.flatMap((name) => facts.devicesOf(name)) ?? pair
     const current = all.filter(({ isReleased }) => !isReleased)
     if (current.length === 0) verdicts.excuse(all.length > 0 ? '0.3.0' : 'writer left', key)

@@ -114,7 +114,10 @@ export class DeliveryChecks {
       // Nodes do not keep the Welcome of a client of 0.3.0 for longer than a message.
       const isBeforeJoin =
         arrival.epoch < (facts.viewOf(reader).firstEpochs.get(arrival.group) ?? Infinity)
-      if (isBeforeJoin && message.readers.some(({ isReleased }) => isReleased)) return Infinity
+      if (isBeforeJoin && message.readers.some(({ isReleased }) => isReleased)) {
+        this.verdicts.excuse('0.3.0', `${message.text} ${reader.id}`)
+        return Infinity
+      }
       const sinceMs = Math.max(arrival.atMs, fetchedSinceMs)
       const dueAtMs = facts.online.afterTogether([reader.id, arrival.node, awake], sinceMs, showMs)
       return dueAtMs < arrival.droppedAtMs ? dueAtMs : Infinity
@@ -208,6 +211,8 @@ export class DeliveryChecks {
       facts.awaitsKeyDecision(reader, [from])
     )
       return 'key changed'
+    if (isDirect(conversation) && facts.simulation.decisions.isBlocked(from, reader.name))
+      return 'held'
     if (!hasJoined && this.#needsAbsentAdmin(message, chat)) return 'older group'
     const isRequest = facts.isRequestOn(reader, chat)
     if (isRequest && reader.isOpen) return 'not accepted'

@@ -139,6 +139,11 @@ export class Facts {
     return people.map(({ name }) => name).filter((name) => ledger.rights.isMember(group, name))
   }
 
+  isEitherBlocked(one: string, other: string): boolean {
+    const { decisions } = this.simulation
+    return decisions.isBlocked(one, other) || decisions.isBlocked(other, one)
+  }
+
   /** Returns whether a device asks its user to accept the changed key of one of these names. */
   awaitsKeyDecision(device: Device, names: readonly string[]): boolean {
     const { contacts } = this.viewOf(device)
@@ -184,6 +189,10 @@ export class Facts {
     this.#views.delete(device)
     const after = this.viewOf(device)
     after.apply(rows, this.nowMs)
+    // The rows lack the messages that had disappeared before the copy was made.
+    for (const [head, copy] of before.copies)
+      if (copy.isRemoved && copy.shownAtMs < savedAtMs && !after.copies.has(head))
+        after.copies.set(head, copy)
     after.chatsBeforeRestore = new Set(before.chats.map(({ key }) => key))
     const hasWitness = this.devicesOf(device.name).some(
       (one) => one.isOpen && this.viewOf(one).sinceMs < savedAtMs,

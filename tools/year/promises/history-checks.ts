@@ -3,7 +3,7 @@ import type { Message } from '../../../client/messaging/events.js'
 import type { Device } from '../device.js'
 import type { WrittenMessage } from './delivery-checks.js'
 import type { DeviceView } from './device-view.js'
-import type { Facts } from './facts.js'
+import { type Facts, isDirect } from './facts.js'
 import { running } from './online-times.js'
 import { type Excuse, turnMs } from './rules.js'
 import { describeMessage, type Verdicts } from './verdicts.js'
@@ -102,7 +102,10 @@ export class HistoryChecks {
     const isUntraceable =
       facts.lostUpdates.has(message.text) &&
       !facts.devices.some((one) => facts.viewOf(one).copies.has(message.text))
-    if (isUntraceable) return false
+    if (isUntraceable) {
+      this.verdicts.excuse('no copy', `note ${message.text} ${device.id}`)
+      return false
+    }
     const waiver = facts.simulation.ledger.waiverOf(message, device.name)
     return waiver === undefined && !this.isHeld(message, device)
   }
@@ -114,6 +117,7 @@ export class HistoryChecks {
     const awaitsKey = (one: Device): boolean =>
       facts.awaitsKeyDecision(one, [device.name]) || facts.awaitsKeyDecision(device, [one.name])
     if (all.some(awaitsKey)) return 'key changed'
+    if (isDirect(chat) && facts.isEitherBlocked(device.name, chat.slice(1))) return 'held'
     return all.some((one) => facts.isRequestOn(one, chat)) ? 'not accepted' : undefined
   }
 
@@ -140,8 +144,12 @@ export class HistoryChecks {
         scope,
         `${describeMessage(noticeable)} on ${device.id}`,
       )
+    if (notes <= count) return
     const losses = facts.ownLosses.filter((one) => facts.chatKeyFor(device, one) === chat)
-    if (notes <= count + losses.length) return
+    if (notes <= count + losses.length) {
+      verdicts.excuse('no copy', `note ${scope}`)
+      return
+    }
     // A note may stand for a missed edit or reaction, so every device of the chat gets the time to supply that.
     const names = [device.name, ...(facts.chatOn(device, chat)?.members ?? [])]
     const devices = names.flatMap((name) => facts.devicesOf(name))

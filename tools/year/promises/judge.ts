@@ -77,8 +77,16 @@ export class Judge {
 
   /** Waits for a message that was just written to appear on its author's other device, which is in use (promise 6). */
   async expectOwnCopy(head: string, device: Device): Promise<void> {
-    await this.facts.simulation.town.time.pass(ownCopyMs)
-    if (this.facts.viewOf(device).copies.has(head)) return
+    const { facts } = this
+    const { time } = facts.simulation.town
+    const isShown = (): boolean => facts.viewOf(device).copies.has(head)
+    await time.pass(ownCopyMs)
+    // A client notices by a timeout that a node has just stopped.
+    if (!isShown() && facts.isNodeOffSince(facts.nowMs - hourMs)) {
+      this.verdicts.excuse('node off', `own copy ${head}`)
+      await time.pass(showMs)
+    }
+    if (isShown()) return
     if (device.isReleased) this.verdicts.excuse('0.3.0', `own copy ${head}`)
     else this.verdicts.report(6, 'own message late', device.name, `'${head}' on ${device.id}`)
   }

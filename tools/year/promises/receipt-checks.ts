@@ -82,7 +82,7 @@ export class ReceiptChecks {
   ): Postponement | undefined {
     const { facts } = this
     const { from, conversation } = message
-    if (isDirect(conversation) && facts.simulation.decisions.isBlocked(name, from)) return 'held'
+    if (isDirect(conversation) && facts.isEitherBlocked(name, from)) return 'held'
     if (readers.some((reader) => facts.awaitsKeyDecision(reader, [from]))) return 'key changed'
     return facts.isNodeOffSince(message.atMs) ? 'node off' : undefined
   }

@@ -30,7 +30,7 @@ const postponements = {
   'node off': 'a node that may hold the content is off',
   'mailbox full': "the reader's mailbox is full",
   'key changed': 'a user has yet to accept a changed key',
-  held: 'the reader has blocked the writer, or holds back the excess of a stranger',
+  held: 'one user has blocked the other, or the reader holds back the excess of a stranger',
   'not accepted': 'the chat is still a request, in which a client asks for no repair',
   joining: 'the device has waited less than a day to be added to the group',
   'older group': 'a client of 0.3.0 accepts a new device only from an admin, and none is online',

@@ -26,6 +26,7 @@ import { commitTriesMax } from '../../runtime/limits.js'
 import { type MessengerDeps, retryAtMs } from '../../runtime/messenger-deps.js'
 import { overtakingMs } from '../../runtime/timings.js'
 import { dropObsoleteWelcomes } from '../../send/invitations.js'
+import { recordMissedMembers } from '../../send/missed-members.js'
 import { behindSinceMs, resendOutdatedMessages } from '../../send/outdated-messages.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
@@ -138,6 +139,7 @@ export async function applyCommit(
   const sinceMs = behindSinceMs(transaction, after.key, arrivedAtMs)
   await resendOutdatedSettings(deps, transaction, after.key, sinceMs)
   await resendOutdatedMessages(deps, transaction, after, sinceMs)
+  await recordMissedMembers(deps, transaction, before, after, isFromLog ? sinceMs : arrivedAtMs)
   if (received.added.length > 0)
     await sendLeaveNoteToNewDevices(deps, transaction, after.key, received.added)
   await repeatLeaveNote(deps, transaction, after.key, arrivedAtMs)

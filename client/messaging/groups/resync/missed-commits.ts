@@ -3,9 +3,12 @@
  * knows the group's id and can send any number. So after a false alarm, such messages start the next check only a day
  * later.
  */
+
+import { readMessageHeader } from '../../mls/messages.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { falseAlarmPauseMs } from '../../runtime/timings.js'
 import { falseAlarms } from '../../store/group-records.js'
+import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 
@@ -39,4 +42,13 @@ export function isMissingCommits(deps: MessengerDeps, reading: RowReader, key: s
 export function recordFalseAlarm(deps: MessengerDeps, transaction: Transaction, key: string): void {
   if (!isMissingCommits(deps, transaction, key)) return
   falseAlarms.put(transaction, key, { atMs: deps.timeMs() })
+}
+
+/** Returns when the last commit arrived that a Welcome has skipped, apart from the Welcome's own, or 0. */
+export function lastSkippedCommitAtMs(reading: RowReader, { key, epoch }: GroupRow): number {
+  const commits = reading.list('waiting').filter((row) => {
+    const header = row.group === key && row.epoch < epoch - 1 && readMessageHeader(row.message)
+    return header && header.kind === 'private' && header.contentType === 'commit'
+  })
+  return Math.max(0, ...commits.map(({ arrivedAtMs }) => arrivedAtMs))
 }

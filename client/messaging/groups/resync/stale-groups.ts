@@ -29,6 +29,7 @@ import {
 } from '../../runtime/messenger-deps.js'
 import { falseAlarmPauseMs, jitteredBackoffMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
+import { recordMissedMembers } from '../../send/missed-members.js'
 import { behindSinceMs } from '../../send/outdated-messages.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { encryptAndQueueMessage } from '../../send/outgoing-messages.js'
@@ -44,7 +45,7 @@ import { deviceKeysByName } from '../new-group.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
 import { dueAfterFetch } from './fetch-progress.js'
-import { isMissingCommits, recordFalseAlarm } from './missed-commits.js'
+import { isMissingCommits, lastSkippedCommitAtMs, recordFalseAlarm } from './missed-commits.js'
 import { dropRequestedRenewal } from './rejoin-requests.js'
 import { isStateCurrent, logVerdictOf, resyncStateOf } from './resync-state.js'
 import { recordUnansweredAbsence, removeAbsenceRecord } from './unconfirmed-absence.js'
@@ -170,9 +171,12 @@ export async function completeRejoin(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
+  stale: GroupRow = group,
 ): Promise<void> {
   const { conversation, key, epoch } = group
   const sinceMs = behindSinceMs(transaction, key, deps.timeMs())
+  const joinedAtMs = Math.max(sinceMs, lastSkippedCommitAtMs(transaction, group))
+  await recordMissedMembers(deps, transaction, stale, group, joinedAtMs)
   // The commits that we missed may have removed these names and added them again.
   const { removals: _, ...rejoined } = group
   transaction.put('groups', rejoined)
@@ -220,8 +224,9 @@ export function checkResyncConfirmation(
   { sender, content, epoch, answersRejoinRequests, arrivedAtMs }: MemberMessage,
 ): void {
   const ids = content.kind === 'receipt' ? content.ids : []
-  for (const { key, asked } of transaction.list('doubts')) {
-    if (asked.some((id) => ids.some((one) => equalBytes(one, id))))
+  for (const { key, asked, hasLostOwnCommit } of transaction.list('doubts')) {
+    // A member who is behind as well can confirm a state that our own commit has ended.
+    if (!hasLostOwnCommit && asked.some((id) => ids.some((one) => equalBytes(one, id))))
       finishResync(deps, transaction, key)
   }
   const resync = transaction.find('doubts', group.key)
@@ -431,7 +436,10 @@ export async function resyncIfRestored(
 ): Promise<void> {
   if (commit === undefined) return
   const state = await loadMlsState(deps, transaction, key)
-  if (await isOwnSignedCommit(deps.engine, state, commit)) askAboutAbsence(deps, transaction, key)
+  if (!(await isOwnSignedCommit(deps.engine, state, commit))) return
+  askAboutAbsence(deps, transaction, key)
+  const resync = transaction.find('doubts', key)
+  if (resync !== undefined) transaction.put('doubts', { ...resync, hasLostOwnCommit: true })
 }
 
 /**

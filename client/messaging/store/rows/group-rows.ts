@@ -179,6 +179,8 @@ export interface ResyncRow extends Row {
   readonly isAfterAbsence?: true
   /** True if the cause is a gap in a mailbox. No member is asked then, if the log confirms our state. */
   readonly isAfterGap?: true
+  /** True if the sequencer has a commit of this device for our epoch, whose resulting state a restore has destroyed. */
+  readonly hasLostOwnCommit?: true
   /** The member whose commit has removed this device and added it again. */
   readonly renewedBy?: string
   /** Our epoch when `isForgotten` was set. A member may still repeat the missing commits. */

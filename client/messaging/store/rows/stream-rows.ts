@@ -24,7 +24,7 @@ export interface Reader {
   readonly fromIndex: number
   /** The epoch in which the device joined, unless it joined before this one. */
   readonly joinedEpoch?: number
-  /** When a member's name listed this further device. It may request the contents since then too. */
+  /** An earlier time since which the device may request contents, because we have learned late that it belongs to a member. */
   readonly listedAtMs?: number
   /** The time at which the device has paid for our answers, at the allowed rate. It gets no answer before then. */
   readonly paidAtMs?: number
@@ -49,6 +49,14 @@ export interface PendingAnswer {
   readonly askedIn?: string
 }
 
+/** A member who had joined before this device wrote some messages without it. */
+export interface MissedMember {
+  readonly name: string
+  /** The keys of those messages, oldest first. */
+  readonly messages: readonly string[]
+  readonly dueAtMs: number
+}
+
 /** The contents that this device wrote, and has lost in a restore. */
 export interface OwnLoss {
   /** The key of the note that stands for them. */
@@ -69,6 +77,7 @@ export interface StreamsRow extends Row {
   readonly readers: readonly Reader[]
   readonly requests: readonly PendingRequest[]
   readonly answers: readonly PendingAnswer[]
+  readonly missedMembers?: readonly MissedMember[]
   /** The `index` of the next journal row. */
   readonly nextIndex: number
   /** The first number of our stream that was sent to all current readers of other names. */

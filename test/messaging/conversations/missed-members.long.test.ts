@@ -1,0 +1,73 @@
+/** Tests what happens when a device acts before it has learned who has joined or left. */
+import t from 'tap'
+import { backUp, createSettledGroup, day, hour, minute } from './gaps.js'
+import { Device, openUser, register } from './people.js'
+
+/** Opens a device that sends, but does not fetch. */
+async function openWithoutFetching(device: Device): Promise<void> {
+  const { office } = device.world
+  await device.messenger.close()
+  device.options = {
+    openMailbox: async (options) => {
+      const mailbox = await office.openMailbox(options)
+      await mailbox.close()
+      return mailbox
+    },
+  }
+  await device.open()
+  device.options = {}
+}
+
+t.test('a message reaches exactly those who were members when it was written', async (t) => {
+  const { world, clock, alice, bob, key } = await createSettledGroup(1)
+  const [dave, erin] = [await openUser(world, 'dave'), await openUser(world, 'erin')]
+  await openWithoutFetching(bob)
+  await bob.messenger.sendGroup(key, 'before')
+  await clock.pass(minute)
+  await alice.messenger.invite(key, ['dave', 'erin'])
+  await clock.pass(minute)
+  await erin.messenger.close()
+  await alice.messenger.remove(key, 'erin')
+  await clock.pass(minute)
+  const after = await bob.messenger.sendGroup(key, 'after')
+  t.strictSame(Object.keys(after.deliveries ?? {}), ['alice', 'carol'])
+  await bob.messenger.close()
+  await bob.open()
+  await clock.pass(hour)
+  t.strictSame(await dave.texts(key), ['after'])
+  const { deliveries = {} } = (await bob.messenger.message(after.key)) ?? {}
+  t.strictSame(Object.keys(deliveries), ['alice', 'carol', 'dave'])
+  await bob.messenger.deleteForAll(after.key)
+  await clock.pass(hour)
+  t.strictSame(await dave.texts(key), [])
+})
+
+t.test('a restored device writes to a member whom it has invited after its copy', async (t) => {
+  const { world, clock, alice, key } = await createSettledGroup(2)
+  const dave = await openUser(world, 'dave')
+  const restore = await backUp(alice)
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(day)
+  await restore()
+  await alice.messenger.sendGroup(key, 'hello')
+  await clock.pass(3 * hour)
+  t.strictSame(await dave.texts(key), ['hello'])
+})
+
+t.test('an admin who was away for weeks does not bring back a member who has left', async (t) => {
+  const { world, clock, alice, bob, phone, key } = await createSettledGroup(3)
+  world.office.keepsWelcomes = true
+  await alice.messenger.close()
+  await bob.messenger.leave(key)
+  await clock.pass(hour)
+  await bob.messenger.close()
+  await clock.pass(20 * day)
+  const tablet = new Device(world, 'bob')
+  register(world, 'bob', [bob, tablet], 2)
+  await tablet.open()
+  await alice.open()
+  await clock.pass(day)
+  t.strictSame(alice.messenger.conversation(key)?.members, ['carol'])
+  t.strictSame(phone.messenger.conversation(key)?.members, ['alice'])
+  t.equal(tablet.messenger.conversation(key), undefined)
+})
