@@ -117,6 +117,7 @@ export function createBackgroundWorkers(
         await log.idle()
       }
       // Join requests are awaited too, so that a client that only fetches now and then still admits people to groups.
+      joinRequests.startDueQueues()
       await joinRequests.idle()
     },
     async close() {

@@ -99,7 +99,7 @@ export interface OutgoingMessage {
   readonly isChange?: boolean
   /** True for a Welcome, whose delivery to the recipients is tracked. */
   readonly isInvitation?: boolean
-  /** True for a leave note. Nodes keep it as long as a Welcome, because its sender may never come back to repeat it. */
+  /** True if nodes should keep the envelope as long as a Welcome, because an absent member cannot get it elsewhere. */
   readonly isLasting?: boolean
   /** For each name whose earlier Welcomes have expired, the time of its first invitation. */
   readonly invitedAtMs?: ReadonlyMap<string, number>

@@ -178,3 +178,22 @@ t.test('a deleted group reappears when the user is invited again', async (t) => 
   t.ok((await bob.messenger.history(group)).some(({ note }) => note === 'joined'))
   await close(alice, bob)
 })
+
+t.test('a member who was away reads a stricter rule before it decides a request', async (t) => {
+  const place = createWorld(3729)
+  const { clock, office } = place
+  const { alice, bob, group, link } = await walks(place)
+  const eve = await openUser(place, 'eve')
+  await alice.messenger.close()
+  await bob.messenger.invite(group, [(await openUser(place, 'carol')).name])
+  await clock.pass(hourMs)
+  await bob.messenger.changeLink(group, { entry: 'by-hand' })
+  await clock.pass(hourMs)
+  await eve.messenger.join(link)
+  await clock.pass(hourMs)
+  office.reverseQueue('alice', alice.signer.publicKey)
+  await alice.open()
+  await clock.pass(hourMs)
+  t.strictSame([isIn(eve, group), knocking(alice, group)], [false, ['eve']])
+  await close(alice, bob, eve)
+})

@@ -71,3 +71,26 @@ t.test('an admin who was away for weeks does not bring back a member who has lef
   t.strictSame(phone.messenger.conversation(key)?.members, ['alice'])
   t.equal(tablet.messenger.conversation(key), undefined)
 })
+
+t.test('a member catches up alone after the creator has changed home nodes twice', async (t) => {
+  const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(4)
+  const { office } = world
+  office.keepsWelcomes = true
+  const moveAliceTo = (node: number) => {
+    const { sequence, ...before } = office.registered('alice')
+    const homeNodes = [new Uint8Array(32).fill(node)]
+    office.register({ ...before, sequence: sequence + 1, homeNodes })
+  }
+  for (const one of [bob, phone, laptop]) await one.messenger.close()
+  moveAliceTo(201)
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(hour)
+  moveAliceTo(202)
+  await clock.pass(15 * day)
+  await alice.messenger.sendGroup(key, 'hello')
+  await clock.pass(minute)
+  await alice.messenger.close()
+  await bob.open()
+  await clock.pass(5 * minute)
+  t.strictSame(await bob.texts(key), ['hello'])
+})

@@ -118,6 +118,11 @@ export class DeliveryChecks {
         this.verdicts.excuse('0.3.0', `${message.text} ${reader.id}`)
         return Infinity
       }
+      // The reader refuses a Welcome that may be a thief's, and gets the message as a missed one.
+      if (isBeforeJoin && facts.wasInvitedByFormerDevice(reader, arrival.group)) {
+        this.verdicts.excuse('inviter gone', `${message.text} ${reader.id}`)
+        return Infinity
+      }
       const sinceMs = Math.max(arrival.atMs, fetchedSinceMs)
       const dueAtMs = facts.online.afterTogether([reader.id, arrival.node, awake], sinceMs, showMs)
       return dueAtMs < arrival.droppedAtMs ? dueAtMs : Infinity

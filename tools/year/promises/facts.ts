@@ -54,6 +54,8 @@ export class Facts {
     string,
     Pick<Arrival, 'group' | 'epoch'> & { readonly head: string; readonly keys: string[] }
   >()
+  /** The sender of the first Welcome, by MLS group and invited device. */
+  readonly #inviters = new Map<string, Device>()
   readonly #arrivals = new Map<string, Arrival[]>()
 
   constructor(
@@ -97,6 +99,11 @@ export class Facts {
     const former = [...this.#views.keys()].filter((one) => !this.isOwned(one)).map(keyOf)
     const streams = this.viewOf(reader).streams.get(this.chatOn(reader, chat)?.key ?? '') ?? []
     return streams.some((one) => former.includes(bytesToHex(one.device)) && hasExpectedGap(one))
+  }
+
+  wasInvitedByFormerDevice(reader: Device, group: string): boolean {
+    const inviter = this.#inviters.get(`${group} ${keyOf(reader)}`)
+    return inviter !== undefined && !this.isOwned(inviter)
   }
 
   viewOf(device: Device): DeviceView {
@@ -164,7 +171,9 @@ export class Facts {
       }
       if (change.table === 'history') this.changedAtMs = this.nowMs
       if (change.table !== 'outbox' || !('put' in change)) continue
-      const { text = '', messageId, group, epoch = Infinity } = change.put
+      const { text = '', messageId, group, epoch = Infinity, invited = [] } = change.put
+      for (const key of invited.map((one) => `${group} ${bytesToHex(one)}`))
+        if (!this.#inviters.has(key)) this.#inviters.set(key, device)
       const head = view.heads.get(text)
       const envelope = bytesToHex(messageId)
       if (head === undefined || this.#envelopes.has(envelope)) continue

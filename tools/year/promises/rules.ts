@@ -33,6 +33,8 @@ const postponements = {
   held: 'one user has blocked the other, or the reader holds back the excess of a stranger',
   'not accepted': 'the chat is still a request, in which a client asks for no repair',
   joining: 'the device has waited less than a day to be added to the group',
+  'inviter gone':
+    'the inviting device was lost or retired, so another member has to repeat its Welcome',
   'older group': 'a client of 0.3.0 accepts a new device only from an admin, and none is online',
 } as const
 

@@ -39,6 +39,7 @@ import { matchesDevice } from './create-commit.js'
 import { handleCommitConflict } from './incoming-commits.js'
 import { nextLeafUpdate } from './leaf-updates.js'
 import {
+  isOrderedByReplacement,
   isSequencerGone,
   needsCommitsFromMembers,
   replaceSequencerIfGone,
@@ -167,7 +168,8 @@ function isChangeFulfilled(
 
 /**
  * Queues the commit for all previous members except the creator, who gets it from the sequencer, and the Welcome for
- * the new members.
+ * the new members. If the group's own sequencer has not stored the commit, absent members may not find it in any log. So
+ * all mailboxes get it, and keep it as long as a Welcome.
  */
 async function queueCommitAndWelcome(
   deps: MessengerDeps,
@@ -185,9 +187,8 @@ async function queueCommitAndWelcome(
   const isForCreator = recipients
     .get(creator)
     ?.some((key) => !equalBytes(key, deps.engine.deviceKey))
-  // No sequencer has stored a move.
-  const { isMove } = pending
-  if (isForCreator && !isMove && !conversation.startsWith('@')) {
+  const isLasting = pending.isMove || isOrderedByReplacement(deps, before)
+  if (isForCreator && !isLasting && !conversation.startsWith('@')) {
     queueRedundantCopy(
       deps,
       transaction,
@@ -195,9 +196,9 @@ async function queueCommitAndWelcome(
       before.sequencer,
     )
   }
-  if (!isMove) recipients.delete(creator)
+  if (!isLasting) recipients.delete(creator)
   const change = { conversation, group, isChange: true }
-  await sealAndQueueEnvelopes(deps, transaction, { ...change, message, recipients })
+  await sealAndQueueEnvelopes(deps, transaction, { ...change, message, recipients, isLasting })
   if (welcome === undefined) return
   const outgoing = { ...change, message: welcome, recipients: deviceKeysByName(added) }
   await sealAndQueueEnvelopes(deps, transaction, { ...outgoing, isInvitation: true, invitedAtMs })

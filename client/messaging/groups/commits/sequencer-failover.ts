@@ -100,6 +100,14 @@ async function replacementSequencerAfterError(
   return allSupportFailover ? sequencerByRendezvousHash(homeNodes, key) : undefined
 }
 
+/** Whether a replacement orders a group whose members read logs. It changes whenever the creator leaves it. */
+export function isOrderedByReplacement({ mail }: MessengerDeps, group: GroupRow): boolean {
+  const homeNodes = mail.remembered(group.creator)?.addressee?.homeNodes
+  return (
+    group.upkeep !== undefined && homeNodes !== undefined && !hasKey(homeNodes, group.sequencer)
+  )
+}
+
 /**
  * Picks the replacement sequencer by rendezvous hashing. All members get the same node, which stays chosen when other
  * nodes leave the list.

@@ -52,6 +52,8 @@ import type {
 } from '../../store/rows/conversation-rows.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
+import { dueAfterFetch } from '../resync/fetch-progress.js'
+import { isStateCurrent } from '../resync/resync-state.js'
 
 const dayMs = 86_400_000
 
@@ -230,10 +232,23 @@ export function joinRequestDueTimes(deps: MessengerDeps): WorkQueue[] {
   return rows.flatMap(({ key, door }) =>
     door.knocks
       .filter(({ state }) => state === 'unchecked')
-      .map(({ name, dueAtMs }) => ({
-        queue: `${key} ${name}`,
-        dueAtMs: clampDueTime(deps, dueAtMs, deps.timings.repeatMaxMs),
+      .map((knock) => ({
+        queue: `${key} ${knock.name}`,
+        dueAtMs: decisionDueAtMs(deps, key, knock),
       })),
+  )
+}
+
+/** A decision waits for the group's unread messages, which may revoke the link or change its rule. Anybody can forge those. */
+function decisionDueAtMs(deps: MessengerDeps, key: string, knock: StoredJoinRequest): number {
+  const { clock, timings, transactions } = deps
+  const fetchedAtMs = clock.nowMs() - Math.abs(deps.timeMs() - knock.atMs)
+  const isBehind =
+    !isStateCurrent(transactions, key) ||
+    transactions.list('waiting').some(({ group }) => group === key)
+  return Math.max(
+    clampDueTime(deps, knock.dueAtMs, timings.repeatMaxMs),
+    dueAfterFetch(deps, fetchedAtMs + (isBehind ? timings.catchUpMs : 0)),
   )
 }
 
