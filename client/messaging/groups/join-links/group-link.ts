@@ -19,6 +19,7 @@ import {
 } from '../../content/group-link-content.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
 import { hasKey, memberNamesOf, requireGroupConversation } from '../../membership/group-states.js'
+import { dropPendingAdditions } from '../../membership/pending-changes.js'
 import { assertPermission, hasPermission } from '../../membership/permissions.js'
 import { formerLinksMax } from '../../runtime/limits.js'
 import { isFromFuture, type MessengerDeps } from '../../runtime/messenger-deps.js'
@@ -129,7 +130,14 @@ function applyLinkChange(
     before === undefined || replacesFutureSetting || isNewerLinkState({ id, setAtMs }, before)
   const present = isLater ? link : before.link
   const isSame = before?.link && present && equalBytes(before.link.secret, present.secret)
-  const knocks = before?.knocks ?? []
+  const knocks = (before?.knocks ?? []).map((knock) => {
+    const { admitted = 'by-hand', ...undecided } = knock
+    const isCovered = isSame && [admitted, 'anybody'].includes(present.entry)
+    if (admitted === 'by-hand' || isCovered) return knock
+    // The request may have overtaken this change, so an approval by the former rule is withdrawn.
+    dropPendingAdditions(transaction, row.key, knock.name)
+    return undecided
+  })
   const door: JoinLinkState = {
     ...(isLater ? { id, setAtMs } : { id: before.id, setAtMs: before.setAtMs }),
     ...(present && { link: present }),
