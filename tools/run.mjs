@@ -6,6 +6,9 @@ import { become, isCurrent, runOnCurrentNode } from './current-node.mjs'
 import { watchNpm } from './npm-parent.mjs'
 import { ensureBuilt, ensureInstalled, root } from './setup.mjs'
 
+// With V8's defaults, a long simulation spends a quarter of its time collecting garbage.
+const rareCollections = ['--min-semi-space-size=64', '--heap-growing-percent=300']
+
 const programs = new Map([
   ['start', ['dist/tools/start/main.js']],
   ['demo', ['dist/tools/demo/messages.js']],
@@ -19,7 +22,7 @@ const programs = new Map([
   ['bench', ['--expose-gc', 'dist/tools/bench/main.js']],
   ['soak', ['dist/tools/soak/main.js']],
   ['chaos', ['dist/tools/chaos/main.js']],
-  ['year', ['dist/tools/year/main.js']],
+  ['year', [...rareCollections, 'dist/tools/year/main.js']],
   ['observe', ['dist/tools/observe/main.js']],
   ['simulate', ['dist/tools/simulator/main.js']],
   ['mutants', ['dist/tools/simulator/mutants.js']],

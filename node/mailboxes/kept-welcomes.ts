@@ -1,5 +1,5 @@
 /**
- * Limits the Welcomes that are kept beyond the normal retention. A node cannot verify that an envelope is a Welcome, so they get
+ * Limits the Welcomes, and the envelopes that are kept as long. A node cannot verify what an envelope holds, so they get
  * only a small part of each quota. Nothing but their expiry time marks them on disk, so older versions can use the database.
  */
 import type Database from 'better-sqlite3'

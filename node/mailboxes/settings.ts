@@ -94,7 +94,7 @@ export const defaultMailboxSettings: MailboxSettings = {
  * The fractions of the quotas for Welcomes that outlive the normal retention. In a mailbox, contacts and strangers each have
  * this part.
  */
-export const welcomesPartOfMailbox = 1 / 32
+export const welcomesPartOfMailbox = 1 / 8
 export const welcomesPartOfNode = 1 / 16
 
 // Fixed limits of writes

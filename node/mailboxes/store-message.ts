@@ -26,7 +26,7 @@ import {
 } from './totals.js'
 
 /** A message with the flag that only a client's Send can carry. Relay frames have no such field. */
-export type SentMessage = RelayedMessage & Pick<SendBody, 'isWelcome'>
+export type SentMessage = RelayedMessage & Pick<SendBody, 'isLasting'>
 
 export interface StoreOptions {
   /** The login keys of the recipient's newest registration. Each of these devices gets the message. */
@@ -147,7 +147,7 @@ export class MessageStorage {
     this.#assertNodeHasSpace(bytes)
     this.#evictIfFull(recipient, totalsOfMessage(bytes, isByStranger), nowMs)
     this.#deps.finished.deleteTrace(recipient, message.messageId)
-    const wantsLonger = message.isWelcome && order === undefined && retentionMs < welcomeRetentionMs
+    const wantsLonger = message.isLasting && order === undefined && retentionMs < welcomeRetentionMs
     const welcome = { recipient, bytes, byStranger: Number(isByStranger) }
     if (wantsLonger && this.#deps.welcomes.reserve(welcome)) untilMs = nowMs + welcomeRetentionMs
     return {

@@ -18,9 +18,9 @@ import { enforceRateLimit } from '../messages/message-rates.js'
 import type { Handler } from './context.js'
 
 export const answerSend: Handler<'send'> = async ({ messages }, _request, body) => {
-  const { recipient, messageId, envelope, receiptHash, order, isWelcome } = body
+  const { recipient, messageId, envelope, receiptHash, order, isLasting } = body
   const message = { recipient, messageId, envelope, receiptHash, sentAtMs: messages.now() }
-  return { kind: 'send', ...(await messages.take({ ...message, isWelcome }, order)) }
+  return { kind: 'send', ...(await messages.take({ ...message, isLasting }, order)) }
 }
 
 export const answerStatus: Handler<'status'> = ({ messages }, { senderTag, nowMs }, body) => {

@@ -50,7 +50,7 @@ export interface SendBody {
   readonly receiptHash: Uint8Array
   readonly order?: CommitOrder | undefined
   /** Asks a home node to keep the envelope for `welcomeRetentionMs`. The node must have listed `welcomeExtension`. */
-  readonly isWelcome?: boolean | undefined
+  readonly isLasting?: boolean | undefined
 }
 
 /** Reads a commit slot without claiming it. The node must support `extensionsVersion`. */

@@ -173,7 +173,7 @@ export function encodeRequest({ id, body, wantsReason }: Request): Uint8Array {
   const extensions = writeExtensions([
     [reasonExtension, wantsReason ? new Uint8Array() : undefined],
     [positionExtension, body.kind === 'login' && body.wantsPosition ? new Uint8Array() : undefined],
-    [welcomeExtension, body.kind === 'send' && body.isWelcome ? new Uint8Array() : undefined],
+    [welcomeExtension, body.kind === 'send' && body.isLasting ? new Uint8Array() : undefined],
   ])
   return addVersionByte(encode(wire.Request, { id, ...requestBodyToWire(body), extensions }))
 }
@@ -281,7 +281,7 @@ export function decodeRequest(bytes: Uint8Array): Request {
   let body = readRequestBody(message)
   if (body.kind === 'login' && extensions.has(positionExtension))
     body = { ...body, wantsPosition: true }
-  if (body.kind === 'send' && extensions.has(welcomeExtension)) body = { ...body, isWelcome: true }
+  if (body.kind === 'send' && extensions.has(welcomeExtension)) body = { ...body, isLasting: true }
   return { id, body, ...(wantsReason && { wantsReason }) }
 }
 

@@ -9,7 +9,7 @@ import {
   type TestMailboxes,
 } from './support/mailboxes.js'
 
-const welcomeTo = (name: string) => ({ ...messageTo(name), isWelcome: true })
+const welcomeTo = (name: string) => ({ ...messageTo(name), isLasting: true })
 
 /** Stores a Welcome, and returns for how many days it is kept. */
 async function daysKept(box: TestMailboxes, name: string, { isByStranger = false } = {}) {
@@ -18,7 +18,7 @@ async function daysKept(box: TestMailboxes, name: string, { isByStranger = false
 }
 
 t.test('strangers and contacts each have a small share of a mailbox', async (t) => {
-  const box = openTestMailboxes(t, { settings: { messagesPerName: 32 } })
+  const box = openTestMailboxes(t, { settings: { messagesPerName: 8 } })
   t.equal(await daysKept(box, 'ada', { isByStranger: true }), 400)
   t.equal(await daysKept(box, 'ada', { isByStranger: true }), 14)
   t.equal(await daysKept(box, 'ada'), 400)

@@ -2,7 +2,7 @@
 import { envelopeBuckets, homeNodesMax } from '../../proto/limits.js'
 
 /** The quota of each name at each home node. It is small enough to be filled while the user is offline. */
-export const mailboxQuota = { messagesPerName: 300, bytesPerName: 2 * 2 ** 20 }
+export const mailboxQuota = { messagesPerName: 1_000, bytesPerName: 2 * 2 ** 20 }
 
 /**
  * Returns how many texts of this size fill a name's mailboxes, plus five that must wait. A sender uses the next home

@@ -453,7 +453,7 @@ export class Federation {
 
 function withoutExtensions(request: RequestBody): RequestBody {
   if (request.kind === 'login') return { ...request, wantsPosition: false }
-  return request.kind === 'send' ? { ...request, isWelcome: false } : request
+  return request.kind === 'send' ? { ...request, isLasting: false } : request
 }
 
 function isMalformedRefusal({ body }: NodeResponse): boolean {

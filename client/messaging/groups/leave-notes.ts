@@ -11,6 +11,8 @@ import { sentLeaveNotes } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
+const leaveNote = { kind: 'group-note', note: 'left', text: '' } as const
+
 function recordLeaveNoteSent(
   { timeMs }: MessengerDeps,
   transaction: Transaction,
@@ -33,11 +35,7 @@ export async function queueLeaveNote(
   transaction: Transaction,
   group: GroupRow,
 ): Promise<void> {
-  await encryptAndQueueContent(deps, transaction, group, {
-    kind: 'group-note',
-    note: 'left',
-    text: '',
-  })
+  await encryptAndQueueContent(deps, transaction, group, leaveNote, { isLasting: true })
   recordLeaveNoteSent(deps, transaction, group)
 }
 
@@ -75,14 +73,9 @@ export async function sendLeaveNoteToNewDevices(
   const group = transaction.find('groups', key)
   if (!group?.roles || transaction.find('conversations', group.conversation)?.standing !== 'left')
     return
-  await encryptAndQueueContent(
-    deps,
-    transaction,
-    group,
-    { kind: 'group-note', note: 'left', text: '' },
-    {
-      names: [...new Set(added.map(({ name }) => name))],
-      devices: added.map(({ deviceKey }) => deviceKey),
-    },
-  )
+  await encryptAndQueueContent(deps, transaction, group, leaveNote, {
+    isLasting: true,
+    names: [...new Set(added.map(({ name }) => name))],
+    devices: added.map(({ deviceKey }) => deviceKey),
+  })
 }

@@ -56,8 +56,13 @@ export async function sendSharedSettings(
   if (!group) return
   const keys = devices.map(({ deviceKey }) => deviceKey)
   const readers = readerNamesOf(transaction, group)
+  const names = memberNamesOf({
+    members: group.members.filter((one) => hasKey(keys, one.deviceKey)),
+  })
+  // One envelope serves all devices of a name. Older clients would show a title that they know as a change.
   const leaves = group.members.filter(
-    ({ name, deviceKey }) => readers.includes(name) && hasKey(keys, deviceKey),
+    ({ name, deviceKey }) =>
+      readers.includes(name) && (group.upkeep ? names.includes(name) : hasKey(keys, deviceKey)),
   )
   for (const content of await sharedSettingsOf(deps, transaction, group, isWanted)) {
     const state = await peekMlsState(deps, transaction, key)

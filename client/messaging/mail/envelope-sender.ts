@@ -188,7 +188,7 @@ async function sendThroughRelay(
       deadline,
       async (node, share) => {
         // A relay cannot pass the flag on, so it need not learn that this is a Welcome.
-        const unmarked = { ...outgoing, isWelcome: false }
+        const unmarked = { ...outgoing, isLasting: false }
         const answer = await sendToNode(context, unmarked, undefined, node, share)
         if (answer.outcome === 'conflict') throw new Error('Refused above')
         // Only a node that the known registration lists as a home node counts as storing the envelope, whatever this
@@ -217,7 +217,7 @@ async function sendToNode(
     envelope,
     receiptHash,
     order,
-    ...(outgoing.isWelcome && keepsWelcomes && { isWelcome: true }),
+    ...(outgoing.isLasting && keepsWelcomes && { isLasting: true }),
   }
   const answer = (await federation.ask(address, body, deadline)).body
   if (order === undefined && answer.outcome === 'conflict') {

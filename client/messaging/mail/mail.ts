@@ -66,7 +66,7 @@ export interface OutgoingEnvelope {
   /** The key of a home node that already has the envelope. That node is tried only if no other home node answers. */
   readonly alreadyAt?: Uint8Array
   /** Asks the home node to keep the envelope as long as commits. `PostResult.untilMs` shows whether it does. */
-  readonly isWelcome?: boolean
+  readonly isLasting?: boolean
 }
 
 export interface PostResult {

@@ -149,7 +149,7 @@ async function sendEnvelope(deps: MessengerDeps, row: OutboxRow): Promise<void> 
   const outgoing = {
     ...outgoingEnvelopeOf(row.recipient, row),
     ...(alreadyAt && { alreadyAt }),
-    ...(row.wantsLongRetention && { isWelcome: true }),
+    ...(row.wantsLongRetention && { isLasting: true }),
   }
   const posted = await mail.post(outgoing, newRequestDeadline(deps))
   await withCurrentRowIfPresent(deps, row, (transaction, current) =>

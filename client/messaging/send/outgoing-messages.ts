@@ -55,6 +55,7 @@ export interface ContentSendOptions {
   readonly includesRemoved?: boolean
   readonly isCopy?: boolean
   readonly isAside?: boolean
+  readonly isLasting?: boolean
   readonly text?: string
   readonly isExpendable?: boolean
   readonly timesAgain?: number | undefined
@@ -132,7 +133,7 @@ async function encryptAndQueue(
     ...(isExpendable && { isExpendable }),
     ...(isCopy && { isCopy }),
     ...(isAside && { isAside }),
-    ...(content.kind === 'group-note' && content.note === 'left' && { isLasting: true }),
+    ...(addressing.isLasting && { isLasting: true }),
     ...(timesAgain && { timesAgain }),
     ...(delayMs && { delayMs }),
   }

@@ -44,7 +44,7 @@ import {
 } from '../streams/streams.js'
 import { groupsSharedWith } from './shared-groups.js'
 import { privateSettingsOf } from './snapshot.js'
-import { selectStreamParts } from './stream-parts.js'
+import { hasOnlyPermanentContents, selectStreamParts } from './stream-parts.js'
 
 interface Task {
   readonly dueAtMs: number
@@ -176,10 +176,18 @@ async function sendRequest(
   if (devices.length === 0 || !(isMissing || isProbe)) return
   const report = reportFor(deps, row, name, { hasAllStreams: isOwn })
   const unread = isOwn ? await unreadListsOf(transaction, row.key) : []
-  await queueContents(deps, transaction, group, name, devices, [
-    { kind: 'gap-request', isKeyReused, report },
-    ...unread,
-  ])
+  // Two users may be away for weeks in turn, so the first request waits as long as a Welcome.
+  const hasReturned = deps.timeMs() - (row.absence?.untilMs ?? 0) < timings.awayMs
+  const isLasting = attempts === 0 && (hasReturned || isMissing)
+  await queueContents(
+    deps,
+    transaction,
+    group,
+    name,
+    devices,
+    [{ kind: 'gap-request', isKeyReused, report }, ...unread],
+    { isLasting },
+  )
 }
 
 async function sendAnswer(
@@ -233,6 +241,7 @@ async function sendAnswer(
         report: reportFor(deps, row, reader.name),
       },
     ],
+    { isLasting: streams !== undefined && hasOnlyPermanentContents(parts) },
   )
   // After a reset, that device has an orphan stream with the contents that we have lost.
   if (isOwn && isReset) scheduleRequest(deps, transaction, row.key, deps.name, { isProbe: true })
@@ -268,6 +277,7 @@ async function queueContents(
   name: string,
   devices: readonly Uint8Array[],
   contents: readonly Content[],
+  { isLasting = false } = {},
 ): Promise<void> {
   // Our report would otherwise announce numbers whose copies still wait here.
   if (name === deps.name) await makeOwnCopiesDueWithin(deps, transaction, 0)
@@ -278,6 +288,7 @@ async function queueContents(
       devices,
       isExpendable: true,
       isAside: true,
+      isLasting,
     })
   }
 }

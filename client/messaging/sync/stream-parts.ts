@@ -4,7 +4,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { repeatReadReceipt } from '../account/read-state.js'
 import type { Content } from '../content/content.js'
-import { encodeContent } from '../content/content.js'
+import { decodeContent, encodeContent } from '../content/content.js'
 import type { NumberRange, StreamProgress } from '../content/content-extensions.js'
 import type { StreamEntry, StreamPart } from '../content/sync-content.js'
 import { answerEntriesMax } from '../content/sync-content.js'
@@ -231,4 +231,12 @@ function encodeIfValid(content: Content | undefined): Uint8Array | undefined {
     if (error instanceof RefusedError) return undefined
     throw error
   }
+}
+
+/** Whether an answer has contents, none of which is a disappearing message. Only then may a node keep it for months. */
+export function hasOnlyPermanentContents(parts: readonly StreamPart[]): boolean {
+  const contents = parts.flatMap(({ entries }) =>
+    entries.flatMap(({ content }) => (content ? [decodeContent(content)] : [])),
+  )
+  return contents.length > 0 && !contents.some((one) => 'lifetime' in one && one.lifetime?.seconds)
 }

@@ -94,3 +94,45 @@ t.test('a member catches up alone after the creator has changed home nodes twice
   await clock.pass(5 * minute)
   t.strictSame(await bob.texts(key), ['hello'])
 })
+
+t.test('a gap is filled although author and reader are online in turn, weeks apart', async (t) => {
+  const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(5)
+  world.office.keepsWelcomes = true
+  world.office.keepCommitLog()
+  for (const one of [bob, phone, laptop]) await one.messenger.close()
+  await alice.messenger.sendGroup(key, 'missed')
+  await clock.pass(hour)
+  await alice.messenger.close()
+  for (const one of [bob, alice, bob]) {
+    await clock.pass(20 * day)
+    await one.open()
+    await clock.pass(hour)
+    await one.messenger.close()
+  }
+  await bob.open()
+  t.strictSame(await bob.texts(key), ['missed'])
+})
+
+t.test(
+  "a member's message disappears on a device whose Welcome has outlived the timer",
+  async (t) => {
+    const { world, clock, alice, bob, key } = await createSettledGroup(6)
+    world.office.keepsWelcomes = true
+    world.office.keepCommitLog()
+    const dave = await openUser(world, 'dave')
+    await alice.messenger.changeRoles(key, { restrict: ['timer'] })
+    await alice.messenger.setLifetime(key, day)
+    await clock.pass(hour)
+    await dave.messenger.close()
+    await alice.messenger.invite(key, ['dave'])
+    await clock.pass(hour)
+    await alice.messenger.close()
+    await clock.pass(15 * day)
+    await bob.messenger.sendGroup(key, 'brief')
+    await dave.open()
+    await clock.pass(hour)
+    t.strictSame(await dave.texts(key), ['brief'])
+    await clock.pass(16 * day)
+    t.strictSame(await dave.texts(key), [])
+  },
+)

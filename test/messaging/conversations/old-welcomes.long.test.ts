@@ -24,7 +24,7 @@ t.test('a Welcome for a released client is not marked', async (t) => {
   const released = await openReleasedDevices(world, 'carol', await loadReleasedMessenger('cc07c4f'))
   await alice.messenger.createGroup('Walks', ['bob', 'carol'])
   await world.clock.pass(hourMs)
-  const marked = world.office.accepted.filter(({ isWelcome }) => isWelcome)
+  const marked = world.office.accepted.filter(({ isLasting }) => isLasting)
   t.strictSame(
     marked.map(({ recipient }) => recipient),
     ['bob'],
@@ -42,7 +42,7 @@ t.test(
     await bob.messenger.close()
     await alice.messenger.send('bob', 'hello')
     await clock.pass(200 * dayMs)
-    t.equal(office.accepted.filter(({ isWelcome }) => isWelcome).length, 1)
+    t.equal(office.accepted.filter(({ isLasting }) => isLasting).length, 1)
     t.ok(office.statusChecks < 250, `${office.statusChecks} status checks`)
     await bob.open()
     await clock.pass(hourMs)

@@ -398,8 +398,8 @@ export class PostOffice {
     this.#relays.clear()
   }
 
-  #retentionOf({ isWelcome }: OutgoingEnvelope): number {
-    return isWelcome && this.keepsWelcomes ? welcomeRetentionMs : retentionMs
+  #retentionOf({ isLasting }: OutgoingEnvelope): number {
+    return isLasting && this.keepsWelcomes ? welcomeRetentionMs : retentionMs
   }
 
   #expectUp(): void {

@@ -27,6 +27,10 @@ export function resyncIfWelcomeIsOld(
   storedAtMs: number,
 ): void {
   if (!isOld(deps, storedAtMs)) return
+  // The lifetime that followed the Welcome has probably expired.
+  const conversation = transaction.find('conversations', group.conversation)
+  if (conversation && group.roles && conversation.lifetime === undefined)
+    transaction.put('conversations', { ...conversation, isLifetimeUnconfirmed: true })
   // An absence widens the trust in further Welcomes, so a home node's word is not enough. If `absence.ts` has yet to notice
   // the absence, it will include this group.
   const isAfterAbsence = transaction
