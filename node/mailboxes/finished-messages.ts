@@ -158,6 +158,11 @@ export class FinishedMessages {
     totals.add(recipient, subtractTotals(noTotals, totalsOfMessage(bytes, byStranger === 1)))
   }
 
+  /** Gives a slot to a commit that its recipient's mailbox has no space for. */
+  keepUndeliveredCommit(commit: RelayedMessage, keys: CommitSlotKeys, untilMs: number): void {
+    this.#deps.places.take(this.#owners.pseudonymOf(commit.recipient), keys, commit, untilMs)
+  }
+
   /** Moves a commit that won a slot into the store of commit slots, so that the slot stays taken. */
   #keepCommitSlot(row: MessageRow, owner: number): void {
     const { message, messageId, orderKey: key, orderSecret: secret, expiresAtMs } = row

@@ -57,6 +57,9 @@ export interface StoreResult {
   readonly arrivals: readonly QueuedMessageArrival[]
 }
 
+const fullReason =
+  'The mailbox of this name is full. It gets space when its owner receives the messages.'
+
 interface EarlierRow {
   readonly receiptHash: Uint8Array
   readonly untilMs: number
@@ -145,7 +148,12 @@ export class MessageStorage {
     if (untilMs <= nowMs) throw new RefusedError('stale', 'The message expired before it arrived.')
     const { bytes = envelope.length, isByStranger = false } = options
     this.#assertNodeHasSpace(bytes)
-    this.#evictIfFull(recipient, totalsOfMessage(bytes, isByStranger), nowMs)
+    if (!this.#makeSpace(recipient, totalsOfMessage(bytes, isByStranger), nowMs)) {
+      if (keys === undefined) throw new RefusedError('mailbox-full', fullReason, mailboxFullRetryMs)
+      // A full mailbox must not stop the changes of its owner's groups. The owner finds the commit in the log.
+      this.#deps.finished.keepUndeliveredCommit(message, keys, untilMs)
+      return { outcome: { outcome: 'stored', untilMs }, arrivals: [] }
+    }
     this.#deps.finished.deleteTrace(recipient, message.messageId)
     const wantsLonger = message.isLasting && order === undefined && retentionMs < welcomeRetentionMs
     const welcome = { recipient, bytes, byStranger: Number(isByStranger) }
@@ -214,12 +222,12 @@ export class MessageStorage {
    * Evicts messages if the mailbox is full. Inactive devices lose messages that another device has fetched, oldest
    * first, and notice that by the gaps in their positions. For a message from a stranger, messages from strangers are
    * evicted first, and those from contacts only while contacts exceed their reserved part.
-   * @throws RefusedError `mailbox-full` if eviction would not free enough space
+   * @returns False if eviction would not free enough space.
    */
-  #evictIfFull(recipient: string, added: MailboxTotals, nowMs: number): void {
+  #makeSpace(recipient: string, added: MailboxTotals, nowMs: number): boolean {
     const { totals, settings, finished } = this.#deps
     let remaining = totals.of(recipient)
-    if (!this.#wouldExceedMailboxQuota(remaining, added)) return
+    if (!this.#wouldExceedMailboxQuota(remaining, added)) return true
     const isByStranger = added.strangerMessages > 0
     const evicted = new Map<number, MessageRow>()
     for (const row of this.#evictableMessages(recipient, isByStranger, nowMs - settings.awayMs)) {
@@ -230,11 +238,9 @@ export class MessageStorage {
       remaining = subtractTotals(remaining, totalsOfMessage(row.bytes, row.byStranger === 1))
       if (this.#wouldExceedMailboxQuota(remaining, added)) continue
       for (const each of evicted.values()) finished.evictFromAllQueues(each)
-      return
+      return true
     }
-    const reason =
-      'The mailbox of this name is full. It gets space when its owner receives the messages.'
-    throw new RefusedError('mailbox-full', reason, mailboxFullRetryMs)
+    return false
   }
 
   /** Yields the fetched messages that only devices inactive since `sinceMs` still wait for. */

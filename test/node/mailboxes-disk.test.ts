@@ -251,3 +251,20 @@ t.test('the outbox counts each envelope that it deletes against its transaction'
     t.strictSame(counted.args(), [[bytes]], name)
   }
 })
+
+t.test(
+  'a commit gets its slot although the mailbox is full, and takes no space there',
+  async (t) => {
+    const box = openTestMailboxes(t, { settings: { messagesPerName: 1 } })
+    await box.store(messageTo('ada'))
+    await t.rejects(box.store(messageTo('ada')), { code: 'mailbox-full' })
+    const order = { group: orderGroup, epoch: 3 }
+    const commit = messageTo('ada')
+    t.equal((await box.store(commit, { order })).outcome.outcome, 'stored')
+    box.reopen()
+    const { messageId, envelope } = commit
+    const rival = await box.store(messageTo('ada'), { order })
+    t.strictSame(rival.outcome, { outcome: 'conflict', messageId, envelope })
+    t.equal(box.fetch('ada').waiting, 1)
+  },
+)

@@ -95,6 +95,7 @@ export function handleNamesWithoutDevices(
   before: GroupRow,
   after: GroupRow,
   { unlisted, mayReturn }: DeviceRemovalReason,
+  { isOwn }: { readonly isOwn: boolean },
 ): string[] {
   const explained: string[] = []
   for (const name of memberNamesOf(before).filter(
@@ -116,8 +117,8 @@ export function handleNamesWithoutDevices(
     addSystemMessage(deps, transaction, { ...note, names: [name] })
     // Any member can add a leaf under another name, so an unchecked leaf proves no membership.
     const wasMember = leaves.some(({ deviceKey }) => !hasKey(before.unchecked ?? [], deviceKey))
-    // The commit may be weeks old, and the announcement of a later removal may have expired in our mailbox.
-    if (isUnconfirmedAfterAbsence(transaction, after.key))
+    // Another member's commit may be weeks old, and the announcement of a later removal may have expired in our mailbox.
+    if (!isOwn && isUnconfirmedAfterAbsence(transaction, after.key))
       dropDeviceAdditions(transaction, after.key, name)
     else if (mayReturn && wasMember) keepAsMemberWithoutDevice(deps, transaction, after.key, name)
   }

@@ -136,3 +136,19 @@ t.test(
     t.strictSame(await dave.texts(key), [])
   },
 )
+
+t.test('a name that was recovered during the absence of the admin stays a member', async (t) => {
+  const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(7)
+  world.office.keepCommitLog()
+  for (const one of [alice, bob, phone, laptop]) await one.messenger.close()
+  const recovered = new Device(world, 'bob')
+  register(world, 'bob', [recovered], 2)
+  await clock.pass(20 * day)
+  for (const one of [recovered, alice]) await one.open()
+  await clock.pass(12 * hour)
+  await alice.messenger.accept('bob')
+  await clock.pass(hour)
+  await alice.messenger.sendGroup(key, 'welcome back')
+  await clock.pass(minute)
+  t.strictSame(await recovered.texts(key), ['welcome back'])
+})

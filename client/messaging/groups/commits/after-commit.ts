@@ -84,7 +84,9 @@ export async function runStepsAfterCommit(
   const { key } = after
   const isOwn = equalBytes(committer.deviceKey, deps.engine.deviceKey)
   keepLeafUpdate(deps, transaction, commit)
-  const explained = handleNamesWithoutDevices(deps, transaction, before, after, departure)
+  const explained = handleNamesWithoutDevices(deps, transaction, before, after, departure, {
+    isOwn,
+  })
   const admissions = isOwn ? fulfilledJoinRequestsOf(transaction, after) : []
   recordMembershipChanges(deps, transaction, committer.name, before, after, explained, {
     admissions,
