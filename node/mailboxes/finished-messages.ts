@@ -5,10 +5,11 @@
  * the disk (message-traces.ts). Methods that write must run inside a transaction.
  */
 import type Database from 'better-sqlite3'
+import type { RelayedMessage } from '../../proto/requests/relay.js'
 import type { CommitSlots } from './commit-slots.js'
 import type { MailboxDatabase } from './database.js'
 import type { KeptWelcomes } from './kept-welcomes.js'
-import { messageTraceKey, roundUpToHour } from './message-traces.js'
+import { type CommitSlotKeys, messageTraceKey, roundUpToHour } from './message-traces.js'
 import { OwnerPseudonyms, UsageByOwner } from './owner-usage.js'
 import type { MailboxSettings } from './settings.js'
 import { type MailboxTotalsStore, noTotals, subtractTotals, totalsOfMessage } from './totals.js'

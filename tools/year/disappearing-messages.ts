@@ -208,9 +208,10 @@ export class LifetimeChecker {
     }
   }
 
-  /** Forgets when a device showed and read its messages, because its restored folder does not know that either. */
+  /** Forgets when a device showed and read the messages of others, because its restored folder does not know that either. */
   recordRestore(device: Device): void {
-    for (const [key, one] of this.#shown) if (one.device === device) this.#shown.delete(key)
+    for (const [key, one] of this.#shown)
+      if (one.device === device && !one.isOwn) this.#shown.delete(key)
   }
 
   /** Reports messages that a device still stores although they should have disappeared. */

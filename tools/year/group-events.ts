@@ -112,6 +112,7 @@ export async function leaveGroup(
 ): Promise<string> {
   await device.acceptChangedContactKeys()
   simulation.ledger.remove(group.key, device.name, Date.now())
+  simulation.ledger.rights.allowRemovalsOf(device.name, group.key)
   await device.runInSimulatedTime(({ groups }) => groups.leave(group.key))
   return `${device.name} leaves ${group.title}`
 }

@@ -167,6 +167,7 @@ export const nameEvents: readonly SimulationEvent[] = [
       await person.first.runInSimulatedTime(async (rookery) => rookery.client?.retire(person.name))
       simulation.people.splice(simulation.people.indexOf(person), 1)
       simulation.retired.add(person.name)
+      simulation.ledger.rights.allowRemovalsOf(person.name)
       await closeAndRevokeOtherDevices(simulation, person)
       simulation.ledger.recordAllDevicesLost(person.name)
       return person.name

@@ -210,6 +210,14 @@ export class RightsLedger {
     this.#forgeries.delete(trace)
   }
 
+  /** Allows the removal of a name that has left a group, or all groups. A former forger may be the admin who commits it. */
+  allowRemovalsOf(name: string, group = ''): void {
+    for (const trace of this.#forgeries.keys()) {
+      const [kind, , removed, key = ''] = trace.split(' ')
+      if (kind === 'removal' && removed === name && key.startsWith(group)) this.allow(trace)
+    }
+  }
+
   /**
    * Checks one trace of a row that a device has saved, and reports a fault if it comes from a forgery that the device
    * had to refuse.

@@ -41,6 +41,9 @@ const clockAheadMsMax = 86_400_000
 /** Messages that are older than a Welcome by more than this were sent again. They arrive in any order, and need their own times. */
 const welcomeTransitMsMax = 120_000
 
+/** The age up to which late messages keep their distances. In positions, that is less than ten hours. */
+const orderedAgeMsMax = 400 * 86_400_000
+
 /** The number of recent messages that a new message of ours is dated after. */
 const recentMessagesMax = 20
 
@@ -149,10 +152,14 @@ async function positionBeforeLaterMessages(
     )
       break
     before = row.place ?? 0
-    // The distance leaves room for further messages in between.
-    if (row.sender === sender) place = Math.max(0, before - neighboursMax)
+    if (row.sender === sender) place = positionBefore(before, row.sentAtMs - sentAtMs)
   }
   return place
+}
+
+/** Steps back by one position for each millisecond, which leaves room for every message that was written in between. */
+function positionBefore(place: number, earlierMs: number): number {
+  return Math.max(0, place - Math.ceil(Math.min(Math.max(0, earlierMs), orderedAgeMsMax)))
 }
 
 export interface NewMessage extends Presentation {
@@ -196,7 +203,10 @@ export async function addMessageToHistory(
     ...others
   } = input
   const { sentAtMs, arrivedAtMs } = input
-  const byTimes = positionFromTimestamps(sentAtMs, arrivedAtMs, transaction.nextNumber())
+  const byTimes = positionBefore(
+    positionFromTimestamps(sentAtMs, arrivedAtMs, transaction.nextNumber()),
+    arrivedAtMs - ageMaxMs - sentAtMs,
+  )
   const nowMs = deps.timeMs()
   const future = (nowMs + 60_000) * 1_000
   const isLaterOfAuthor = (row: HistoryRow): boolean =>

@@ -144,3 +144,15 @@ t.test(
     t.strictSame(await unreadTextsOf(laptop), ['unread'])
   },
 )
+
+t.test('messages that are months late keep their order, however they arrive', async (t) => {
+  const { world, clock, alice, bob, key } = await createSettledGroup(91)
+  const send = await takeOver(bob, key)
+  const startMs = clock.nowMs() - 100 * 24 * hour
+  const numbers = Array.from({ length: 41 }, (_, i) => i)
+  for (const number of numbers.map((i) => (i * 17) % 41)) {
+    const sentAtMs = startMs + number * minute
+    await send(alice, { kind: 'text', id: world.random(16), text: `${number}`, sentAtMs })
+  }
+  t.strictSame(await alice.texts(key), numbers.map(String))
+})
