@@ -12,4 +12,8 @@ testScenarios(t, [
   'missed-change',
   'old-welcome',
 ])
-testScenarios(t, ['restored', 'moved-by-other-device', 'stranded-welcome'], ['sqlite'])
+testScenarios(
+  t,
+  ['restored', 'direct-commit', 'moved-by-other-device', 'stranded-welcome'],
+  ['sqlite'],
+)

@@ -43,7 +43,7 @@ interface ShownMessage {
    * The time of the user's reply, if they replied on another device before the message arrived on this one. This device
    * may know of that, or show the message as unread.
    */
-  readonly repliedAtMs: number | undefined
+  repliedAtMs: number | undefined
 }
 
 /**
@@ -112,7 +112,10 @@ export class LifetimeChecker {
     this.#replies.set(`${device.name} ${conversation}`, replies)
     for (const one of this.#shown.values()) {
       if (one.device.name !== device.name || !one.key.startsWith(`${conversation}/`)) continue
-      if (!one.isOwn && one.device !== device) one.readAtMs ??= writtenAtMs
+      if (one.isOwn || one.device === device) continue
+      // Version 0.3.0 does not repair the copy of the reply, so the other device may never learn of it.
+      if (device.isReleased) one.repliedAtMs ??= writtenAtMs
+      else one.readAtMs ??= writtenAtMs
     }
     this.recordMessageShown(device, message)
   }
@@ -244,7 +247,7 @@ export class LifetimeChecker {
     if (ms === 0) return writtenAtMs + (keptMs ?? Infinity)
     if (one.isOwn) return writtenAtMs + ms
     const readAtMs = this.#firstReadAtMs.get(`${one.device.name} ${one.key}`)
-    const hereAtMs = one.repliedAtMs ?? countsAsReadAtMs(one)
+    const hereAtMs = Math.min(one.repliedAtMs ?? Infinity, countsAsReadAtMs(one))
     return Math.min(hereAtMs, readAtMs ?? hereAtMs) + ms
   }
 

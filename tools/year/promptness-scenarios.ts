@@ -82,3 +82,20 @@ export const strandedWelcome: ScriptedScenario = {
     await expectSoon(stage, bob, '@alice', 'second')
   },
 }
+
+export const directCommit: ScriptedScenario = {
+  describe: 'a user returns while the node is off that has the new keys of a direct conversation',
+  away: 0,
+  async run(stage) {
+    const { alice, bob } = await createDirectConversation(stage)
+    await alice.close()
+    await addSecondDevice(bob, stage)
+    await stage.hours(2)
+    const [group] = (await bob.memory?.all('groups')) ?? []
+    await stage.town.nodes.find(({ key }) => group && key === bytesToHex(group.sequencer))?.stop()
+    await bob.runInSimulatedTime((one) => one.send('alice', 'with new keys'))
+    await stage.town.time.pass(5 * minuteMs)
+    await alice.open()
+    await expectSoon(stage, alice, '@bob', 'with new keys')
+  },
+}

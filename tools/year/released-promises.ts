@@ -33,6 +33,7 @@ export interface DeliveryConditions {
   readonly writerBackAtMs?: number | undefined
   /** Its reader has left the group or was removed, and has not been invited again. */
   readonly isReaderOut?: boolean
+  readonly isNodeOff?: boolean
   /** The devices that may be unable to follow the message's group until a node is back. */
   readonly cutOff?: readonly string[]
 }
@@ -149,6 +150,8 @@ export function findDeliveryFault(
   if (!isOverdue || isUnconfirmableAfterLeaving(reported)) return undefined
   // The receipt expired while the sender was offline, so the sender rightly sees the message as not confirmed.
   if (state === 'expired' && sentAtMs < writerBackAtMs) return undefined
+  // The sender has resent the message, and the node with that copy is off.
+  if (state === 'stored' && sentAtMs < writerBackAtMs && conditions.isNodeOff) return undefined
   if (state !== 'delivered') return `was shown, and is called ${state}`
   // A device that was offline may show the message before it learns that the sender is blocked, while the other devices
   // hide it.
@@ -272,6 +275,7 @@ export class ReleasedAllowances {
       wantedMs: this.simulation.decisions.acceptedDurationMs(tracked, name),
       devices: hasRecipientLeft ? [] : devicesDueToShow(recipient, atMs, nowMs),
       writerBackAtMs: hasSenderLeft ? Number.POSITIVE_INFINITY : sendingDevice?.returnedAtMs,
+      isNodeOff: this.simulation.town.nodes.some(({ isOn, isGone }) => !isOn && !isGone),
       isReaderOut:
         hasRecipientLeft && rights.isRevoked(rights.membershipRightOf(tracked.conversation, name)),
       cutOff: [

@@ -18,6 +18,7 @@ export const scenarioNames = [
   'blocked',
   'new-device',
   'restored',
+  'direct-commit',
   'moved-by-other-device',
   'stranded-welcome',
 ] as const

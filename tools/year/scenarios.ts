@@ -5,7 +5,12 @@
 import { countTextsToOverflow } from './mailbox-quota.js'
 import { missedChange } from './missed-change-scenario.js'
 import { oldWelcome } from './old-welcome-scenario.js'
-import { movedByOtherDevice, restored, strandedWelcome } from './promptness-scenarios.js'
+import {
+  directCommit,
+  movedByOtherDevice,
+  restored,
+  strandedWelcome,
+} from './promptness-scenarios.js'
 import type { ScenarioName } from './scenario-options.js'
 import { minuteMs } from './simulated-time.js'
 import {
@@ -387,6 +392,7 @@ export const scenarios: Readonly<Record<ScenarioName, ScriptedScenario>> = {
   'order-gone': sequencerGone,
   'missed-change': missedChange,
   restored,
+  'direct-commit': directCommit,
   'moved-by-other-device': movedByOtherDevice,
   'stranded-welcome': strandedWelcome,
   'old-welcome': oldWelcome,

@@ -23,6 +23,8 @@ export interface MessageContext {
   readonly datedAtMs?: number
   /** True if another of our devices has passed the message on, so that only that device vouches for its author. */
   readonly isBrought?: boolean
+  /** True if that device has marked the message, because its author's key had changed. */
+  readonly isDoubtful?: boolean
 }
 
 export function receiptTargetOf(

@@ -28,6 +28,8 @@ export interface StreamEntry extends NumberRange {
   readonly content?: Uint8Array
   /** True if the numbers held contents that the sender no longer supplies. */
   readonly isLost?: boolean
+  /** True if a message that is passed on came with a key that the user had not accepted. */
+  readonly isDoubtful?: boolean
   /** For the user's own message, its recipients with and without a receipt. */
   readonly confirmedBy?: string[]
   readonly unconfirmedBy?: string[]
@@ -122,6 +124,7 @@ function entryFromWire(entry: wire.StreamEntry.$Properties): StreamEntry {
     previousTag: entry.previousTag ?? 0,
     ...(content && { content }),
     isLost: !!entry.isLost,
+    ...(entry.isDoubtful && { isDoubtful: true }),
     arrivedAtMs: expectTimestampMs(entry.arrivedAtMs, 'Arrived at'),
     changedAtMs: expectTimestampMs(entry.changedAtMs, 'Changed at'),
     confirmedBy: (entry.confirmedBy ?? []).map((name) => expectNormalName(name)),

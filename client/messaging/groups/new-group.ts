@@ -233,7 +233,7 @@ export async function createMlsGroup(
   const outgoing = { conversation: row.conversation, group: key, message: welcome, recipients }
   await sealAndQueueEnvelopes(deps, transaction, {
     ...outgoing,
-    isChange: true,
+    needsSpare: !row.conversation.startsWith('@'),
     isInvitation: true,
   })
   return row

@@ -74,7 +74,12 @@ import { failMessagesToLeaver } from '../send/resend.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { recordArrival, recordHead } from '../streams/gaps.js'
+import {
+  probeAfterSignOfLoss,
+  recordArrival,
+  recordHead,
+  scheduleRequest,
+} from '../streams/gaps.js'
 import { hasRejoinedSince, updateReaders } from '../streams/readers.js'
 import { handleReport } from '../sync/reports.js'
 import type { Verdict } from './authority.js'
@@ -109,11 +114,19 @@ export async function handleApplicationMessage(
   const context = { group, sender, arrivedAtMs, isByEarlierVersion, audience }
   const content = tryDecodeContent(received.content)
   const outcome = await checkAndApplyContent(deps, transaction, received, context, content)
-  if (outcome === 'ignored' || typeof content === 'string') return
+  if (typeof content === 'string') return
   const { position, report } = content
   if (!(position || report || content.kind === 'gap-answer')) return
-  if (checkSenderOfUnreadable(deps, transaction, context) !== 'accepted') return
-  if (position && awaitsTrustedKey(transaction, sender, content)) {
+  if (outcome === 'ignored' || checkSenderOfUnreadable(deps, transaction, context) !== 'accepted') {
+    // The device may have come and gone while we were away. Those who were there can vouch for what it has written.
+    const hasWaited = deps.timeMs() - arrivedAtMs > deps.timings.catchUpMs
+    if (position && hasWaited) probeAfterSignOfLoss(deps, transaction, key)
+    return
+  }
+  // The request waits until the key is accepted. Its snapshot has the lifetime, so only a deletion has to stay missing.
+  const isIgnored = awaitsTrustedKey(transaction, sender, content)
+  if (isIgnored) scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
+  if (position && isIgnored && content.kind === 'deletion') {
     recordHead(deps, transaction, key, sender, position, false)
   } else if (position) {
     const { number, tag, previousTag } = position

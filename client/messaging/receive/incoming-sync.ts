@@ -185,7 +185,7 @@ async function applyForwardedPart(
     const timeOf = (atMs = 0): number => Math.min(atMs || own.arrivedAtMs, own.arrivedAtMs)
     const times = { datedAtMs: timeOf(entry.arrivedAtMs), arrivedAtMs: timeOf(entry.changedAtMs) }
     await applyEntry(deps, transaction, { ...context, ...times }, entry, (bytes, overrides) =>
-      apply(bytes, { ...overrides, ...times }),
+      apply(bytes, { ...overrides, ...times, isDoubtful: entry.isDoubtful === true }),
     )
   }
 }
@@ -261,7 +261,7 @@ export function wasShown(
   )
 }
 
-/** Whether a content is ignored until the user accepts its sender's new key. Its number stays missing, so it is requested then. */
+/** Whether a content is ignored until the user accepts its sender's new key. */
 export function awaitsTrustedKey(reading: RowReader, { name }: Member, { kind }: Content): boolean {
   const contact = reading.find('contacts', name)
   return (

@@ -173,7 +173,7 @@ function putNewVersion(
   const contact = transaction.find('contacts', context.sender.name)
   putChangedMessage(transaction, {
     ...row,
-    ...(contact && hasKeyChanged(contact) && { isDoubtful: true }),
+    ...((context.isDoubtful || (contact && hasKeyChanged(contact))) && { isDoubtful: true }),
     ...(context.isBrought && { isBrought: true }),
     ...authorshipFieldsOf(deps, transaction, context, row),
   })
@@ -237,7 +237,7 @@ async function putNewText(
     ...presentationOf(content),
     ...(edit && { versions: [edit] }),
     ...(isOwn && { deliveries }),
-    ...(contact && hasKeyChanged(contact) && { isDoubtful: true }),
+    ...((context.isDoubtful || (contact && hasKeyChanged(contact))) && { isDoubtful: true }),
     ...authorshipFieldsOf(deps, transaction, context),
     ...(isAfterRemoval && { isAfterRemoval }),
     ...(isBrought && { isBrought }),

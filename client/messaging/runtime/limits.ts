@@ -4,9 +4,9 @@
 
 /**
  * The maximum number of groups to which one stranger can add us before the user has accepted any. Further invitations
- * are declined.
+ * are declined. After `recover`, one friend may add the new device to all shared groups at once.
  */
-export const requestsPerInviterMax = 8
+export const requestsPerInviterMax = 32
 /**
  * The maximum number of messages, and of their characters, that are stored for one message request. Further messages
  * are held.

@@ -95,8 +95,8 @@ export interface OutgoingMessage {
    * mailbox.
    */
   readonly isAside?: boolean
-  /** True for a commit or a Welcome, which also goes to a second home node. See `queueRedundantCopy`. */
-  readonly isChange?: boolean
+  /** True for a commit or a Welcome that also goes to a second home node. See `queueRedundantCopy`. */
+  readonly needsSpare?: boolean
   /** True for a Welcome, whose delivery to the recipients is tracked. */
   readonly isInvitation?: boolean
   /** True if nodes should keep the envelope as long as a Welcome, because an absent member cannot get it elsewhere. */
@@ -147,7 +147,7 @@ export async function sealAndQueueEnvelopes(
         invitedAtMs: outgoing.invitedAtMs?.get(recipient) ?? deps.timeMs(),
       }),
       ...(wantsLongRetention && { wantsLongRetention }),
-      ...(outgoing.isChange && !conversation.startsWith('@') && { needsSpare: true }),
+      ...(outgoing.needsSpare && { needsSpare: true }),
       ...(timesAgain > 0 && { timesAgain }),
       stage: 'waiting',
       attempts: 0,

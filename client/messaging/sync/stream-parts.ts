@@ -124,7 +124,7 @@ async function forwardedPart(
       if (row.target === undefined && stream.name !== selection.deps.name) continue
       const message = await findTarget(selection, row)
       // The message would arrive without its mark.
-      if (message?.isDoubtful || message?.isAfterRemoval) continue
+      if (message?.isAfterRemoval || (message?.isDoubtful && !isOwn)) continue
       // The reaction still waits for its message here.
       if (message === undefined && row.target?.what === 'reaction') continue
       const arrivedAtMs = Math.floor(message?.arrivedAtMs ?? row.atMs)
@@ -134,6 +134,7 @@ async function forwardedPart(
       const entry = {
         ...(await entryOf(selection, stream, row, message)),
         ...(isOwn && { arrivedAtMs, changedAtMs }),
+        ...(message?.isDoubtful && { isDoubtful: true }),
       }
       // Only the device that wrote a message knows for certain whom it was for.
       if (!isOwn && message && !message.isDeleted && entry.content === undefined) continue

@@ -2,9 +2,17 @@
 import type { Device } from '../device.js'
 import type { TrackedMessage } from '../ledger.js'
 import { dayMs, hourMs } from '../simulated-time.js'
-import { type Facts, isDirect } from './facts.js'
+import { type Arrival, type Facts, isDirect, keyOf } from './facts.js'
 import { awake, running } from './online-times.js'
-import { joinMs, type Postponement, requestLimits, showMs, turnMs, type Waiver } from './rules.js'
+import {
+  type Excuse,
+  joinMs,
+  type Postponement,
+  requestLimits,
+  showMs,
+  turnMs,
+  type Waiver,
+} from './rules.js'
 import { describeMessage, type Expectation, type Verdicts } from './verdicts.js'
 
 export interface WrittenMessage extends TrackedMessage {
@@ -111,23 +119,35 @@ export class DeliveryChecks {
     const { facts } = this
     const deadlines = facts.arrivalsOf(message.text, reader).map((arrival) => {
       if (arrival.atMs < fetchedSinceMs && !arrival.isWaiting) return Infinity
-      // Nodes do not keep the Welcome of a client of 0.3.0 for longer than a message.
-      const isBeforeJoin =
-        arrival.epoch < (facts.viewOf(reader).firstEpochs.get(arrival.group) ?? Infinity)
-      if (isBeforeJoin && message.readers.some(({ isReleased }) => isReleased)) {
-        this.verdicts.excuse('0.3.0', `${message.text} ${reader.id}`)
-        return Infinity
-      }
-      // The reader refuses a Welcome that may be a thief's, and gets the message as a missed one.
-      if (isBeforeJoin && facts.wasInvitedByFormerDevice(reader, arrival.group)) {
-        this.verdicts.excuse('inviter gone', `${message.text} ${reader.id}`)
-        return Infinity
-      }
       const sinceMs = Math.max(arrival.atMs, fetchedSinceMs)
       const dueAtMs = facts.online.afterTogether([reader.id, arrival.node, awake], sinceMs, showMs)
-      return dueAtMs < arrival.droppedAtMs ? dueAtMs : Infinity
+      if (dueAtMs >= arrival.droppedAtMs) return Infinity
+      const { shownAtMs = facts.nowMs } = facts.viewOf(reader).copies.get(message.text) ?? {}
+      if (shownAtMs >= dueAtMs)
+        arrival.excuse ??= this.#unreadableExcuseOf(message, reader, arrival, dueAtMs)
+      if (arrival.excuse === undefined) return dueAtMs
+      this.verdicts.excuse(arrival.excuse, `${message.text} ${reader.id}`)
+      return Infinity
     })
     return Math.min(...deadlines)
+  }
+
+  /** Returns why a device cannot use an envelope without help. The message then has the deadline of a missed one. */
+  #unreadableExcuseOf(
+    { writer, readers }: WrittenMessage,
+    reader: Device,
+    { group, epoch, atMs }: Arrival,
+    dueAtMs: number,
+  ): Excuse | undefined {
+    const { facts } = this
+    const { firstEpochs, knownDevices } = facts.viewOf(reader)
+    const isBeforeJoin = epoch < (firstEpochs.get(group) ?? Infinity)
+    // Nodes do not keep the Welcome of a client of 0.3.0 for longer than a message.
+    if (isBeforeJoin && readers.some(({ isReleased }) => isReleased)) return '0.3.0'
+    if (isBeforeJoin && facts.wasInvitedByFormerDevice(reader, group)) return 'unverifiable'
+    if (!facts.isOwned(writer) && !knownDevices.has(keyOf(writer))) return 'unverifiable'
+    const needsLog = facts.hasJustReturned(reader, dueAtMs) || facts.hasJustReturned(writer, atMs)
+    return needsLog && facts.isSequencerOff(group) ? 'log off' : undefined
   }
 
   /** Returns whether the writer has been online for a turn, and the message has reached no mailbox at all. */

@@ -5,6 +5,7 @@ import type { RowChange } from '../../../client/messaging/store/message-store.js
 import type { GroupRow } from '../../../client/messaging/store/rows/group-rows.js'
 import type { HistoryRow } from '../../../client/messaging/store/rows/history-rows.js'
 import type { Stream } from '../../../client/messaging/store/rows/stream-rows.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { firstLineOf, forgedPrefix } from '../traces.js'
 
 /** One message on one device. */
@@ -38,6 +39,8 @@ export class DeviceView {
   readonly sentAtMs = new Map<string, number>()
   /** The chats that the device had before its folder was restored. */
   chatsBeforeRestore: ReadonlySet<string> = new Set()
+  /** The keys (hex) of all devices that this one has ever seen in a registration. */
+  readonly knownDevices = new Set<string>()
   readonly #requests = new Set<string>()
   readonly #dismissed = new Set<string>()
 
@@ -56,6 +59,8 @@ export class DeviceView {
       if (change.table === 'news' && 'remove' in change) this.unread.delete(change.remove)
       if (!('put' in change)) continue
       if (change.table === 'history') this.#put(change.put, nowMs)
+      if (change.table === 'contacts')
+        for (const key of change.put.devices) this.knownDevices.add(bytesToHex(key))
       if (change.table === 'news') this.unread.add(change.put.key)
       if (change.table === 'streams') this.streams.set(change.put.key, change.put.streams)
       if (change.table === 'groups' && !this.groups.has(change.put.key))

@@ -8,10 +8,11 @@ import type { ContactDecisions, SimulationContext } from '../contact-decisions.j
 import type { Device } from '../device.js'
 import type { TrackedMessage } from '../ledger.js'
 import type { MessageUpdates } from '../message-updates.js'
-import { minuteMs } from '../simulated-time.js'
+import { dayMs, minuteMs } from '../simulated-time.js'
 import { DeviceView } from './device-view.js'
 import type { MailboxWatch, QueueChange } from './mailbox-watch.js'
 import { OnlineTimes } from './online-times.js'
+import type { Excuse } from './rules.js'
 
 export interface JudgedSimulation extends SimulationContext {
   readonly decisions: ContactDecisions
@@ -29,10 +30,13 @@ export interface Arrival {
   /** The time at which the node dropped the envelope, although the device had not fetched it. */
   droppedAtMs: number
   isWaiting: boolean
+  /** Why the device could not use the envelope in time. */
+  excuse?: Excuse | undefined
 }
 
 export const isDirect = (conversation: string): boolean => conversation.startsWith('@')
-const keyOf = ({ signer }: Device): string => bytesToHex(signer?.publicKey ?? new Uint8Array())
+export const keyOf = ({ signer }: Device): string =>
+  bytesToHex(signer?.publicKey ?? new Uint8Array())
 
 export class Facts {
   readonly online = new OnlineTimes()
@@ -56,6 +60,8 @@ export class Facts {
   >()
   /** The sender of the first Welcome, by MLS group and invited device. */
   readonly #inviters = new Map<string, Device>()
+  /** Each MLS group with each node that has been its sequencer. */
+  readonly #sequencers = new Set<string>()
   readonly #arrivals = new Map<string, Arrival[]>()
 
   constructor(
@@ -83,6 +89,17 @@ export class Facts {
   isNodeOffSince(sinceMs: number): boolean {
     const { nodes } = this.simulation.town
     return nodes.some(({ isOn, isGone, stoppedAtMs }) => !isOn && !isGone && stoppedAtMs >= sinceMs)
+  }
+
+  /** Returns whether a node is off or gone that has a part of the log of an MLS group. */
+  isSequencerOff(group: string): boolean {
+    const { nodes } = this.simulation.town
+    return nodes.some(({ isOn, key }) => !isOn && this.#sequencers.has(`${group} ${key}`))
+  }
+
+  /** Returns whether a device has been back for less than a day at `atMs`, from an absence in which envelopes expire. */
+  hasJustReturned({ id }: Device, atMs: number): boolean {
+    return this.online.afterTogether([id], atMs - 15 * dayMs, dayMs) >= atMs
   }
 
   devicesOf(name: string): Device[] {
@@ -169,6 +186,8 @@ export class Facts {
         const [conversation = '', author = ''] = change.put.key.split('/')
         if (keyOf(device).startsWith(author)) view.sentAtMs.set(conversation, this.nowMs)
       }
+      if (change.table === 'groups' && 'put' in change)
+        this.#sequencers.add(`${change.put.key} ${bytesToHex(change.put.sequencer)}`)
       if (change.table === 'history') this.changedAtMs = this.nowMs
       if (change.table !== 'outbox' || !('put' in change)) continue
       const { text = '', messageId, group, epoch = Infinity, invited = [] } = change.put

@@ -58,8 +58,8 @@ export class GroupChecks {
       facts.originOf(successor) !== group
     if (members.some((one) => facts.viewOf(one).chats.some(isReplaced))) return
     const subject = `${id} in ${group.slice(0, 8)}`
-    const hasJoined = facts.devicesOf(name).some((one) => this.#lastSeen.has(`${one.id} ${group}`))
-    if (!hasJoined && members.some((one) => decisions.isBlocked(name, one.name)))
+    const hasJoined = facts.devicesOf(name).some((one) => facts.chatOn(one, group))
+    if (isMember && !hasJoined && members.some((one) => decisions.isBlocked(name, one.name)))
       ledger.doubtMembership(group, name)
     const isInDoubt = ledger.isMembershipInDoubt(group, name)
     if (isInDoubt || members.some(({ isReleased }) => isReleased)) {
@@ -69,7 +69,12 @@ export class GroupChecks {
     const expectation = this.#expectationOf(`${subject} ${isMember}`)
     const inside = members.filter((one) => one !== device && facts.chatOn(one, group))
     const awaitsKey = inside.some((one) => facts.awaitsKeyDecision(one, [name]))
-    if (verdicts.postpone(expectation, awaitsKey ? 'key changed' : undefined, subject)) return
+    // `GroupChanges` has the deadline of an invitation that waits for a node.
+    const isUnconfirmed = ledger.changes.pending.some(
+      (one) => one.group === group && one.topic === name,
+    )
+    const excuse = isUnconfirmed && facts.isSequencerOff(group) ? 'node off' : undefined
+    if (verdicts.postpone(expectation, awaitsKey ? 'key changed' : excuse, subject)) return
     const deadlines = inside.map((one) =>
       facts.online.afterTurns(
         [id],

@@ -33,8 +33,10 @@ const postponements = {
   held: 'one user has blocked the other, or the reader holds back the excess of a stranger',
   'not accepted': 'the chat is still a request, in which a client asks for no repair',
   joining: 'the device has waited less than a day to be added to the group',
-  'inviter gone':
-    'the inviting device was lost or retired, so another member has to repeat its Welcome',
+  unverifiable:
+    'the writing or inviting device is no longer listed, so another device has to vouch for it',
+  'log off':
+    'a device is back after weeks, and the node with the commits that it has missed is off or gone',
   'older group': 'a client of 0.3.0 accepts a new device only from an admin, and none is online',
 } as const
 

@@ -116,11 +116,25 @@ async function handleSequencerAnswer(
   if (winner !== undefined && equalBytes(winner, row.commit))
     return confirmAndApplyCommit(deps, transaction, row)
   const received = winner && (await decryptAndVerifyMessage(deps.engine, before, winner))
+  if (received?.kind === 'commit' && isAbandonedByMover(row, group, received))
+    return confirmAndApplyCommit(deps, transaction, row)
   if (received?.kind === 'commit')
     return replaceLostCommitWithWinner(deps, transaction, row, group, received)
   transaction.remove('unproven', row.key)
   // The winning commit belongs to another branch. A member on that branch can add this device again.
   markStateStale(deps, transaction, row.key)
+}
+
+/** Whether the old sequencer has come back, and stored the waiting commit that made its author move the group. */
+function isAbandonedByMover(
+  { movedFrom, later }: UnprovenCommitRow,
+  { creator: mover }: GroupRow,
+  { committer, summary: { claim, removed } }: ReceivedCommit,
+): boolean {
+  const keepsRole = claim === undefined || (claim !== 'malformed' && claim.admins.includes(mover))
+  // A stolen device must not undo its removal by another device of its name.
+  const keepsDevices = removed.every(({ name }) => name !== mover)
+  return movedFrom !== undefined && !later && committer.name === mover && keepsRole && keepsDevices
 }
 
 /**

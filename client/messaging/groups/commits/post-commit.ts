@@ -188,7 +188,10 @@ async function queueCommitAndWelcome(
     .get(creator)
     ?.some((key) => !equalBytes(key, deps.engine.deviceKey))
   const isLasting = pending.isMove || isOrderedByReplacement(deps, before)
-  if (isForCreator && !isLasting && !conversation.startsWith('@')) {
+  const isGroup = !conversation.startsWith('@')
+  // An older client gets the commits of a direct conversation again with later messages.
+  const needsSpare = isGroup || before.upkeep !== undefined
+  if (isForCreator && !isLasting && needsSpare) {
     queueRedundantCopy(
       deps,
       transaction,
@@ -197,11 +200,16 @@ async function queueCommitAndWelcome(
     )
   }
   if (!isLasting) recipients.delete(creator)
-  const change = { conversation, group, isChange: true }
+  const change = { conversation, group, needsSpare }
   await sealAndQueueEnvelopes(deps, transaction, { ...change, message, recipients, isLasting })
   if (welcome === undefined) return
   const outgoing = { ...change, message: welcome, recipients: deviceKeysByName(added) }
-  await sealAndQueueEnvelopes(deps, transaction, { ...outgoing, isInvitation: true, invitedAtMs })
+  await sealAndQueueEnvelopes(deps, transaction, {
+    ...outgoing,
+    needsSpare: isGroup,
+    isInvitation: true,
+    invitedAtMs,
+  })
 }
 
 async function postponePendingCommit(

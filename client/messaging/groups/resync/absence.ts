@@ -3,10 +3,13 @@
  * whether a group has moved on, so all its groups are resynced (`stale-groups.ts`).
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
+import { dayMs } from '../../../../proto/basics/days.js'
+import { homeNodesMax } from '../../../../proto/limits.js'
 import { joinedUnreplacedGroups } from '../../membership/pending-changes.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { absenceClockSkewMsMax, absenceRecordIntervalMs } from '../../runtime/timings.js'
-import { probeAfterAbsence } from '../../streams/gaps.js'
+import type { HomeNodeRow } from '../../store/rows/queue-rows.js'
+import { probeAfterAbsence, probeAfterSignOfLoss } from '../../streams/gaps.js'
 import { deleteObsoleteEpochs } from '../commits/retained-epochs.js'
 import { groupsLeftSince } from '../leave-notes.js'
 import { startResync } from './stale-groups.js'
@@ -41,6 +44,15 @@ function msSinceLatestTime(atMs: number, timesMs: readonly number[]): number {
   return atMs - Math.max(0, ...timesMs.filter((timeMs) => timeMs <= atMs + absenceClockSkewMsMax))
 }
 
+/** Whether a home node is new, and the one before it may have vanished with envelopes that we had not fetched. */
+function mayReplaceSilentNode(reads: readonly HomeNodeRow[], node: string, atMs: number): boolean {
+  const homes = reads.filter(({ key }) => key !== anyHomeNodeKey)
+  const latest = homes.sort((a, b) => b.readAtMs - a.readAtMs).slice(0, homeNodesMax)
+  return (
+    !homes.some(({ key }) => key === node) && latest.some(({ readAtMs }) => atMs - readAtMs > dayMs)
+  )
+}
+
 /**
  * Records that the mailbox at a home node has been read completely, and starts a resync after a long absence. An
  * absence counts only if the node's clock and ours both show it, because either may be wrong.
@@ -62,6 +74,9 @@ export async function recordMailboxRead(
     transaction.put('homes', home)
     deleteObsoleteEpochs(deps, transaction)
     if (reads.length === 0) return
+    if (mayReplaceSilentNode(reads, key, atMs))
+      for (const row of transaction.list('streams'))
+        probeAfterSignOfLoss(deps, transaction, row.key)
     const byNodes = reads.map((read) => read.readAtMs)
     const byUs = reads.map((read) => read.readAtOwnMs ?? read.readAtMs)
     const awayMs = Math.min(msSinceLatestTime(atMs, byNodes), msSinceLatestTime(readAtOwnMs, byUs))

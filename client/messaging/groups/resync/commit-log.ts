@@ -18,7 +18,7 @@ import {
   rethrowIfFault,
 } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
-import { logReadIntervalMs, overtakingMs } from '../../runtime/timings.js'
+import { goneForDevicesMs, logReadIntervalMs, overtakingMs } from '../../runtime/timings.js'
 import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
 import { type LogVerdict, lastSlots, logReads } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
@@ -32,6 +32,7 @@ import { dueAfterFetch, isAboutToBeRead } from './fetch-progress.js'
 import { isMissingCommits } from './missed-commits.js'
 import { resyncStateOf } from './resync-state.js'
 import { resyncIfRestored, seekCommitsWithoutLog } from './stale-groups.js'
+import { isUnconfirmedAfterAbsence } from './unconfirmed-absence.js'
 
 export function commitLogDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { transactions, clock } = deps
@@ -106,7 +107,12 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
     const earlier = last?.epoch === group.epoch ? last : undefined
     failures = 1 + (earlier?.failures ?? 0)
     sinceMs = silentSinceMs(deps, error, earlier?.silentSinceMs)
-    return isSequencerLost(deps, error, sinceMs)
+    // A returning device waits no longer than a new one.
+    const isOverdue =
+      group.upkeep !== undefined &&
+      isUnconfirmedAfterAbsence(deps.transactions, key) &&
+      deps.earliestTimeMs() - (sinceMs ?? Infinity) > goneForDevicesMs
+    return isOverdue || isSequencerLost(deps, error, sinceMs)
       ? ('incomplete' as const)
       : ('unavailable' as const)
   })
