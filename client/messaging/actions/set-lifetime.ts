@@ -18,6 +18,7 @@ import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage, nextSendTimeMs } from '../conversations/history.js'
 import { applyLifetimeSince } from '../conversations/message-expiry.js'
 import { putMessageUpdate } from '../conversations/message-updates.js'
+import { confirmLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { activeGroupOf } from '../membership/group-states.js'
 import { assertPermission } from '../membership/permissions.js'
 import { isFromFuture, type MessengerDeps } from '../runtime/messenger-deps.js'
@@ -136,11 +137,9 @@ export async function handleStatedLifetime(
   lifetime: MessageLifetime | undefined,
   source: Source,
 ): Promise<void> {
-  const stored = transaction.find('conversations', key)
-  if (stored === undefined) return
-  const { isLifetimeUnconfirmed, ...row } = stored
-  if (isLifetimeUnconfirmed) transaction.put('conversations', row)
-  if (lifetime === undefined) return
+  confirmLifetime(transaction, key)
+  const row = transaction.find('conversations', key)
+  if (row === undefined || lifetime === undefined) return
   const { setAtMs, seconds } = row.lifetime ?? {}
   // A message that reported the lifetime has overtaken its announcement.
   const revealsSetter =

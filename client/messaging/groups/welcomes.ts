@@ -7,6 +7,7 @@ import { pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import { isSenderSuspended } from '../contacts/suspended-names.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage, clampedArrivalTimeMs } from '../conversations/history.js'
+import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { pruneLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { resendInNewDirectGroup } from '../legacy/resend-to-new-devices.js'
 import {
@@ -222,7 +223,7 @@ async function acceptWelcome(
     conversation: conversation.key,
   })
   if (known === undefined && !hasPermission(group, inviter, 'timer'))
-    transaction.put('conversations', { ...conversation, isLifetimeUnconfirmed: true })
+    doubtLifetime(transaction, group)
   clearRemovalsOfMembers(transaction, group)
   // Commits from before the Welcome may belong to another branch.
   pruneLeafUpdates(transaction, key, 0)

@@ -37,6 +37,7 @@ import type { SyncContent } from '../content/sync-content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { reviewGaps } from '../conversations/gap-notes.js'
 import { addSystemMessage } from '../conversations/history.js'
+import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
 import { handleTitle } from '../groups/group-title.js'
@@ -115,6 +116,10 @@ export async function handleApplicationMessage(
   const content = tryDecodeContent(received.content)
   const outcome = await checkAndApplyContent(deps, transaction, received, context, content)
   if (typeof content === 'string') return
+  // The request waits until the key is accepted. Its snapshot has the lifetime, so only a deletion has to stay missing.
+  const isIgnored = outcome === 'accepted' && awaitsTrustedKey(transaction, sender, content)
+  if (isIgnored) scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
+  if (isIgnored && content.kind === 'lifetime') doubtLifetime(transaction, group)
   const { position, report } = content
   if (!(position || report || content.kind === 'gap-answer')) return
   if (outcome === 'ignored' || checkSenderOfUnreadable(deps, transaction, context) !== 'accepted') {
@@ -123,9 +128,6 @@ export async function handleApplicationMessage(
     if (position && hasWaited) probeAfterSignOfLoss(deps, transaction, key)
     return
   }
-  // The request waits until the key is accepted. Its snapshot has the lifetime, so only a deletion has to stay missing.
-  const isIgnored = awaitsTrustedKey(transaction, sender, content)
-  if (isIgnored) scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
   if (position && isIgnored && content.kind === 'deletion') {
     recordHead(deps, transaction, key, sender, position, false)
   } else if (position) {

@@ -15,7 +15,9 @@ import type {
   StreamPart,
 } from '../content/sync-content.js'
 import { recordCompleteAnswer, reviewOwnLoss } from '../conversations/gap-notes.js'
+import { confirmLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
+import { hasPermission } from '../membership/permissions.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
@@ -98,6 +100,10 @@ export async function handleGapAnswer(
   if (isOwn || isWelcome) await requestUnknownGroups(deps, transaction, sender, groupIds)
   if (isOwn) await reviewOwnLoss(deps, transaction, key)
   if (report && !hasMore) recordCompleteAnswer(transaction, key, sender.deviceKey)
+  // A snapshot without a lifetime says that the group has none.
+  const maySetLifetime = !isOwn && hasPermission(context.group, sender.name, 'timer')
+  if (report && maySetLifetime && !awaitsTrustedKey(transaction, sender, { kind: 'lifetime' }))
+    confirmLifetime(transaction, key)
   const row = streamsRowOf(transaction, key)
   const stream = streamOf(row, sender)
   const hasProgressed = row.streams.some(
@@ -262,7 +268,11 @@ export function wasShown(
 }
 
 /** Whether a content is ignored until the user accepts its sender's new key. */
-export function awaitsTrustedKey(reading: RowReader, { name }: Member, { kind }: Content): boolean {
+export function awaitsTrustedKey(
+  reading: RowReader,
+  { name }: Member,
+  { kind }: Pick<Content, 'kind'>,
+): boolean {
   const contact = reading.find('contacts', name)
   return (
     (kind === 'deletion' || kind === 'lifetime') && contact !== undefined && hasKeyChanged(contact)

@@ -27,6 +27,7 @@ import {
   startExpiryOnReply,
 } from '../conversations/message-expiry.js'
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
+import { isBackAfterAbsence } from '../conversations/unconfirmed-lifetime.js'
 import { hasPermission } from '../membership/permissions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { nextCopyDueAtMs, releaseCopiesAfterReply } from '../send/own-copies.js'
@@ -200,7 +201,10 @@ async function putNewText(
   const known = arrivedAtMs >= lifetimeSinceMs ? current : undefined
   // Until an admin has told us the lifetime, each member's messages get the lifetime that they state.
   const isBelieved =
-    isLifetimeUnconfirmed || known !== current || hasPermission(group, sender.name, 'timer')
+    isLifetimeUnconfirmed ||
+    isBackAfterAbsence(deps, transaction) ||
+    known !== current ||
+    hasPermission(group, sender.name, 'timer')
   const stated = isBelieved ? content.lifetime : known
   const lifetime = stated ?? applicableLifetime(known, sentAtMs)
   const id = content.kind === 'edit' ? content.of : content.id

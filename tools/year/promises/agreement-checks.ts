@@ -18,7 +18,7 @@ interface Comparison {
   readonly valueOn: (device: Device) => string | number | boolean | undefined
   /** The names that can vouch for the value, of which one must be online. By default any device can. */
   readonly sources?: readonly string[] | undefined
-  /** True if a restore has destroyed the author's copy of the value. Only the devices of one name must then agree. */
+  /** True if the author has lost the value with a device or in a restore. Only the devices of one name must then agree. */
   readonly isLostAtSource?: boolean
   /** Further names that may have set the value. A device ignores them until it has accepted their changed key. */
   readonly authors?: readonly string[]
@@ -105,7 +105,9 @@ export class AgreementChecks {
           : !ledger.hasLeftSince(message, name),
       ),
       sources: hasWriterLeft ? [] : [from],
-      isLostAtSource: facts.lostUpdates.has(text),
+      isLostAtSource:
+        facts.lostUpdates.has(text) ||
+        !message.readers.some((one) => one.name === from && facts.isOwned(one)),
       isRequestOn: (device) => facts.isRequestOn(device, facts.chatKeyFor(device, message)),
       valueOn: (device) => {
         const copy = facts.viewOf(device).copies.get(text)

@@ -144,7 +144,7 @@ export class DeliveryChecks {
     const isBeforeJoin = epoch < (firstEpochs.get(group) ?? Infinity)
     // Nodes do not keep the Welcome of a client of 0.3.0 for longer than a message.
     if (isBeforeJoin && readers.some(({ isReleased }) => isReleased)) return '0.3.0'
-    if (isBeforeJoin && facts.wasInvitedByFormerDevice(reader, group)) return 'unverifiable'
+    if (facts.wasInvitedByFormerDevice(reader, group, dueAtMs)) return 'unverifiable'
     if (!facts.isOwned(writer) && !knownDevices.has(keyOf(writer))) return 'unverifiable'
     const needsLog = facts.hasJustReturned(reader, dueAtMs) || facts.hasJustReturned(writer, atMs)
     return needsLog && facts.isSequencerOff(group) ? 'log off' : undefined

@@ -58,8 +58,8 @@ export class Facts {
     string,
     Pick<Arrival, 'group' | 'epoch'> & { readonly head: string; readonly keys: string[] }
   >()
-  /** The sender of the first Welcome, by MLS group and invited device. */
-  readonly #inviters = new Map<string, Device>()
+  /** The senders of Welcomes with the time of their last one, by MLS group and invited device. */
+  readonly #inviters = new Map<string, Map<Device, number>>()
   /** Each MLS group with each node that has been its sequencer. */
   readonly #sequencers = new Set<string>()
   readonly #arrivals = new Map<string, Arrival[]>()
@@ -118,9 +118,12 @@ export class Facts {
     return streams.some((one) => former.includes(bytesToHex(one.device)) && hasExpectedGap(one))
   }
 
-  wasInvitedByFormerDevice(reader: Device, group: string): boolean {
-    const inviter = this.#inviters.get(`${group} ${keyOf(reader)}`)
-    return inviter !== undefined && !this.isOwned(inviter)
+  /** Returns whether a device that is no longer listed has sent a Welcome, since which the reader was hardly online. */
+  wasInvitedByFormerDevice(reader: Device, group: string, untilMs: number): boolean {
+    return [...(this.#inviters.get(`${group} ${keyOf(reader)}`) ?? [])].some(
+      ([inviter, atMs]) =>
+        !this.isOwned(inviter) && this.online.afterTogether([reader.id], atMs, dayMs) > untilMs,
+    )
   }
 
   viewOf(device: Device): DeviceView {
@@ -191,8 +194,12 @@ export class Facts {
       if (change.table === 'history') this.changedAtMs = this.nowMs
       if (change.table !== 'outbox' || !('put' in change)) continue
       const { text = '', messageId, group, epoch = Infinity, invited = [] } = change.put
+      const madeAtMs = this.nowMs - (Date.now() - change.put.madeAtMs)
       for (const key of invited.map((one) => `${group} ${bytesToHex(one)}`))
-        if (!this.#inviters.has(key)) this.#inviters.set(key, device)
+        this.#inviters.set(
+          key,
+          (this.#inviters.get(key) ?? new Map<Device, number>()).set(device, madeAtMs),
+        )
       const head = view.heads.get(text)
       const envelope = bytesToHex(messageId)
       if (head === undefined || this.#envelopes.has(envelope)) continue

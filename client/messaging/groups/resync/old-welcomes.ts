@@ -1,4 +1,6 @@
 /** Handles a Welcome that has waited in the mailbox for so long that the commits and messages after it may have expired. */
+
+import { doubtLifetime } from '../../conversations/unconfirmed-lifetime.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { ConversationRow } from '../../store/rows/conversation-rows.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
@@ -28,9 +30,7 @@ export function resyncIfWelcomeIsOld(
 ): void {
   if (!isOld(deps, storedAtMs)) return
   // The lifetime that followed the Welcome has probably expired.
-  const conversation = transaction.find('conversations', group.conversation)
-  if (conversation && group.roles && conversation.lifetime === undefined)
-    transaction.put('conversations', { ...conversation, isLifetimeUnconfirmed: true })
+  doubtLifetime(transaction, group)
   // An absence widens the trust in further Welcomes, so a home node's word is not enough. If `absence.ts` has yet to notice
   // the absence, it will include this group.
   const isAfterAbsence = transaction

@@ -10,6 +10,7 @@ import { suspensionOf } from '../../contacts/suspended-names.js'
 import type { Content } from '../../content/content.js'
 import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-request.js'
 import { noteUnreadableMessage } from '../../conversations/gap-notes.js'
+import { doubtLifetime } from '../../conversations/unconfirmed-lifetime.js'
 import { awaitsLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { probeWithEmptyCommit } from '../../legacy/probes.js'
 import { loadMlsState } from '../../membership/group-states.js'
@@ -65,6 +66,7 @@ export function startResync(
   transaction.remove('pendings', group)
   logReads.remove(transaction, group)
   const known = transaction.find('groups', group)
+  if (known && cause.isAfterAbsence) doubtLifetime(transaction, known)
   if (known?.awaited !== undefined) {
     // Members without a device are no longer awaited, because we may have missed the announcement of their removal.
     const { awaited, ...current } = known

@@ -1,0 +1,28 @@
+/**
+ * Tracks whether this device may have missed a change of a group's lifetime. Until a member who may set it has stated it,
+ * each message gets the lifetime that it states. An outdated setting would delete it too early, or keep it too long.
+ */
+
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+
+export function doubtLifetime(transaction: Transaction, { conversation, roles }: GroupRow): void {
+  const row = roles && transaction.find('conversations', conversation)
+  if (row) transaction.put('conversations', { ...row, isLifetimeUnconfirmed: true })
+}
+
+export function confirmLifetime(transaction: Transaction, key: string): void {
+  const stored = transaction.find('conversations', key)
+  if (!stored?.isLifetimeUnconfirmed) return
+  const { isLifetimeUnconfirmed: _, ...row } = stored
+  transaction.put('conversations', row)
+}
+
+/** Whether this device is reading its mailbox after a long absence, which is recorded only once it has finished. */
+export function isBackAfterAbsence(
+  { timeMs, timings }: MessengerDeps,
+  reading: RowReader,
+): boolean {
+  return reading.list('homes').every(({ readAtMs }) => timeMs() - readAtMs > timings.awayMs)
+}
