@@ -123,7 +123,8 @@ export async function handleGapAnswer(
   else if (report && !isMissing && pending?.attempts)
     updateStreamsRow(transaction, key, { requests: row.requests.filter((one) => one !== pending) })
   // Another of our devices may have read or deleted the new messages, or may have the missing ones.
-  if (row.nextIndex > before.nextIndex || (hasProgressed && hasExpectedGap(stream)))
+  const hasContents = !isOwn && parts.some(({ entries }) => entries.some(({ content }) => content))
+  if (hasContents || row.nextIndex > before.nextIndex || (hasProgressed && hasExpectedGap(stream)))
     scheduleRequest(deps, transaction, key, deps.name, { isProbe: true })
 }
 
@@ -152,7 +153,12 @@ async function applyPart(
   const { entries } = part
   if (part.isReset) await resetStream(deps, transaction, key, part)
   for (const entry of entries) await applyEntry(deps, transaction, context, entry, apply)
-  const isLost = entries.some((entry) => entry.isLost && !containsRange(before.received, entry))
+  const isLost = entries.some(
+    (entry) =>
+      entry.isLost &&
+      entry.last >= (before.expectedFrom ?? 0) &&
+      !containsRange(before.received, entry),
+  )
   if (isLost)
     await apply(encodeContent({ kind: 'history-note', note: 'messages-lost', text: '' }), {})
 }

@@ -89,12 +89,16 @@ async function ownPart(
   const entries: StreamEntry[] = []
   selection.count += kept.length
   for (const gap of missingRanges(received, 1, own.highest).reverse()) {
+    const rows = await readNextRows(selection, own, gap)
     let rest: StreamEntry = {
       ...gap,
       previousTag: 0,
-      isLost: gap.first <= own.highest - journalRowsMax,
+      // The journal is also emptied when we leave a group, to which we may have returned since.
+      isLost:
+        gap.first <= own.highest - journalRowsMax ||
+        (rows.length === 0 && received.length > 0 && !key.startsWith('@')),
     }
-    for (const row of await readNextRows(selection, own, gap)) {
+    for (const row of rows) {
       if (isTooOld(selection, own, row) || !wasReader(reader, row)) {
         rest = { ...rest, tag: row.tag, isLost: wasReader(reader, row) }
         break

@@ -1,6 +1,6 @@
 /** Tests what happens when a device acts before it has learned who has joined or left. */
 import t from 'tap'
-import { backUp, createSettledGroup, day, hour, minute } from './gaps.js'
+import { backUp, countGapNotes, createSettledGroup, day, hour, minute } from './gaps.js'
 import { Device, openUser, register } from './people.js'
 
 /** Opens a device that sends, but does not fetch. */
@@ -156,6 +156,8 @@ t.test('a name that was recovered during the absence of the admin stays a member
 t.test('a message that came with a changed key is passed on with its mark', async (t) => {
   const { world, clock, bob, phone, laptop, key } = await createSettledGroup(8)
   world.office.keepCommitLog()
+  await bob.messenger.sendGroup(key, 'old key')
+  await clock.pass(hour)
   await laptop.messenger.close()
   register(world, 'bob', [bob], 2, new Device(world, 'bob').signer.publicKey)
   await clock.pass(day)
@@ -187,4 +189,23 @@ t.test('a timer that was turned off during an absence deletes no message', async
   await bob.messenger.noteShown([sent.key])
   await clock.pass(2 * day)
   t.strictSame(await bob.texts(key), ['stays'])
+})
+
+t.test('a gap keeps a note if its author has left the group and come back', async (t) => {
+  const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(10)
+  world.office.keepCommitLog()
+  await bob.messenger.sendGroup(key, 'one')
+  await clock.pass(hour)
+  for (const one of [phone, laptop]) await one.messenger.close()
+  await bob.messenger.sendGroup(key, 'two')
+  await clock.pass(15 * day)
+  await bob.messenger.leave(key)
+  await clock.pass(hour)
+  await alice.messenger.invite(key, ['bob'])
+  await clock.pass(hour)
+  await bob.messenger.acceptRequest(key)
+  await bob.messenger.sendGroup(key, 'three')
+  await phone.open()
+  await clock.pass(day)
+  t.strictSame([await phone.texts(key), await countGapNotes(phone, key)], [['one', 'three'], 1])
 })

@@ -1,10 +1,11 @@
 /** Checks that devices agree on the state of their chats, and a user's devices on that user's choices (promise 3). */
 import type { Conversation } from '../../../client/messaging/events.js'
 import type { Device } from '../device.js'
+import { dayMs } from '../simulated-time.js'
 import type { WrittenMessage } from './delivery-checks.js'
 import { type Facts, isDirect } from './facts.js'
 import { running } from './online-times.js'
-import { type Postponement, turnMs } from './rules.js'
+import { joinMs, type Postponement, turnMs } from './rules.js'
 import { describeMessage, type Expectation, type Verdicts } from './verdicts.js'
 
 /** One property that several devices must show alike. */
@@ -193,7 +194,14 @@ export class AgreementChecks {
       verdicts.excuse('no copy', key)
       return false
     }
-    const all = sources?.flatMap((name) => facts.devicesOf(name)) ?? pair
+    // The new device of a recovered admin has yet to learn the value itself.
+    const isNewAndAlone = (one: Device): boolean =>
+      pair.includes(one) &&
+      facts
+        .devicesOf(one.name)
+        .every((own) => facts.viewOf(own).sinceMs > Math.max(dayMs, difference.sinceMs - joinMs))
+    const all =
+      sources?.flatMap((name) => facts.devicesOf(name)).filter((one) => !isNewAndAlone(one)) ?? pair
     const current = all.filter(({ isReleased }) => !isReleased)
     if (current.length === 0) verdicts.excuse(all.length > 0 ? '0.3.0' : 'writer left', key)
     const excuse =
