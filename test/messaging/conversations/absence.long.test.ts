@@ -89,8 +89,8 @@ for (const placesKnown of ['14 days', 'a year'] as const) {
       const since = ['Hello', 'I am back', 'Welcome back', 'Thanks']
       for (const each of [alice, bob])
         t.strictSame((await each.texts(group)).slice(-4), since, each.name)
-      // Carol wrote that she was back before she knew that dave had joined.
-      t.strictSame(await dave.texts(group), ['Hello', 'Welcome back', 'Thanks'])
+      // Dave was a member when Carol wrote that she was back, although she did not know it yet.
+      t.strictSame(await dave.texts(group), ['Hello', 'I am back', 'Welcome back', 'Thanks'])
       const lost = placesKnown === 'a year' ? 0 : 1
       t.strictSame((await carol.texts(group)).slice(lost - 4), since.slice(lost))
       t.strictSame(carol.messenger.conversation(group)?.members, ['alice', 'bob', 'dave'])

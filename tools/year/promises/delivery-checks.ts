@@ -179,7 +179,10 @@ export class DeliveryChecks {
     const names = this.#hasWriterLeft(message) ? [reader.name] : [reader.name, message.from]
     return names
       .flatMap((name) => facts.devicesOf(name))
-      .filter((device) => facts.viewOf(device).shown(message.text))
+      .filter((device) => {
+        const copy = facts.viewOf(device).shown(message.text)
+        return copy !== undefined && !copy.isAfterRemoval
+      })
   }
 
   #hasWriterLeft(message: WrittenMessage): boolean {
