@@ -92,7 +92,7 @@ export function createBackgroundWorkers(
     due: commitConfirmationDueTimes,
     run: runCommitConfirmation,
   })
-  const log = queuesOf({ runningMax: 4, due: commitLogDueTimes, run: runCommitLogRead })
+  const log = queuesOf({ runningMax: 16, due: commitLogDueTimes, run: runCommitLogRead })
   const joinRequests = queuesOf({ runningMax: 2, due: joinRequestDueTimes, run: runJoinRequest })
   const successions = queuesOf({
     runningMax: 1,

@@ -123,6 +123,6 @@ async function clearHistoryAndDeleteIfEmpty(
   // Without an MLS group, no message can ever reopen the conversation.
   else if (row.kind === 'group' && row.groups.length === 0) transaction.remove('conversations', key)
   else transaction.put('conversations', { ...after, isDeleted: true })
-  if (clearsAll && row.groups.length === 0) endStreams(transaction, key)
+  if (clearsAll && row.groups.length === 0) endStreams(transaction, key, deps.engine.deviceKey)
   transaction.emitAfterCommit({ kind: 'conversation-deleted', conversation: key })
 }

@@ -22,7 +22,8 @@ export function removeMlsGroupRows(transaction: Transaction, key: string): void 
     group &&
     !transaction.list('groups').some((other) => other.conversation === group.conversation)
   ) {
-    endStreams(transaction, group.conversation)
+    const own = group.members.find(({ leafIndex }) => leafIndex === group.ownLeaf)
+    endStreams(transaction, group.conversation, own?.deviceKey)
   }
   const conversation = group && transaction.find('conversations', group.conversation)
   if (conversation === undefined) return

@@ -93,8 +93,15 @@ export function clearJournal(transaction: Transaction, key: string): void {
     )
 }
 
-/** Ends the streams of a conversation that this device is no longer in. While its history stays, so do the numbers, for a return. */
-export function endStreams(transaction: Transaction, key: string): void {
+/**
+ * Ends the streams of a conversation that this device is no longer in. While its history stays, so do the numbers, for a return.
+ * Our own last number always stays, because starting again would look like a restore.
+ */
+export function endStreams(
+  transaction: Transaction,
+  key: string,
+  ownDevice: Uint8Array | undefined,
+): void {
   clearJournal(transaction, key)
   const streams = streamsRowOf(transaction, key).streams.map(
     ({ expectedFrom: _, ...stream }) => stream,
@@ -102,8 +109,10 @@ export function endStreams(transaction: Transaction, key: string): void {
   const { absence } = streamsRowOf(transaction, key)
   transaction.remove('streams', key)
   const conversation = transaction.find('conversations', key)
+  const own = ownDevice && findByDevice(streams, ownDevice)
   if (conversation && !conversation.isDeleted)
     updateStreamsRow(transaction, key, { streams, absence })
+  else if (own) updateStreamsRow(transaction, key, { streams: [{ ...own, acknowledged: {} }] })
 }
 
 /** Returns the devices of a name that answer gap requests, without this one. */

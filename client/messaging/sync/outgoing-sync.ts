@@ -44,7 +44,7 @@ import {
 } from '../streams/streams.js'
 import { groupsSharedWith } from './shared-groups.js'
 import { privateSettingsOf } from './snapshot.js'
-import { hasOnlyPermanentContents, selectStreamParts } from './stream-parts.js'
+import { hasOnlyPermanentContents, progressAfter, selectStreamParts } from './stream-parts.js'
 
 interface Task {
   readonly dueAtMs: number
@@ -250,8 +250,14 @@ async function sendAnswer(
   const nowMs = deps.clock.nowMs()
   const fromMs = Math.min(nowMs, Math.max(reader.paidAtMs ?? 0, nowMs - dayMs))
   const paidAtMs = fromMs + Math.ceil((dayMs * cost) / answerBytesPerDayMax)
+  // A round trip can take days, so the rest follows at once, as far as the saved bytes allow. It must not overtake a reset.
+  const continues = streams !== undefined && hasMore && !isReset && paidAtMs < nowMs
+  const next = continues
+    ? [{ device, askedIn, dueAtMs: nowMs, streams: progressAfter(streams, parts) }]
+    : []
   updateStreamsRow(transaction, row.key, {
     readers: [...withoutDevice(row.readers, device), { ...reader, paidAtMs }],
+    answers: [...withoutDevice(row.answers, device), ...next],
   })
 }
 

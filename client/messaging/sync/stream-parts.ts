@@ -19,7 +19,7 @@ import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { JournalRow, Reader, Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { readJournal, rebuildContent } from '../streams/journal.js'
-import { missingRanges } from '../streams/number-ranges.js'
+import { missingRanges, withRange } from '../streams/number-ranges.js'
 import { findByDevice, ownStreamOf, streamsRowOf, withoutDevice } from '../streams/streams.js'
 import { findUnknownRange } from './reports.js'
 
@@ -244,4 +244,17 @@ export function hasOnlyPermanentContents(parts: readonly StreamPart[]): boolean 
     entries.flatMap(({ content }) => (content ? [decodeContent(content)] : [])),
   )
   return contents.length > 0 && !contents.some((one) => 'lifetime' in one && one.lifetime?.seconds)
+}
+
+/** Returns what a device will report once it has received an answer. */
+export function progressAfter(
+  reported: readonly StreamProgress[],
+  parts: readonly StreamPart[],
+): StreamProgress[] {
+  const answered = parts.map(({ device, entries }) => {
+    let received = findByDevice(reported, device)?.received ?? []
+    for (const { first, last, tag } of entries) received = withRange(received, { first, last, tag })
+    return { device, received, unshown: [] }
+  })
+  return [...reported.filter(({ device }) => !findByDevice(parts, device)), ...answered]
 }

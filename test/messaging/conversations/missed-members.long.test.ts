@@ -1,6 +1,6 @@
 /** Tests what happens when a device acts before it has learned who has joined or left. */
 import t from 'tap'
-import { backUp, countGapNotes, createSettledGroup, day, hour, minute } from './gaps.js'
+import { backUp, createSettledGroup, day, hour, minute } from './gaps.js'
 import { Device, openUser, register } from './people.js'
 
 /** Opens a device that sends, but does not fetch. */
@@ -95,24 +95,6 @@ t.test('a member catches up alone after the creator has changed home nodes twice
   t.strictSame(await bob.texts(key), ['hello'])
 })
 
-t.test('a gap is filled although author and reader are online in turn, weeks apart', async (t) => {
-  const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(5)
-  world.office.keepsWelcomes = true
-  world.office.keepCommitLog()
-  for (const one of [bob, phone, laptop]) await one.messenger.close()
-  await alice.messenger.sendGroup(key, 'missed')
-  await clock.pass(hour)
-  await alice.messenger.close()
-  for (const one of [bob, alice, bob]) {
-    await clock.pass(20 * day)
-    await one.open()
-    await clock.pass(hour)
-    await one.messenger.close()
-  }
-  await bob.open()
-  t.strictSame(await bob.texts(key), ['missed'])
-})
-
 t.test(
   "a member's message disappears on a device whose Welcome has outlived the timer",
   async (t) => {
@@ -151,61 +133,4 @@ t.test('a name that was recovered during the absence of the admin stays a member
   await alice.messenger.sendGroup(key, 'welcome back')
   await clock.pass(minute)
   t.strictSame(await recovered.texts(key), ['welcome back'])
-})
-
-t.test('a message that came with a changed key is passed on with its mark', async (t) => {
-  const { world, clock, bob, phone, laptop, key } = await createSettledGroup(8)
-  world.office.keepCommitLog()
-  await bob.messenger.sendGroup(key, 'old key')
-  await clock.pass(hour)
-  await laptop.messenger.close()
-  register(world, 'bob', [bob], 2, new Device(world, 'bob').signer.publicKey)
-  await clock.pass(day)
-  const sent = await bob.messenger.sendGroup(key, 'new key')
-  await clock.pass(hour)
-  await bob.messenger.close()
-  await clock.pass(16 * day)
-  await laptop.open()
-  await clock.pass(hour)
-  for (const one of [phone, laptop])
-    t.equal((await one.messenger.message(sent.key))?.isDoubtful, true)
-})
-
-t.test('a timer that was turned off during an absence deletes no message', async (t) => {
-  const { world, clock, alice, bob, phone, key } = await createSettledGroup(9)
-  world.office.keepCommitLog()
-  await alice.messenger.changeRoles(key, { restrict: ['timer'] })
-  await alice.messenger.setLifetime(key, day)
-  await clock.pass(hour)
-  await bob.messenger.close()
-  await alice.messenger.setLifetime(key, 0)
-  await clock.pass(hour)
-  await alice.messenger.close()
-  await clock.pass(15 * day)
-  const sent = await phone.messenger.sendGroup(key, 'stays')
-  await clock.pass(hour)
-  await bob.open()
-  await clock.pass(hour)
-  await bob.messenger.noteShown([sent.key])
-  await clock.pass(2 * day)
-  t.strictSame(await bob.texts(key), ['stays'])
-})
-
-t.test('a gap keeps a note if its author has left the group and come back', async (t) => {
-  const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(10)
-  world.office.keepCommitLog()
-  await bob.messenger.sendGroup(key, 'one')
-  await clock.pass(hour)
-  for (const one of [phone, laptop]) await one.messenger.close()
-  await bob.messenger.sendGroup(key, 'two')
-  await clock.pass(15 * day)
-  await bob.messenger.leave(key)
-  await clock.pass(hour)
-  await alice.messenger.invite(key, ['bob'])
-  await clock.pass(hour)
-  await bob.messenger.acceptRequest(key)
-  await bob.messenger.sendGroup(key, 'three')
-  await phone.open()
-  await clock.pass(day)
-  t.strictSame([await phone.texts(key), await countGapNotes(phone, key)], [['one', 'three'], 1])
 })

@@ -8,6 +8,7 @@ import {
   type Excuse,
   joinMs,
   type Postponement,
+  repairCharactersMax,
   requestLimits,
   showMs,
   turnMs,
@@ -33,10 +34,17 @@ interface ExpectedMessage extends Expectation {
   fetchedSinceMs: number
 }
 
+interface Repair {
+  readonly atMs: number
+  readonly characters: number
+}
+
 export class DeliveryChecks {
   readonly #expected = new Map<string, ExpectedMessage>()
   /** The messages that each name has sent to each chat, and their characters. */
   readonly #volumes = new Map<string, { readonly messages: number; readonly characters: number }>()
+  /** The missed messages that have been supplied, by reader, author and chat. */
+  readonly #repairs = new Map<string, Repair[]>()
 
   constructor(
     private readonly facts: Facts,
@@ -90,6 +98,12 @@ export class DeliveryChecks {
     const isHeld = this.isHeld(message, reader)
     if (isHeld || expected.postponedBy === 'held') expected.fetchedSinceMs = facts.nowMs
     const fetchDueAtMs = isHeld ? Infinity : this.#fetchDueAtMs(expected)
+    if (
+      shownAtMs !== undefined &&
+      shownAtMs - message.atMs > dayMs &&
+      !this.#wasFetched(expected, shownAtMs)
+    )
+      this.#recentRepairsOf(expected).push({ atMs: shownAtMs, characters: message.characters })
     if (shownAtMs !== undefined && shownAtMs <= fetchDueAtMs) return true
     const waiver = this.#waiverOf(expected) ?? this.#repairWaiverOf(expected, fetchDueAtMs)
     if (waiver !== undefined) {
@@ -112,6 +126,21 @@ export class DeliveryChecks {
     if (!verdicts.isOverdue(this.#repairDueAtMs(expected))) return false
     verdicts.report(2, 'still missing', scope, details)
     return true
+  }
+
+  #wasFetched({ message, reader, fetchedSinceMs }: ExpectedMessage, shownAtMs: number): boolean {
+    return this.facts
+      .arrivalsOf(message.text, reader)
+      .some(({ atMs, droppedAtMs }) => atMs >= fetchedSinceMs && droppedAtMs > shownAtMs)
+  }
+
+  #recentRepairsOf({ message, reader }: ExpectedMessage): Repair[] {
+    const key = `${reader.id} ${message.from} ${message.conversation}`
+    const recent = (this.#repairs.get(key) ?? []).filter(
+      ({ atMs }) => this.facts.nowMs - atMs < 2 * dayMs,
+    )
+    this.#repairs.set(key, recent)
+    return recent
   }
 
   /** Returns when the reader has been online for five minutes with a node that had the message for it. */
@@ -219,7 +248,8 @@ export class DeliveryChecks {
       .some((one) => one.isOpen && facts.chatOn(one, chat))
   }
 
-  #postponementOf({ message, reader }: ExpectedMessage): Postponement | undefined {
+  #postponementOf(expected: ExpectedMessage): Postponement | undefined {
+    const { message, reader } = expected
     const { facts } = this
     const { text, writer, conversation, from, atMs } = message
     const chat = facts.chatKeyFor(reader, message)
@@ -248,6 +278,8 @@ export class DeliveryChecks {
     const nodesOff = facts.simulation.town.nodes.filter(({ isOn, isGone }) => !isOn && !isGone)
     if (nodesOff.some(({ directory }) => waiting.some(({ node }) => node === directory)))
       return 'node off'
+    const repaired = this.#recentRepairsOf(expected).reduce((sum, one) => sum + one.characters, 0)
+    if (repaired > repairCharactersMax) return 'large gap'
     const isFull = facts.nowMs - (facts.fullAtMs.get(reader.name) ?? -Infinity) < hourMs
     return isFull && waiting.length === 0 ? 'mailbox full' : undefined
   }

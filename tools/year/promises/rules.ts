@@ -24,6 +24,8 @@ export const ownCopyMs = 30_000
 export const joinMs = dayMs
 /** A client may hold back the messages of an unaccepted sender beyond these amounts. */
 export const requestLimits = { messages: 500, characters: 200_000 } as const
+/** An author who has supplied this many missed characters of a chat within two days may pause. */
+export const repairCharactersMax = 350_000
 
 /** These excuses postpone a deadline for as long as they apply. */
 const postponements = {
@@ -37,6 +39,8 @@ const postponements = {
     'the writing or inviting device is no longer listed, so another device has to vouch for it',
   'log off':
     'a device is back after weeks, and the node with the commits that it has missed is off or gone',
+  'large gap':
+    'the author has just supplied much of the gap, and limits what a reader can cost her in a day',
   'older group': 'a client of 0.3.0 accepts a new device only from an admin, and none is online',
 } as const
 

@@ -30,6 +30,7 @@ import { recordMissedMembers } from '../../send/missed-members.js'
 import { behindSinceMs, resendOutdatedMessages } from '../../send/outdated-messages.js'
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
+import { scheduleRequest } from '../../streams/gaps.js'
 import { deviceRemovalReasonOf } from '../departures.js'
 import { removeMlsGroupRows } from '../group-removal.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
@@ -140,6 +141,10 @@ export async function applyCommit(
   await resendOutdatedSettings(deps, transaction, after.key, sinceMs)
   await resendOutdatedMessages(deps, transaction, after, sinceMs)
   await recordMissedMembers(deps, transaction, before, after, isFromLog ? sinceMs : arrivedAtMs)
+  // The new members' messages may have expired like this commit, and our earlier requests did not go to them.
+  if (isFromLog || deps.timeMs() - arrivedAtMs > deps.timings.awayMs)
+    for (const { name } of received.added)
+      scheduleRequest(deps, transaction, after.conversation, name, { isProbe: true })
   if (received.added.length > 0)
     await sendLeaveNoteToNewDevices(deps, transaction, after.key, received.added)
   await repeatLeaveNote(deps, transaction, after.key, arrivedAtMs)

@@ -1,0 +1,133 @@
+/** Tests what a member gets when she returns to a group, after weeks offline or after leaving it. */
+import t from 'tap'
+import { countGapNotes, createSettledGroup, day, hour, minute } from './gaps.js'
+import { Device, openUser, register } from './people.js'
+
+t.test('a gap is filled although author and reader are online in turn, weeks apart', async (t) => {
+  const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(5)
+  world.office.keepsWelcomes = true
+  world.office.keepCommitLog()
+  for (const one of [bob, phone, laptop]) await one.messenger.close()
+  await alice.messenger.sendGroup(key, 'missed')
+  await clock.pass(hour)
+  await alice.messenger.close()
+  for (const one of [bob, alice, bob]) {
+    await clock.pass(20 * day)
+    await one.open()
+    await clock.pass(hour)
+    await one.messenger.close()
+  }
+  await bob.open()
+  t.strictSame(await bob.texts(key), ['missed'])
+})
+
+t.test('a message that came with a changed key is passed on with its mark', async (t) => {
+  const { world, clock, bob, phone, laptop, key } = await createSettledGroup(8)
+  world.office.keepCommitLog()
+  await bob.messenger.sendGroup(key, 'old key')
+  await clock.pass(hour)
+  await laptop.messenger.close()
+  register(world, 'bob', [bob], 2, new Device(world, 'bob').signer.publicKey)
+  await clock.pass(day)
+  const sent = await bob.messenger.sendGroup(key, 'new key')
+  await clock.pass(hour)
+  await bob.messenger.close()
+  await clock.pass(16 * day)
+  await laptop.open()
+  await clock.pass(hour)
+  for (const one of [phone, laptop])
+    t.equal((await one.messenger.message(sent.key))?.isDoubtful, true)
+})
+
+t.test('a timer that was turned off during an absence deletes no message', async (t) => {
+  const { world, clock, alice, bob, phone, key } = await createSettledGroup(9)
+  world.office.keepCommitLog()
+  await alice.messenger.changeRoles(key, { restrict: ['timer'] })
+  await alice.messenger.setLifetime(key, day)
+  await clock.pass(hour)
+  await bob.messenger.close()
+  await alice.messenger.setLifetime(key, 0)
+  await clock.pass(hour)
+  await alice.messenger.close()
+  await clock.pass(15 * day)
+  const sent = await phone.messenger.sendGroup(key, 'stays')
+  await clock.pass(hour)
+  await bob.open()
+  await clock.pass(hour)
+  await bob.messenger.noteShown([sent.key])
+  await clock.pass(2 * day)
+  t.strictSame(await bob.texts(key), ['stays'])
+})
+
+t.test('a gap keeps a note if its author has left the group and come back', async (t) => {
+  const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(10)
+  world.office.keepCommitLog()
+  await bob.messenger.sendGroup(key, 'one')
+  await clock.pass(hour)
+  for (const one of [phone, laptop]) await one.messenger.close()
+  await bob.messenger.sendGroup(key, 'two')
+  await clock.pass(15 * day)
+  await bob.messenger.leave(key)
+  await clock.pass(hour)
+  await alice.messenger.invite(key, ['bob'])
+  await clock.pass(hour)
+  await bob.messenger.acceptRequest(key)
+  await bob.messenger.sendGroup(key, 'three')
+  await phone.open()
+  await clock.pass(day)
+  t.strictSame([await phone.texts(key), await countGapNotes(phone, key)], [['one', 'three'], 1])
+})
+
+t.test(
+  'a returning device gets the expired messages of a member who joined meanwhile',
+  async (t) => {
+    const { world, clock, alice, bob, key } = await createSettledGroup(11)
+    world.office.keepCommitLog()
+    await bob.messenger.close()
+    const dave = await openUser(world, 'dave')
+    await alice.messenger.invite(key, ['dave'])
+    await clock.pass(hour)
+    await dave.messenger.acceptRequest(key)
+    await dave.messenger.sendGroup(key, 'I am new here')
+    await clock.pass(40 * day)
+    await bob.open()
+    await clock.pass(3 * hour)
+    t.strictSame((await bob.texts(key)).slice(-1), ['I am new here'])
+  },
+)
+
+t.test('one request fills a gap that needs several answers', async (t) => {
+  const { clock, alice, bob, key } = await createSettledGroup(12)
+  await bob.messenger.close()
+  const texts = [...'abcde'].map((letter) => letter.repeat(15_000))
+  for (const text of texts) await alice.messenger.sendGroup(key, text)
+  await clock.pass(40 * day)
+  await alice.messenger.close()
+  for (const device of [bob, alice]) {
+    await device.open()
+    await clock.pass(hour)
+    await device.messenger.close()
+  }
+  await bob.open()
+  await clock.pass(minute)
+  const initials = (await bob.texts(key))
+    .filter((text) => texts.includes(text))
+    .map((text) => text[0])
+  t.equal(initials.join(''), 'abcde')
+})
+
+t.test('a member who deletes a group and is invited again is told of no loss', async (t) => {
+  const { clock, alice, bob, key } = await createSettledGroup(13)
+  for (const text of ['one', 'two']) await bob.messenger.sendGroup(key, text)
+  await clock.pass(hour)
+  await bob.messenger.deleteConversation(key)
+  await clock.pass(day)
+  await alice.messenger.invite(key, ['bob'])
+  await clock.pass(hour)
+  await bob.messenger.acceptRequest(key)
+  await bob.messenger.sendGroup(key, 'three')
+  await clock.pass(day)
+  t.strictSame((await alice.texts(key)).slice(-3), ['one', 'two', 'three'])
+  t.strictSame(await bob.texts(key), ['three'])
+  t.strictSame([await countGapNotes(alice, key), await countGapNotes(bob, key)], [0, 0])
+})
