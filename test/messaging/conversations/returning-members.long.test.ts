@@ -85,7 +85,10 @@ t.test(
     world.office.keepCommitLog()
     await bob.messenger.close()
     const dave = await openUser(world, 'dave')
-    await alice.messenger.invite(key, ['dave'])
+    // Bob asks only the first five members whether his state is current, and their receipts would reveal a gap.
+    const others = ['anna', 'ben', 'cleo']
+    for (const name of others) await (await openUser(world, name)).messenger.close()
+    await alice.messenger.invite(key, [...others, 'dave'])
     await clock.pass(hour)
     await dave.messenger.acceptRequest(key)
     await dave.messenger.sendGroup(key, 'I am new here')
@@ -131,3 +134,25 @@ t.test('a member who deletes a group and is invited again is told of no loss', a
   t.strictSame(await bob.texts(key), ['three'])
   t.strictSame([await countGapNotes(alice, key), await countGapNotes(bob, key)], [0, 0])
 })
+
+t.test(
+  'a returning device waits only hours for a silent sequencer, also with an unconfirmed commit',
+  async (t) => {
+    const { world, clock, alice, bob, key } = await createSettledGroup(14)
+    const { office } = world
+    office.keepCommitLog()
+    await bob.messenger.close()
+    await alice.messenger.changeRoles(key, { promote: ['carol'] })
+    await clock.pass(hour)
+    office.swallowed.add('bob')
+    await alice.messenger.changeRoles(key, { restrict: ['timer'] })
+    await clock.pass(13 * day)
+    office.swallowed.clear()
+    await alice.messenger.sendGroup(key, 'hello')
+    await clock.pass(hour)
+    office.silent.add('alice')
+    await bob.open()
+    await clock.pass(6 * hour)
+    t.strictSame(await bob.texts(key), ['hello'])
+  },
+)

@@ -30,6 +30,7 @@ import type {
 } from '../../store/rows/group-rows.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
+import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
 import { commitSlotOf, dropPendingChangesAndCommits } from './commit-order.js'
 import { canMove, moveSequencer } from './sequencer-moves.js'
 
@@ -181,22 +182,32 @@ export async function replaceSequencerIfGone(
  */
 export function needsCommitsFromMembers(
   deps: MessengerDeps,
-  { key, conversation }: GroupRow,
+  group: GroupRow,
   error: unknown,
   sinceMs: number | undefined,
 ): boolean {
   const { transactions } = deps
-  if (conversation.startsWith('@') || transactions.find('doubts', key)?.isForgotten) return false
-  return isSequencerLost(deps, error, sinceMs) && isMissingCommits(deps, transactions, key)
+  const { key, conversation } = group
+  if (transactions.find('doubts', key)?.isForgotten) return false
+  if (conversation.startsWith('@') && !isReturning(deps, group)) return false
+  return isLogLost(deps, group, error, sinceMs) && isMissingCommits(deps, transactions, key)
 }
 
-/** Whether the sequencer refuses for good, or has been silent for a day. */
-export function isSequencerLost(
+/** Whether the sequencer refuses for good, or has been silent for a day. A returning device waits no longer than a new one. */
+export function isLogLost(
   deps: MessengerDeps,
+  group: GroupRow,
   error: unknown,
   sinceMs: number | undefined,
 ): boolean {
-  return isNotHome(error) || isUnknownName(error) || isSequencerGone(deps, sinceMs)
+  if (isNotHome(error) || isUnknownName(error) || isSequencerGone(deps, sinceMs)) return true
+  return (
+    isReturning(deps, group) && deps.earliestTimeMs() - (sinceMs ?? Infinity) > goneForDevicesMs
+  )
+}
+
+function isReturning({ transactions }: MessengerDeps, { key, upkeep }: GroupRow): boolean {
+  return upkeep !== undefined && isUnconfirmedAfterAbsence(transactions, key)
 }
 
 async function mustRecreateDirect(

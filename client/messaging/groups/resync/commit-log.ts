@@ -18,7 +18,7 @@ import {
   rethrowIfFault,
 } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
-import { goneForDevicesMs, logReadIntervalMs, overtakingMs } from '../../runtime/timings.js'
+import { logReadIntervalMs, overtakingMs } from '../../runtime/timings.js'
 import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
 import { type LogVerdict, lastSlots, logReads } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
@@ -27,12 +27,11 @@ import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order.js'
 import { nextSlot } from '../commits/commit-slots.js'
 import { applyCommit } from '../commits/incoming-commits.js'
-import { askSequencer, isSequencerLost, silentSinceMs } from '../commits/sequencer-failover.js'
+import { askSequencer, isLogLost, silentSinceMs } from '../commits/sequencer-failover.js'
 import { dueAfterFetch, isAboutToBeRead } from './fetch-progress.js'
 import { isMissingCommits } from './missed-commits.js'
 import { resyncStateOf } from './resync-state.js'
 import { resyncIfRestored, seekCommitsWithoutLog } from './stale-groups.js'
-import { isUnconfirmedAfterAbsence } from './unconfirmed-absence.js'
 
 export function commitLogDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { transactions, clock } = deps
@@ -107,12 +106,7 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
     const earlier = last?.epoch === group.epoch ? last : undefined
     failures = 1 + (earlier?.failures ?? 0)
     sinceMs = silentSinceMs(deps, error, earlier?.silentSinceMs)
-    // A returning device waits no longer than a new one.
-    const isOverdue =
-      group.upkeep !== undefined &&
-      isUnconfirmedAfterAbsence(deps.transactions, key) &&
-      deps.earliestTimeMs() - (sinceMs ?? Infinity) > goneForDevicesMs
-    return isOverdue || isSequencerLost(deps, error, sinceMs)
+    return isLogLost(deps, group, error, sinceMs)
       ? ('incomplete' as const)
       : ('unavailable' as const)
   })
