@@ -19,6 +19,7 @@ import { emptyPskIndex } from 'ts-mls/pskIndex.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
+import { findNameFault, widestNameGrammar } from '../../../proto/names/names.js'
 import { expectAddProposalsValid } from './check-additions.js'
 import { decodeCommitData } from './commit-data.js'
 import { compressedKey } from './device-signatures.js'
@@ -108,21 +109,33 @@ export function readMessageHeader(bytes: Uint8Array): MlsMessageHeader | undefin
   return { kind: 'private', groupId, epoch: Number(epoch), contentType }
 }
 
+/** Returns the name that an application message states outside its ciphertext, if any. Nothing proves that name. */
+export function readSenderHint(bytes: Uint8Array): string | undefined {
+  const message = decodeMessage(bytes)
+  if (message?.wireformat !== 'mls_private_message') return undefined
+  const { contentType, authenticatedData } = message.privateMessage
+  const name = new TextDecoder().decode(authenticatedData)
+  return contentType === 'application' && !findNameFault(name, widestNameGrammar) ? name : undefined
+}
+
 /**
  * Encrypts a content for the group. Save the returned group before sending the message, because the key that encrypted
  * it is used up.
+ * @param senderHint The name that a receiver without the group's state can ask for it.
  * @throws RefusedError `not-owner` if this device has been removed
  */
 export function encryptApplicationMessage(
   engine: DeviceMlsEngine,
   group: MlsGroupHandle,
   content: Uint8Array,
+  senderHint = '',
 ): Promise<{ group: MlsGroupHandle; message: Uint8Array }> {
   return runAndMarkGroupSpent(group, async (state) => {
     if (state.groupActiveState.kind !== 'active') {
       throw new RefusedError('not-owner', 'This device is no longer in the group.')
     }
-    const made = await createApplicationMessage(state, content, engine.suite)
+    const authenticatedData = new TextEncoder().encode(senderHint)
+    const made = await createApplicationMessage(state, content, engine.suite, authenticatedData)
     for (const secret of made.consumed) secret.fill(0)
     const { privateMessage } = made
     const message = encodeMlsMessage({

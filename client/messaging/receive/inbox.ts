@@ -24,6 +24,7 @@ import { handleJoinRefusal } from '../groups/join-links/outgoing-join-requests.j
 import { repeatLeaveNote } from '../groups/leave-notes.js'
 import { handleRemovalNotice } from '../groups/own-removal.js'
 import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
+import { requestWelcomeFromSender } from '../groups/resync/lost-welcomes.js'
 import { isMissingCommits } from '../groups/resync/missed-commits.js'
 import { handleRejoinRequest } from '../groups/resync/rejoin-requests.js'
 import { resyncAfterUndecryptable, seekCommitsWithoutLog } from '../groups/resync/stale-groups.js'
@@ -39,6 +40,7 @@ import {
   isRetryable,
   longestRetryDelayMs,
   type MessengerDeps,
+  rethrowIfFault,
   retryAtMs,
 } from '../runtime/messenger-deps.js'
 import { LookupNeeded } from '../runtime/name-cache.js'
@@ -322,6 +324,13 @@ export async function runWaitingMessages(deps: MessengerDeps, queue: string): Pr
       return requestRejoinFromOwnDevices(deps, transaction, queue, rows)
     if (isMissingCommits(deps, transaction, queue)) seekCommitsWithoutLog(deps, transaction, queue)
   })
+  if (transactions.find('groups', queue)) return
+  try {
+    await stepWithLookups(deps, (transaction) => requestWelcomeFromSender(deps, transaction, rows))
+  } catch (error) {
+    // The request is made when the messages are tried again.
+    if (!signal.aborted) rethrowIfFault(error)
+  }
 }
 
 async function retryWaitingMessage(

@@ -116,7 +116,14 @@ async function encryptAndQueue(
   const bytes = encodeContent(
     groupAcceptsFullText(opened) ? payload : adaptContentForOlderClients(payload),
   )
-  const encrypted = await encryptApplicationMessage(deps.engine, opened, bytes)
+  // The hint has no forward secrecy. So in a group, whose id does not tell the sender, only a repeated message has it.
+  const hasHint = group.upkeep && text && (timesAgain || group.conversation.startsWith('@'))
+  const encrypted = await encryptApplicationMessage(
+    deps.engine,
+    opened,
+    bytes,
+    hasHint ? deps.name : '',
+  )
   saveGroupAfterMessage(deps, transaction, encrypted.group, {
     ...group,
     encrypted: group.encrypted + 1,

@@ -248,6 +248,20 @@ export class DeliveryChecks {
       .some((one) => one.isOpen && facts.chatOn(one, chat))
   }
 
+  /** Returns whether a restored device shares no chat with a writer, who has not written in the lost one since. */
+  #isUntraceable(writer: Device, reader: Device, conversation: string): boolean {
+    const { facts } = this
+    const { sinceMs, chatsBeforeRestore } = facts.viewOf(reader)
+    return (
+      chatsBeforeRestore.size > 0 &&
+      facts.devicesOf(reader.name).length === 1 &&
+      (facts.viewOf(writer).sentAtMs.get(conversation) ?? 0) < sinceMs &&
+      !facts
+        .chatsOn(reader)
+        .some(({ standing, members }) => standing === 'open' && members.includes(writer.name))
+    )
+  }
+
   #postponementOf(expected: ExpectedMessage): Postponement | undefined {
     const { message, reader } = expected
     const { facts } = this
@@ -257,6 +271,7 @@ export class DeliveryChecks {
     const hasJoined =
       facts.chatOn(reader, chat) ||
       (isDirect(conversation) && !facts.viewOf(reader).chatsBeforeRestore.has(chat))
+    if (!hasJoined && this.#isUntraceable(writer, reader, conversation)) return 'untraceable'
     const isOnline = facts.online.isOnline(reader.id)
     if (
       !hasJoined &&
@@ -278,6 +293,9 @@ export class DeliveryChecks {
     const nodesOff = facts.simulation.town.nodes.filter(({ isOn, isGone }) => !isOn && !isGone)
     if (nodesOff.some(({ directory }) => waiting.some(({ node }) => node === directory)))
       return 'node off'
+    const needsLog = facts.hasJustReturned(reader, facts.nowMs)
+    if (needsLog && facts.arrivalsOf(text, reader).some(({ group }) => facts.isSequencerOff(group)))
+      return 'log off'
     const repaired = this.#recentRepairsOf(expected).reduce((sum, one) => sum + one.characters, 0)
     if (repaired > repairCharactersMax) return 'large gap'
     const isFull = facts.nowMs - (facts.fullAtMs.get(reader.name) ?? -Infinity) < hourMs

@@ -39,6 +39,7 @@ const postponements = {
     'the writing or inviting device is no longer listed, so another device has to vouch for it',
   'log off':
     'a device is back after weeks, and the node with the commits that it has missed is off or gone',
+  untraceable: 'a restore has erased the only chat with a writer, who has not written since',
   'large gap':
     'the author has just supplied much of the gap, and limits what a reader can cost her in a day',
   'older group': 'a client of 0.3.0 accepts a new device only from an admin, and none is online',

@@ -1,16 +1,19 @@
 /**
- * Asks the members of a group for another Welcome if the inviting device was lost or replaced before we read the first.
- * In a group with admins, other members may add a device again only at its request. Without that request we would stay
- * out, and the group would have no admin for as long as we are the member who should take over.
+ * Asks other names for another Welcome to a group of which this device has no state. Either the inviting device was lost
+ * or replaced before we read the first one, or this device was restored from a copy that is older than the group.
+ * In a group with admins, other members may add a device again only at its request.
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { describeGroup } from '../../mls/group.js'
 import type { JoinResult } from '../../mls/joining.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
+import { readSenderHint } from '../../mls/messages.js'
 import { refusedWelcomeNamesAskedMax, refusedWelcomesFollowedMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { rejoinRequestAgeMsMax } from '../../runtime/timings.js'
+import { otherOwnDevices } from '../../send/sync-own-devices.js'
 import { refusedWelcomes } from '../../store/group-records.js'
+import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { queueRequestWithoutState } from './unknown-groups.js'
 
@@ -29,9 +32,6 @@ export async function requestAnotherWelcome(
   const contact = transaction.find('contacts', inviter.name)
   const wasListed = contact?.unlistedAtMs?.[bytesToHex(inviter.deviceKey)] !== undefined
   if (kind !== 'group' || !wasListed || contact?.isBlocked) return
-  // A request must not replace our state, or bring us back into a group that we have left.
-  const conversation = transaction.find('conversations', key)
-  if (transaction.find('groups', key) || (conversation && !conversation.isAwaited)) return
   if (!recordRequest(deps, transaction, key)) return
   const able = members.filter(
     ({ name, leafIndex }) =>
@@ -47,8 +47,33 @@ export async function requestAnotherWelcome(
   }
 }
 
-/** Records a request for a group. Returns false if that group was asked for recently, or too many others were. */
+/**
+ * Sends a rejoin request to the sender that a message of an unknown group names. Anybody can forge such a message, so only
+ * a device that has lost envelopes does so.
+ * @throws LookupNeeded
+ */
+export async function requestWelcomeFromSender(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  rows: readonly WaitingRow[],
+): Promise<void> {
+  if (!transaction.list('homes').some(({ gapWarnedAtMs }) => gapWarnedAtMs)) return
+  for (const { group, message } of rows) {
+    const name = readSenderHint(message)
+    if (!name || name === deps.name || transaction.find('contacts', name)?.isBlocked) continue
+    if (!recordRequest(deps, transaction, group)) return
+    const devices = deps.nameCache.cachedRegistrationOf(name)?.devices ?? []
+    // Our other devices are asked too, and go first.
+    const turn = Number(otherOwnDevices(deps, transaction).length > 0)
+    return queueRequestWithoutState(deps, transaction, group, { name, devices, turn })
+  }
+}
+
+/** Records a request for a group. Returns false if that group is known or was asked for recently, or too many others were. */
 function recordRequest(deps: MessengerDeps, transaction: Transaction, group: string): boolean {
+  // A request must not replace our state, or bring us back into a group that we have left.
+  const conversation = transaction.find('conversations', group)
+  if (transaction.find('groups', group) || (conversation && !conversation.isAwaited)) return false
   const nowMs = deps.timeMs()
   const recent: string[] = []
   for (const record of refusedWelcomes.list(transaction)) {

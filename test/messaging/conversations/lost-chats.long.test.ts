@@ -1,0 +1,65 @@
+/** Tests how a restored device finds a chat that began after its copy, with somebody whom it knows from no other chat. */
+import t from 'tap'
+import { backUp, day, hour, minute } from './gaps.js'
+import { createWorld, openUser } from './people.js'
+
+async function createBackedUpUser(seed: number) {
+  const world = createWorld(seed)
+  const { office, clock } = world
+  const [alice, bob] = [await openUser(world, 'alice'), await openUser(world, 'bob')]
+  await clock.pass(hour)
+  const putBack = await backUp(bob)
+  let mailbox: Parameters<typeof office.openMailbox>[0] | undefined
+  bob.options = {
+    openMailbox: (options) => {
+      mailbox = options
+      return office.openMailbox(options)
+    },
+  }
+  const restore = async ({ hasGap }: { hasGap: boolean }) => {
+    await clock.pass(day)
+    await putBack()
+    await clock.pass(minute)
+    await mailbox?.positions?.save(new Uint8Array(32), 10, { hasGap })
+  }
+  return { office, clock, alice, bob, restore }
+}
+
+t.test('the next message brings back a direct chat, and then its earlier messages', async (t) => {
+  const { clock, alice, bob, restore } = await createBackedUpUser(1)
+  await alice.messenger.send('bob', 'one')
+  await restore({ hasGap: true })
+  await alice.messenger.send('bob', 'two')
+  await clock.pass(5 * minute)
+  t.strictSame(await bob.texts('@alice'), ['two'])
+  await bob.messenger.acceptRequest('@alice')
+  await clock.pass(3 * hour)
+  t.strictSame(await bob.texts('@alice'), ['one', 'two'])
+})
+
+t.test('a repeated message brings back a group', async (t) => {
+  const { clock, alice, bob, restore } = await createBackedUpUser(2)
+  const key = await alice.messenger.createGroup('Walks', ['bob'], { hasAdmins: true })
+  await alice.messenger.sendGroup(key, 'one')
+  await restore({ hasGap: true })
+  await alice.messenger.sendGroup(key, 'two')
+  await clock.pass(2 * day)
+  t.ok((await bob.texts(key)).includes('two'))
+})
+
+for (const isBlocked of [true, false]) {
+  t.test(
+    `a device does not write to the named sender ${isBlocked ? 'who is blocked' : 'without a sign of loss'}`,
+    async (t) => {
+      const { office, clock, alice, bob, restore } = await createBackedUpUser(3)
+      await alice.messenger.send('bob', 'one')
+      await restore({ hasGap: isBlocked })
+      await bob.messenger.safetyNumber('alice')
+      if (isBlocked) await bob.messenger.block('alice')
+      office.accepted.splice(0)
+      await alice.messenger.send('bob', 'two')
+      await clock.pass(hour)
+      t.strictSame([...new Set(office.accepted.map(({ recipient }) => recipient))], ['bob'])
+    },
+  )
+}
