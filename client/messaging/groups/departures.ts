@@ -7,6 +7,7 @@
  * longer listed.
  */
 
+import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
@@ -21,9 +22,11 @@ import {
 } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
 import { removedAtMs } from '../membership/removed-senders.js'
+import type { Member } from '../mls/group.js'
 import { supportsAnnouncedRemovals } from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { unprovenDepartures } from '../store/group-records.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { canMove } from './commits/sequencer-moves.js'
@@ -141,6 +144,26 @@ export function forgetDepartedNames(
   }
 }
 
+/**
+ * Handles a leave note that may or may not be its sender's own, because the name has replaced all its devices at a time that
+ * we do not know. The note removes nobody. But we leave it to those who know better to add the name's new devices.
+ */
+export function handleUnprovenLeaveNote(
+  transaction: Transaction,
+  group: GroupRow,
+  { name, deviceKey }: Member,
+  atMs: number,
+): void {
+  const contact = transaction.find('contacts', name)
+  if (contact === undefined || group.conversation.startsWith('@')) return
+  const leaves = memberDevicesOf(group, name)
+  if (!hasKey(leaves, deviceKey) || leaves.some((key) => hasKey(contact.devices, key))) return
+  if (atMs >= (contact.unlistedAtMs?.[bytesToHex(deviceKey)] ?? contact.devicesSinceMs ?? Infinity))
+    return
+  unprovenDepartures.put(transaction, group.key, { atMs }, name)
+  dropDeviceAdditions(transaction, group.key, name)
+}
+
 /** Drops the pending additions of a removed name's devices, so that it does not come back with a new device. */
 function dropDeviceAdditions(transaction: Transaction, group: string, name: string): void {
   for (const change of transaction.list('wishes')) {
@@ -160,7 +183,7 @@ export function keepAsMemberWithoutDevice(
   name: string,
 ): void {
   const group = transaction.find('groups', key)
-  if (group === undefined) return
+  if (group === undefined || unprovenDepartures.find(transaction, key, name)) return
   const awaited = [...(group.awaited ?? []), name].slice(-groupDevicesMax)
   transaction.put('groups', { ...group, awaited })
   const contact = transaction.find('contacts', name)

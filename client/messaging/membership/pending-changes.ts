@@ -7,6 +7,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import { changesPerGroupMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { unprovenDepartures } from '../store/group-records.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupChangeRow, GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -162,6 +163,11 @@ export function syncGroupsWithRegistration(
     const isMember =
       contact.key === deps.name || leaves.length > 0 || mayReaddAutomatically(group, contact)
     if (!isMember || !isTrusted || hasUncommittedRemoval(group, contact.key)) continue
+    if (
+      gone.length === leaves.length &&
+      unprovenDepartures.find(transaction, group.key, contact.key)
+    )
+      continue
     for (const deviceKey of contact.devices.filter((key) => !hasKey(leaves, key))) {
       queueGroupChange(deps, transaction, group.key, {
         want: 'add',

@@ -40,6 +40,7 @@ import { addSystemMessage } from '../conversations/history.js'
 import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
+import { handleUnprovenLeaveNote } from '../groups/departures.js'
 import { handleTitle } from '../groups/group-title.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
@@ -116,6 +117,13 @@ export async function handleApplicationMessage(
   const content = tryDecodeContent(received.content)
   const outcome = await checkAndApplyContent(deps, transaction, received, context, content)
   if (typeof content === 'string') return
+  const isLeaveNote = content.kind === 'group-note' && content.note === 'left'
+  if (
+    isLeaveNote &&
+    outcome !== 'accepted' &&
+    !hasRejoinedSince(transaction, group, sender, received.epoch)
+  )
+    handleUnprovenLeaveNote(transaction, group, sender, arrivedAtMs)
   // The request waits until the key is accepted. Its snapshot has the lifetime, so only a deletion has to stay missing.
   const isIgnored = outcome === 'accepted' && awaitsTrustedKey(transaction, sender, content)
   if (isIgnored) scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })

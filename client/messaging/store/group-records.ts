@@ -53,7 +53,7 @@ export const adminsSince: GroupRecords = recordsOfKind('admins-since')
 /** When messages of later epochs last turned out to be a false alarm. */
 export const falseAlarms: GroupRecords = recordsOfKind('false-alarm')
 
-/** When this device asked for another Welcome after refusing one. */
+/** When this device asked for another Welcome after refusing or losing one. */
 export const refusedWelcomes: GroupRecords = recordsOfKind('refused-welcome')
 
 /** When the resync after an absence ended without a member's answer. */
@@ -89,6 +89,9 @@ export const endedEpochs: GroupRecords<{ readonly authenticator: Uint8Array }> =
 
 /** When the commit arrived that has added a device which has not updated its leaf since. The id is its key (hex). */
 export const addedDevices: GroupRecords = recordsOfKind('added')
+
+/** When a leave note arrived that this device could not verify. The id is its sender's name. */
+export const unprovenDepartures: GroupRecords = recordsOfKind('unproven-departure')
 
 /** The first slot of the commit that has led to `epoch`. */
 export const lastSlots: GroupRecords<{ readonly epoch: number; readonly order: CommitOrder }> =

@@ -35,7 +35,8 @@ export function updateReaders(
     const listed = isFurther && { listedAtMs: contact.devicesSinceMs ?? 0 }
     const isFounding = group.epoch === 1 && !row.key.startsWith('@')
     const joined = !known && (row.readers.length > 0 || isFounding) && { joinedEpoch: group.epoch }
-    return { name, device, isSupported, fromIndex: row.nextIndex, ...listed, ...joined }
+    const fromIndex = findByDevice(row.formerReaders ?? [], device)?.fromIndex ?? row.nextIndex
+    return { name, device, isSupported, fromIndex, ...listed, ...joined }
   })
   const added = readers.filter((reader) => !row.readers.includes(reader))
   if (added.length === 0 && readers.length === row.readers.length) return
@@ -55,6 +56,7 @@ export function updateReaders(
   updateStreamsRow(transaction, row.key, {
     streams,
     readers,
+    formerReaders: undefined,
     answers: [...row.answers, ...further.map(({ device }) => ({ device, dueAtMs }))],
     // Our own new device gets its answer before a note would be due.
     ...(added.some(({ name }) => name !== deps.name) && {

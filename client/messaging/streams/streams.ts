@@ -94,7 +94,7 @@ export function clearJournal(transaction: Transaction, key: string): void {
 }
 
 /**
- * Ends the streams of a conversation that this device is no longer in. While its history stays, so do the numbers, for a return.
+ * Ends the streams of a conversation that this device is no longer in. While its history stays, so does the journal, for a return.
  * Our own last number always stays, because starting again would look like a restore.
  */
 export function endStreams(
@@ -102,16 +102,16 @@ export function endStreams(
   key: string,
   ownDevice: Uint8Array | undefined,
 ): void {
-  clearJournal(transaction, key)
-  const streams = streamsRowOf(transaction, key).streams.map(
-    ({ expectedFrom: _, ...stream }) => stream,
-  )
-  const { absence } = streamsRowOf(transaction, key)
-  transaction.remove('streams', key)
   const conversation = transaction.find('conversations', key)
+  const row = streamsRowOf(transaction, key)
+  const { absence, nextIndex, readers } = row
+  const streams = row.streams.map(({ expectedFrom: _, ...stream }) => stream)
   const own = ownDevice && findByDevice(streams, ownDevice)
-  if (conversation && !conversation.isDeleted)
-    updateStreamsRow(transaction, key, { streams, absence })
+  const hasHistory = conversation !== undefined && !conversation.isDeleted
+  if (!hasHistory) clearJournal(transaction, key)
+  transaction.remove('streams', key)
+  const formerReaders = readers.map(({ device, fromIndex }) => ({ device, fromIndex }))
+  if (hasHistory) updateStreamsRow(transaction, key, { streams, absence, nextIndex, formerReaders })
   else if (own) updateStreamsRow(transaction, key, { streams: [{ ...own, acknowledged: {} }] })
 }
 

@@ -93,7 +93,7 @@ async function ownPart(
     let rest: StreamEntry = {
       ...gap,
       previousTag: 0,
-      // The journal is also emptied when we leave a group, to which we may have returned since.
+      // The journal is also emptied when we delete a group, to which we may have returned since.
       isLost:
         gap.first <= own.highest - journalRowsMax ||
         (rows.length === 0 && received.length > 0 && !key.startsWith('@')),

@@ -54,8 +54,13 @@ for (const isBlocked of [true, false]) {
       const { office, clock, alice, bob, restore } = await createBackedUpUser(3)
       await alice.messenger.send('bob', 'one')
       await restore({ hasGap: isBlocked })
-      await bob.messenger.safetyNumber('alice')
-      if (isBlocked) await bob.messenger.block('alice')
+      if (isBlocked) {
+        // Only a contact can be blocked.
+        await alice.messenger.createGroup('Walks', ['bob'])
+        await clock.pass(minute)
+        await bob.messenger.block('alice')
+        await clock.pass(day)
+      }
       office.accepted.splice(0)
       await alice.messenger.send('bob', 'two')
       await clock.pass(hour)

@@ -134,3 +134,31 @@ t.test('a name that was recovered during the absence of the admin stays a member
   await clock.pass(minute)
   t.strictSame(await recovered.texts(key), ['welcome back'])
 })
+
+t.test(
+  'a member who has left is not brought back although her leave note can no longer be verified',
+  async (t) => {
+    const { world, clock, alice, bob, key } = await createSettledGroup(5)
+    world.office.keepsWelcomes = true
+    world.office.keepCommitLog()
+    await alice.messenger.close()
+    await bob.messenger.leave(key)
+    await clock.pass(hour)
+    await bob.messenger.close()
+    const recovered = new Device(world, 'bob')
+    register(world, 'bob', [recovered], 3)
+    await clock.pass(20 * day)
+    await openWithoutFetching(alice)
+    await alice.messenger.checkContact('bob')
+    await alice.messenger.close()
+    for (const one of [recovered, alice]) await one.open()
+    await clock.pass(minute)
+    await alice.messenger.accept('bob')
+    await clock.pass(day)
+    t.strictSame(alice.messenger.conversation(key)?.members, ['carol'])
+    t.equal(recovered.messenger.conversation(key), undefined)
+    await alice.messenger.invite(key, ['bob'])
+    await clock.pass(hour)
+    t.ok(recovered.messenger.conversation(key), 'an invitation still works')
+  },
+)

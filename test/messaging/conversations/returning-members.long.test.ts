@@ -59,7 +59,7 @@ t.test('a timer that was turned off during an absence deletes no message', async
   t.strictSame(await bob.texts(key), ['stays'])
 })
 
-t.test('a gap keeps a note if its author has left the group and come back', async (t) => {
+t.test('a gap is filled by an author who has left the group and come back', async (t) => {
   const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(10)
   world.office.keepCommitLog()
   await bob.messenger.sendGroup(key, 'one')
@@ -75,7 +75,10 @@ t.test('a gap keeps a note if its author has left the group and come back', asyn
   await bob.messenger.sendGroup(key, 'three')
   await phone.open()
   await clock.pass(day)
-  t.strictSame([await phone.texts(key), await countGapNotes(phone, key)], [['one', 'three'], 1])
+  t.strictSame(
+    [await phone.texts(key), await countGapNotes(phone, key)],
+    [['one', 'two', 'three'], 0],
+  )
 })
 
 t.test(

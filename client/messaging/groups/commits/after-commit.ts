@@ -16,7 +16,12 @@ import { nextCommitOrder } from '../../mls/order.js'
 import { endedEpochsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { resendToRejoined } from '../../send/resend.js'
-import { addedDevices, endedEpochs, lastSlots } from '../../store/group-records.js'
+import {
+  addedDevices,
+  endedEpochs,
+  lastSlots,
+  unprovenDepartures,
+} from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Setting } from '../../store/rows/stream-rows.js'
 import type { Transaction } from '../../store/transactions.js'
@@ -121,6 +126,7 @@ function recordAddedDevices(
   const { key } = after
   for (const { deviceKey } of added)
     addedDevices.put(transaction, key, { atMs }, bytesToHex(deviceKey))
+  for (const { name } of added) unprovenDepartures.remove(transaction, key, name)
   for (const { group, id } of addedDevices.list(transaction))
     if (group === key && !mayLackWelcome(after, hexToBytes(id)))
       addedDevices.remove(transaction, key, id)

@@ -75,6 +75,8 @@ export type Setting = 'rename' | 'timer' | 'manage'
 export interface StreamsRow extends Row {
   readonly streams: readonly Stream[]
   readonly readers: readonly Reader[]
+  /** The readers at the time when this device left the group. If it returns, they can still request what they missed. */
+  readonly formerReaders?: readonly Pick<Reader, 'device' | 'fromIndex'>[] | undefined
   readonly requests: readonly PendingRequest[]
   readonly answers: readonly PendingAnswer[]
   readonly missedMembers?: readonly MissedMember[]
