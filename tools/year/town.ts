@@ -36,6 +36,8 @@ export interface SimulatedNode {
   readonly isOn: boolean
   /** The simulated time at which the node was last stopped. */
   stoppedAtMs: number
+  /** The simulated time at which the node was last started. */
+  startedAtMs: number
   readonly running: RunningNode | undefined
   /** The node's public key, in hex. */
   readonly key: string
@@ -141,6 +143,7 @@ function createSimulatedNode(
     directory,
     aheadMs: 0,
     stoppedAtMs: 0,
+    startedAtMs: 0,
     isGone: false,
     get isOn() {
       return running !== undefined
@@ -165,6 +168,7 @@ function createSimulatedNode(
       }
       running = await time.outcome(startNode(adjustOptions(options, number)))
       key = bytesToHex(running.nodeKey)
+      node.startedAtMs = time.elapsedMs
     },
     async stop() {
       const stopping = running

@@ -216,8 +216,12 @@ async function acceptWelcome(
   if (known !== undefined) {
     dropUnsettledCommitRows(transaction, key)
     forgetDepartedNames(transaction, known, description)
-  } else if (conversation.kind === 'pair')
-    await supersedeFormerGroups(deps, transaction, conversation, key, description.creatorName)
+  } else if (conversation.kind === 'pair') {
+    const isMuchLater = storedAtMs - (before?.welcomedAtMs ?? storedAtMs) > deps.timings.awayMs
+    await supersedeFormerGroups(deps, transaction, conversation, key, description.creatorName, {
+      isMuchLater,
+    })
+  }
   const group = saveMlsStateAndRow(transaction, joined.group, {
     ...fresh,
     conversation: conversation.key,
@@ -457,6 +461,7 @@ function conversationRowAfterJoin(
  * Handles a further MLS group for a direct conversation. Either both sides created one at the same time, or its creator
  * has lost its state and starts over. A former group counts as replaced if the peer has written in it, or if the same
  * creator has made one before. A replaced group is only read from then on.
+ * @param isMuchLater Whether the former Welcome is so old that the peer's messages there may have expired unseen.
  */
 async function supersedeFormerGroups(
   deps: MessengerDeps,
@@ -464,10 +469,11 @@ async function supersedeFormerGroups(
   conversation: Pick<ConversationRow, 'groups'>,
   newest: string,
   creator: string,
+  { isMuchLater = false } = {},
 ): Promise<void> {
   const before = conversation.groups.filter((key) => key !== newest)
   const groups = before.flatMap((key) => transaction.find('groups', key) ?? [])
-  const isRecreated = groups.some((group) => group.creator === creator)
+  const isRecreated = isMuchLater || groups.some((group) => group.creator === creator)
   for (const group of groups) {
     // The peer may have started over because it cannot decrypt the former group, so our unconfirmed messages are
     // resent.

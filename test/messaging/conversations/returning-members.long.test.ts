@@ -1,7 +1,7 @@
 /** Tests what a member gets when she returns to a group, after weeks offline or after leaving it. */
 import t from 'tap'
 import { countGapNotes, createSettledGroup, day, hour, minute } from './gaps.js'
-import { Device, openUser, register } from './people.js'
+import { createWorld, Device, openDevices, openUser, register } from './people.js'
 
 t.test('a gap is filled although author and reader are online in turn, weeks apart', async (t) => {
   const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(5)
@@ -157,5 +157,32 @@ t.test(
     await bob.open()
     await clock.pass(6 * hour)
     t.strictSame(await bob.texts(key), ['hello'])
+  },
+)
+
+t.test(
+  'a device that has missed all replies in a direct chat changes to its new MLS group',
+  async (t) => {
+    const world = createWorld(15)
+    const alice = await openUser(world, 'alice')
+    const [phone, laptop] = (await openDevices(world, 'bob', 2)) as [Device, Device]
+    await alice.messenger.close()
+    await phone.messenger.send('alice', 'hello')
+    await world.clock.pass(hour)
+    await laptop.messenger.close()
+    await alice.open()
+    await world.clock.pass(minute)
+    await alice.messenger.acceptRequest('@bob')
+    await world.clock.pass(16 * day)
+    await alice.messenger.recreate('@bob', '')
+    await world.clock.pass(hour)
+    await laptop.open()
+    await world.clock.pass(minute)
+    const [expected, actual] = await Promise.all(
+      [phone, laptop].map(async ({ memory }) =>
+        (await memory.all('groups')).filter((one) => !one.isSuperseded).map(({ key }) => key),
+      ),
+    )
+    t.strictSame(actual, expected)
   },
 )

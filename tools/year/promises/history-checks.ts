@@ -106,6 +106,16 @@ export class HistoryChecks {
       this.verdicts.excuse('no copy', `note ${message.text} ${device.id}`)
       return false
     }
+    // The ledger learns from the author's copy that a message has disappeared, unless a restore has erased that copy.
+    const hasDisappeared = (view: DeviceView): boolean =>
+      view.copies.has(message.text) && !view.shown(message.text)
+    if (
+      facts.lostUpdates.has(message.text) &&
+      facts.devicesOf(device.name).some((one) => hasDisappeared(facts.viewOf(one)))
+    ) {
+      this.verdicts.excuse('deleted', `note ${message.text} ${device.id}`)
+      return false
+    }
     const waiver = facts.simulation.ledger.waiverOf(message, device.name)
     return waiver === undefined && !this.isHeld(message, device)
   }

@@ -78,11 +78,14 @@ export class Judge {
   /** Waits for a message that was just written to appear on its author's other device, which is in use (promise 6). */
   async expectOwnCopy(head: string, device: Device): Promise<void> {
     const { facts } = this
-    const { time } = facts.simulation.town
+    const { time, nodes } = facts.simulation.town
     const isShown = (): boolean => facts.viewOf(device).copies.has(head)
     await time.pass(ownCopyMs)
-    // A client notices by a timeout that a node has just stopped.
-    if (!isShown() && facts.isNodeOffSince(facts.nowMs - hourMs)) {
+    // A client notices by a timeout that a node has just stopped, and by its next retry that one is back.
+    const isNodeBack = nodes.some(
+      ({ stoppedAtMs, startedAtMs }) => stoppedAtMs > 0 && facts.nowMs - startedAtMs < showMs,
+    )
+    if (!isShown() && (isNodeBack || facts.isNodeOffSince(facts.nowMs - hourMs))) {
       this.verdicts.excuse('node off', `own copy ${head}`)
       await time.pass(showMs)
     }
