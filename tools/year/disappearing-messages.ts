@@ -107,17 +107,17 @@ export class LifetimeChecker {
       isUncertain,
       conversation: sharedKey(device, conversation),
     })
+    this.recordMessageShown(device, message)
     const replies = this.#repliesSentByUserIn(device, conversation)
+    // A reply counts as reading only for a user who has a client of 0.3.0.
+    const { owned = [] } = this.#simulation.people.find(({ name }) => name === device.name) ?? {}
+    if (!owned.some((one) => one.device.isReleased)) return
     replies.push({ device, atMs: writtenAtMs })
     this.#replies.set(`${device.name} ${conversation}`, replies)
     for (const one of this.#shown.values()) {
       if (one.device.name !== device.name || !one.key.startsWith(`${conversation}/`)) continue
-      if (one.isOwn || one.device === device) continue
-      // Version 0.3.0 does not repair the copy of the reply, so the other device may never learn of it.
-      if (device.isReleased) one.repliedAtMs ??= writtenAtMs
-      else one.readAtMs ??= writtenAtMs
+      if (!one.isOwn && one.device !== device) one.repliedAtMs ??= writtenAtMs
     }
-    this.recordMessageShown(device, message)
   }
 
   /** Handles a new delivery state on the sending device, to record when the message first reached a node. */

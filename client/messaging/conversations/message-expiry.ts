@@ -215,7 +215,7 @@ export async function startExpiryFromReadReceipt(
 }
 
 /**
- * Starts the timers of the messages before a reply that the user wrote on another device. The reply shows that they
+ * Starts the timers of the messages before a reply that the user wrote on an older client. The reply suggests that they
  * were read there.
  */
 export async function startExpiryOnReply(

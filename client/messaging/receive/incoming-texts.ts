@@ -36,6 +36,7 @@ import { markWithheldBy } from '../send/withheld-messages.js'
 import { withVersionIfNew } from '../store/message-versions.js'
 import type { Delivery, HistoryRow, MessageVersion } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { findByDevice, streamsRowOf } from '../streams/streams.js'
 
 export async function handleText(
   deps: MessengerDeps,
@@ -212,11 +213,15 @@ async function putNewText(
   const contact = transaction.find('contacts', sender.name)
   const isOwn = sender.name === deps.name
   const endsAtMs = isOwn ? copyExpiryMs(deps, { lifetime, sentAtMs, arrivedAtMs }) : undefined
+  // Newer clients say reliably what has been read. A message that is unread on the replying device must not disappear there.
+  const { readers } = streamsRowOf(transaction, conversation.key)
+  const impliesRead =
+    isOwn && !isAfterRemoval && findByDevice(readers, sender.deviceKey)?.isSupported === false
   // The message has already expired on the device that wrote it.
   if (endsAtMs !== undefined && endsAtMs <= deps.timeMs()) {
     const place = positionFromTimestamps(sentAtMs, arrivedAtMs, 0)
     const answer = { conversation: conversation.key, place, sentAtMs }
-    if (!isAfterRemoval) await startExpiryOnReply(deps, transaction, answer)
+    if (impliesRead) await startExpiryOnReply(deps, transaction, answer)
     return storeEarlyUpdates(transaction, key, { isDeleted: true })
   }
   const deliveries: Record<string, Delivery> = {}
@@ -251,5 +256,5 @@ async function putNewText(
     await applyEarlyRead(deps, transaction, key)
     releaseCopiesAfterReply(deps, transaction, conversation.key)
   }
-  if (isOwn && !isAfterRemoval) await startExpiryOnReply(deps, transaction, row)
+  if (impliesRead) await startExpiryOnReply(deps, transaction, row)
 }

@@ -124,7 +124,7 @@ t.test(
 )
 
 t.test(
-  'a device that was offline removes messages that another device answered long ago',
+  'a reply makes no unread message disappear, and reading does so on a device that was offline',
   async (t) => {
     const { place, clock, bob, laptop, phone } = await friends(428)
     await laptop.messenger.setLifetime('@bob', hourMs)
@@ -138,8 +138,14 @@ t.test(
     await clock.pass(dayMs)
     await phone.open()
     await clock.pass(hourMs)
-    t.strictSame(await phone.texts('@bob'), ['one'])
-    t.equal((await laptop.texts('@bob')).length, 1 + many.length, 'nobody has looked there')
+    for (const one of [laptop, phone]) t.equal((await one.texts('@bob')).length, 1 + many.length)
+    await phone.messenger.close()
+    const all = await laptop.messenger.history('@bob', { limit: 200 })
+    await laptop.messenger.noteShown(all.map(({ key }) => key))
+    await clock.pass(dayMs)
+    await phone.open()
+    await clock.pass(minuteMs)
+    for (const one of [laptop, phone]) t.strictSame(await one.texts('@bob'), ['one'])
     await closeAll(place, bob, laptop, phone)
   },
 )

@@ -184,6 +184,8 @@ export class DeliveryChecks {
     const { facts } = this
     const { text, writer, readers, from } = message
     if (writer.isReleased || reader.name === from || !facts.viewOf(writer).shown(text)) return false
+    // The writer learns of a new device only by its next lookup. The deadline of a missed message covers that.
+    if (facts.viewOf(reader).sinceMs > message.atMs - hourMs) return false
     if (readers.some((one) => facts.arrivalsOf(text, one).length > 0)) return false
     const dueAtMs = facts.online.afterTogether([writer.id, reader.id, running], sinceMs, turnMs)
     return this.verdicts.isOverdue(dueAtMs)
