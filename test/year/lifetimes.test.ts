@@ -30,6 +30,7 @@ async function written(lifetimeMs = dayMs) {
   const device = { id: 'alice-1', name: 'alice', memory, openedAtMs: 0 } as unknown as Device
   const life = {
     town: { time },
+    people: [{ name: 'bob', owned: [{ device: { isReleased: true } }] }],
     ledger: new DeliveryLedger(() => {}),
     reportFault: ({ kind }: { readonly kind: string }) => faults.push(kind),
   }
@@ -71,23 +72,20 @@ t.test('a message that still exists long after its expiry is a fault', async (t)
   t.strictSame(faults, ['outlives'])
 })
 
-t.test(
-  'a message answered on another device counts as read, also on a device that was offline',
-  async (t) => {
-    const { faults, time, device, lifetimes } = await written()
-    const [laptop, drawer] = ['bob-2', 'bob-3'].map(
-      (id) => ({ ...device, id, name: 'bob' }) as Device,
-    )
-    if (laptop === undefined || drawer === undefined) throw new Error('No devices.')
-    const of = { conversation: '@alice', key: '@alice/alice/1' }
-    const text = { ...messageFromRow(row), ...of, direction: 'in' } as const
-    const answer = { ...text, key: '@alice/bob/2', sender: 'bob', text: 'bob 2' }
-    lifetimes.recordMessageShown(laptop, text)
-    time.elapsedMs = dayMs
-    lifetimes.recordSend(laptop, answer, dayMs)
-    time.elapsedMs = 5 * dayMs
-    lifetimes.recordMessageShown(drawer, text)
-    for (const one of [drawer, laptop]) lifetimes.checkRemovalIsNotEarly(one, { ...removed, ...of })
-    t.strictSame(faults, ['vanished'], 'he may not have looked at the laptop')
-  },
-)
+t.test('with a client of 0.3.0, a message answered on another device counts as read', async (t) => {
+  const { faults, time, device, lifetimes } = await written()
+  const [laptop, drawer] = ['bob-2', 'bob-3'].map(
+    (id) => ({ ...device, id, name: 'bob' }) as Device,
+  )
+  if (laptop === undefined || drawer === undefined) throw new Error('No devices.')
+  const of = { conversation: '@alice', key: '@alice/alice/1' }
+  const text = { ...messageFromRow(row), ...of, direction: 'in' } as const
+  const answer = { ...text, key: '@alice/bob/2', sender: 'bob', text: 'bob 2' }
+  lifetimes.recordMessageShown(laptop, text)
+  time.elapsedMs = dayMs
+  lifetimes.recordSend(laptop, answer, dayMs)
+  time.elapsedMs = 5 * dayMs
+  lifetimes.recordMessageShown(drawer, text)
+  for (const one of [drawer, laptop]) lifetimes.checkRemovalIsNotEarly(one, { ...removed, ...of })
+  t.strictSame(faults, ['vanished'], 'he may not have looked at the laptop')
+})
