@@ -108,10 +108,10 @@ export class LifetimeChecker {
       conversation: sharedKey(device, conversation),
     })
     this.recordMessageShown(device, message)
-    const replies = this.#repliesSentByUserIn(device, conversation)
     // A reply counts as reading only for a user who has a client of 0.3.0.
     const { owned = [] } = this.#simulation.people.find(({ name }) => name === device.name) ?? {}
     if (!owned.some((one) => one.device.isReleased)) return
+    const replies = this.#repliesSentByUserIn(device, conversation)
     replies.push({ device, atMs: writtenAtMs })
     this.#replies.set(`${device.name} ${conversation}`, replies)
     for (const one of this.#shown.values()) {

@@ -17,6 +17,7 @@ import { decryptSenderData } from 'ts-mls/privateMessage.js'
 import { processPrivateMessage } from 'ts-mls/processMessages.js'
 import { emptyPskIndex } from 'ts-mls/pskIndex.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import { encodeText } from '../../../proto/basics/utf8.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { findNameFault, widestNameGrammar } from '../../../proto/names/names.js'
@@ -134,7 +135,7 @@ export function encryptApplicationMessage(
     if (state.groupActiveState.kind !== 'active') {
       throw new RefusedError('not-owner', 'This device is no longer in the group.')
     }
-    const authenticatedData = new TextEncoder().encode(senderHint)
+    const authenticatedData = encodeText(senderHint)
     const made = await createApplicationMessage(state, content, engine.suite, authenticatedData)
     for (const secret of made.consumed) secret.fill(0)
     const { privateMessage } = made

@@ -184,11 +184,14 @@ export class DeliveryChecks {
     const { facts } = this
     const { text, writer, readers, from } = message
     if (writer.isReleased || reader.name === from || !facts.viewOf(writer).shown(text)) return false
-    // The writer learns of a new device only by its next lookup. The deadline of a missed message covers that.
-    if (facts.viewOf(reader).sinceMs > message.atMs - hourMs) return false
     if (readers.some((one) => facts.arrivalsOf(text, one).length > 0)) return false
     const dueAtMs = facts.online.afterTogether([writer.id, reader.id, running], sinceMs, turnMs)
-    return this.verdicts.isOverdue(dueAtMs)
+    if (!this.verdicts.isOverdue(dueAtMs)) return false
+    // The writer learns of a new device only by its next lookup. The deadline of a missed message covers that.
+    const isNew = facts.viewOf(reader).sinceMs > message.atMs - hourMs
+    if (!isNew || facts.viewOf(writer).knownDevices.has(keyOf(reader))) return true
+    this.verdicts.excuse('joining', `${text} ${reader.id}`)
+    return false
   }
 
   /** A repair has four turns: a supplier reveals the gap, the reader asks, the supplier answers, and the reader fetches. */

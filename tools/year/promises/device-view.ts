@@ -12,6 +12,7 @@ import { firstLineOf, forgedPrefix } from '../traces.js'
 export interface Copy {
   readonly message: Message
   readonly shownAtMs: number
+  readonly hasLifetime: boolean
   /** True if the message has disappeared, or was deleted with its chat. */
   readonly isRemoved: boolean
 }
@@ -92,7 +93,13 @@ export class DeviceView {
     if (shown?.conversation === row.conversation && shown.key !== row.key) this.doubled.add(head)
     this.heads.set(row.key, head)
     const shownAtMs = before?.shownAtMs ?? nowMs
-    this.copies.set(head, { message: messageFromRow(row), shownAtMs, isRemoved: false })
+    const hasLifetime = (row.lifetime?.seconds ?? 0) > 0
+    this.copies.set(head, {
+      message: messageFromRow(row),
+      shownAtMs,
+      hasLifetime,
+      isRemoved: false,
+    })
   }
 
   #remove(key: string): void {

@@ -107,8 +107,10 @@ export class HistoryChecks {
       return false
     }
     // The ledger learns from the author's copy that a message has disappeared, unless a restore has erased that copy.
-    const hasDisappeared = (view: DeviceView): boolean =>
-      view.copies.has(message.text) && !view.shown(message.text)
+    const hasDisappeared = (view: DeviceView): boolean => {
+      const copy = view.copies.get(message.text)
+      return copy?.isRemoved === true && copy.hasLifetime
+    }
     if (
       facts.lostUpdates.has(message.text) &&
       facts.devicesOf(device.name).some((one) => hasDisappeared(facts.viewOf(one)))
