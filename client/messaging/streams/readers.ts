@@ -28,11 +28,12 @@ export function updateReaders(
     const isSupported = supportsStreams(state, leafIndex)
     const known = findByDevice(row.readers, device)
     if (known?.name === name && known.isSupported === isSupported) return known
-    const contact = transaction.find('contacts', name)
     const wasMember = name === deps.name || row.readers.some((reader) => reader.name === name)
-    const isFurther =
-      !known && isSupported && wasMember && contact && hasKey(contact.devices, device)
-    const listed = isFurther && { listedAtMs: contact.devicesSinceMs ?? 0 }
+    const listedAtMs =
+      !known && isSupported && wasMember
+        ? listedSinceMs(deps, transaction, name, device)
+        : undefined
+    const listed = listedAtMs !== undefined && { listedAtMs }
     const isFounding = group.epoch === 1 && !row.key.startsWith('@')
     const joined = !known && (row.readers.length > 0 || isFounding) && { joinedEpoch: group.epoch }
     const fromIndex = findByDevice(row.formerReaders ?? [], device)?.fromIndex ?? row.nextIndex
@@ -63,6 +64,21 @@ export function updateReaders(
       first: ownStreamOf(deps, row).highest + 1,
     }),
   })
+}
+
+/** Returns since when a name is known to list a device, if it does. */
+function listedSinceMs(
+  { mail }: MessengerDeps,
+  reading: RowReader,
+  name: string,
+  device: Uint8Array,
+): number | undefined {
+  const contact = reading.find('contacts', name)
+  if (contact === undefined) return undefined
+  if (hasKey(contact.devices, device)) return contact.devicesSinceMs ?? 0
+  // A commit can be verified by a lookup whose result has yet to be stored in the contact.
+  const newest = mail.remembered(name)?.addressee
+  return newest && hasKey(newest.devices, device) ? newest.issuedAtMs : undefined
 }
 
 /** Updates the readers from the stored state of a group. */

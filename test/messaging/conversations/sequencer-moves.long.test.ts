@@ -109,6 +109,43 @@ for (const admins of [undefined, ['bob', 'carol']]) {
   )
 }
 
+t.test('two admins who find a move due at the same moment make only one', async (t) => {
+  const { clock, bob, carol, key, retireAlice } = await walks(t, ['bob', 'carol'])
+  await retireAlice()
+  await Promise.all([bob.messenger.invite(key, ['dave']), carol.messenger.invite(key, ['erin'])])
+  await clock.pass(50_000)
+  t.strictSame(bob.messenger.conversation(key)?.members, ['carol', 'dave', 'erin'])
+  t.strictSame(carol.messenger.conversation(key)?.members, ['bob', 'dave', 'erin'])
+})
+
+t.test(
+  'an admin adds a device of a lost branch although a member has tried that first',
+  async (t) => {
+    const { clock, office, bob, carol, dave, key, retireAlice } = await walks(t, ['bob', 'carol'])
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(hourMs)
+    await dave.messenger.acceptRequest(key)
+    await retireAlice()
+    for (const { name } of [bob, carol]) office.relayed.add(name)
+    await carol.messenger.invite(key, ['erin'])
+    await clock.pass(60_000)
+    await bob.messenger.changeRoles(key, { restrict: ['rename'] })
+    await clock.pass(60_000)
+    await carol.messenger.close()
+    office.relayed.clear()
+    office.relay()
+    await clock.pass(2 * hourMs)
+    await bob.messenger.close()
+    await clock.pass(hourMs)
+    await carol.open()
+    await clock.pass(hourMs)
+    await carol.messenger.close()
+    await bob.open()
+    await clock.pass(60_000)
+    t.strictSame(bob.messenger.conversation(key)?.members, ['carol', 'dave', 'erin'])
+  },
+)
+
 for (const node of ['back', 'gone']) {
   t.test(
     `a member returns after the move has expired, and the old sequencer is ${node}`,

@@ -111,7 +111,7 @@ export async function runStepsAfterCommit(
   await sendSharedSettings(deps, transaction, key, added, mustSend)
   probeRejoinedDevices(deps, transaction, before, added)
   await resendToRejoined(deps, transaction, before, added)
-  markRejoinRequestsDone(deps, transaction, before, added)
+  markRejoinRequestsDone(deps, transaction, before, added, committer.name)
   dropRequestedRenewal(transaction, key, committer)
   recordAddedDevices(transaction, commit)
   await repeatAnnouncements(deps, transaction, key)

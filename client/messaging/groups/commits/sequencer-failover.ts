@@ -7,12 +7,14 @@
 
 import { bytesToHex, concatBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { sha256 } from '../../../../proto/signatures/sha256.js'
+import { sleep } from '../../../core/deadlines.js'
 import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
 import { sequencerGoneReason } from '../../legacy/successors.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { hasKey, loadMlsState } from '../../membership/group-states.js'
 import { ownTurnIndex } from '../../membership/pending-changes.js'
+import { hasPermission } from '../../membership/permissions.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
 import {
   isAnyHomeNodeOnline,
@@ -20,7 +22,7 @@ import {
   newRequestDeadline,
 } from '../../runtime/messenger-deps.js'
 import { lookUpIfRegistered, stepWithLookups } from '../../runtime/step-with-lookups.js'
-import { goneForDevicesMs, recreateTurnMs } from '../../runtime/timings.js'
+import { goneForDevicesMs, moveTurns, recreateTurnMs } from '../../runtime/timings.js'
 import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import type {
   GroupChangeRow,
@@ -161,8 +163,10 @@ export async function replaceSequencerIfGone(
     const hasEnded =
       row?.continuedIn !== undefined || (isPair && (await isCreatorRetired(deps, group, error)))
     if (!hasEnded && !(await mustRecreate(deps, group, error, sinceMs))) return false
-    if (!hasEnded && !hasSuccessor && canMove(group))
+    if (!hasEnded && !hasSuccessor && canMove(group)) {
+      await waitForTurnToMove(deps, group)
       return await stepWithLookups(deps, (transaction) => moveSequencer(deps, transaction, group))
+    }
     // Another device may have recreated the group already. Then only the old group's pending changes remain to be
     // dropped.
     if (transactions.find('groups', key)?.isSuperseded === false && !hasSuccessor && !hasEnded)
@@ -175,6 +179,13 @@ export async function replaceSequencerIfGone(
     dropPendingChangesAndCommits(transaction, key),
   )
   return true
+}
+
+/** Gives another device's move time to arrive. Devices that wake up together are all overdue, and rival moves fork the group. */
+async function waitForTurnToMove(deps: MessengerDeps, group: GroupRow): Promise<void> {
+  const movers = group.members.filter(({ name }) => hasPermission(group, name, 'manage'))
+  const turn = movers.findIndex(({ leafIndex }) => leafIndex === group.ownLeaf) % moveTurns.count
+  if (turn > 0) await sleep(turn * moveTurns.intervalMs, deps)
 }
 
 /**

@@ -132,6 +132,7 @@ export function markRejoinRequestsDone(
   transaction: Transaction,
   before: GroupRow,
   added: readonly Pick<Member, 'name' | 'deviceKey'>[],
+  committer: string,
 ): void {
   const { key: group, members, epoch } = before
   const mayMove = canMove(before) && hasPermission(before, deps.name, 'manage')
@@ -144,7 +145,14 @@ export function markRejoinRequestsDone(
     // A device on a fork refuses a Welcome to an epoch that it has passed. It still needs an admin's move.
     const needsMove =
       claim && claim.epoch > epoch && !isOnLaterBranch(claim.epoch, epoch) && mayMove
-    if (!needsMove) transaction.remove('wishes', key)
+    // A device on a lost branch refuses an ordinary member's Welcome for a day.
+    const needsAdmin =
+      claim &&
+      claim.epoch > 0 &&
+      isOnLaterBranch(epoch, claim.epoch) &&
+      mayMove &&
+      !hasPermission(before, committer, 'manage')
+    if (!needsMove && !needsAdmin) transaction.remove('wishes', key)
   }
 }
 
