@@ -36,6 +36,7 @@ const domains = [
   'nym-nodes', // a member's list of nodes for the federation's own mixnet
   'rejoin', // a device's request to be added to its group again
   'removal', // a group member's notice that a name is no longer in the group
+  'setting', // an admin's signature of a group's title or lifetime
   'voucher', // a member's voucher for the first registration of a name
   'invitation', // the hash of an invitation code
   'knock', // a request to join a group

@@ -98,8 +98,11 @@ export async function mergeMarks(
     const hasLater = last.some(
       (row) => row.kind === 'text' && !row.isBrought && messageTimeMs(row) > atMs,
     )
-    if (hasLater && after.archived === 'until-text')
+    if (hasLater && after.archived === 'until-text') {
       after = withMarks(after, { archived: { ...changes.archived, value: 0 } })
+      // That device may never get the message, for example because it was deleted before it left.
+      await sendToOwnDevices(deps, transaction, await marksContentOf(deps, transaction, after))
+    }
   }
   if (after.isDeleted) transaction.put('conversations', after)
   else putConversationAndEmit(deps, transaction, after)

@@ -20,7 +20,7 @@ import { applyLifetimeSince } from '../conversations/message-expiry.js'
 import { putMessageUpdate } from '../conversations/message-updates.js'
 import { confirmLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { activeGroupOf } from '../membership/group-states.js'
-import { assertPermission } from '../membership/permissions.js'
+import { assertPermission, hasPermission } from '../membership/permissions.js'
 import { isFromFuture, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { queueMessageUpdate } from '../send/outgoing-message-updates.js'
 import { makePostponedWorkDueNow } from '../send/retry-now.js'
@@ -129,15 +129,16 @@ export async function handleLifetime(
   await handleStatedLifetime(deps, transaction, scene, dated, isKnown ? 'reported' : 'set')
 }
 
-/** Handles the lifetime that a member with the right to set it has stated, or its statement that there is none. */
+/** Handles the lifetime that a member has stated or relayed, or its statement that there is none. */
 export async function handleStatedLifetime(
   deps: MessengerDeps,
   transaction: Transaction,
-  { conversation: { key }, sender, arrivedAtMs }: MessageContext,
+  { conversation: { key }, group, sender, arrivedAtMs }: MessageContext,
   lifetime: MessageLifetime | undefined,
   source: Source,
 ): Promise<void> {
-  confirmLifetime(transaction, key)
+  // A member may relay an outdated lifetime.
+  if (hasPermission(group, sender.name, 'timer')) confirmLifetime(transaction, key)
   const row = transaction.find('conversations', key)
   if (row === undefined || lifetime === undefined) return
   const { setAtMs, seconds } = row.lifetime ?? {}

@@ -4,7 +4,12 @@ import type { MessageType } from '../../../proto/codec.js'
 import { decodeCanonical, encode, expectLength, expectTimestampMs } from '../../../proto/codec.js'
 import type { Extension } from '../../../proto/extensions.js'
 import { readExtensions, writeExtensions } from '../../../proto/extensions.js'
-import { contentBytesMax, groupDevicesMax, ownerKeyBytes } from '../../../proto/limits.js'
+import {
+  contentBytesMax,
+  groupDevicesMax,
+  ownerKeyBytes,
+  signatureBytes,
+} from '../../../proto/limits.js'
 import * as wire from '../../../proto/wire.js'
 import { malformedError } from './read-fields.js'
 
@@ -50,18 +55,26 @@ export interface TitleVersion {
   readonly isReported: boolean
 }
 
+/** An admin's signature of a title or lifetime. */
+export interface SettingSignature {
+  readonly device: Uint8Array
+  readonly signature: Uint8Array
+}
+
 export interface ContentExtensions {
   readonly position?: StreamPosition | undefined
   readonly report?: StreamReport | undefined
   readonly titleVersion?: TitleVersion | undefined
+  readonly settingSignature?: SettingSignature | undefined
 }
 
-const types = { position: 1, report: 3, titleVersion: 5 }
+const types = { position: 1, report: 3, titleVersion: 5, settingSignature: 7 }
 
 export function contentExtensionsToWire({
   position,
   report,
   titleVersion,
+  settingSignature,
 }: ContentExtensions): Extension[] {
   const streams = (report?.streams ?? []).map(({ device, received, unshown }) => ({
     device,
@@ -72,6 +85,7 @@ export function contentExtensionsToWire({
     [types.position, position && encode(wire.StreamPosition, position)],
     [types.report, report && encode(wire.StreamReport, { head: report.head ?? null, streams })],
     [types.titleVersion, titleVersion && encode(wire.TitleVersion, titleVersion)],
+    [types.settingSignature, settingSignature && encode(wire.SettingSignature, settingSignature)],
   ])
 }
 
@@ -87,7 +101,9 @@ export function contentExtensionsFromWire(
   const position = read(types.position, wire.StreamPosition)
   const report = read(types.report, wire.StreamReport)
   const title = read(types.titleVersion, wire.TitleVersion)
+  const signed = read(types.settingSignature, wire.SettingSignature)
   return {
+    ...(signed && { settingSignature: signatureFromWire(signed) }),
     ...(position && { position: positionFromWire(position) }),
     ...(report && { report: reportFromWire(report) }),
     ...(title && {
@@ -96,6 +112,16 @@ export function contentExtensionsFromWire(
         isReported: !!title.isReported,
       },
     }),
+  }
+}
+
+function signatureFromWire({
+  device,
+  signature,
+}: wire.SettingSignature.$Properties): SettingSignature {
+  return {
+    device: expectLength(device ?? new Uint8Array(), ownerKeyBytes, 'Signer of a setting').slice(),
+    signature: expectLength(signature ?? new Uint8Array(), signatureBytes, 'Signature').slice(),
   }
 }
 

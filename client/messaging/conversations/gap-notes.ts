@@ -25,11 +25,9 @@ export async function reviewGaps(
 ): Promise<void> {
   const { streams, readers, note, noteDueAtMs, unreadable } = streamsRowOf(transaction, key)
   const isNoted = note !== undefined || noteDueAtMs !== undefined
-  if (streams.some(hasExpectedGap)) {
-    if (!isNoted)
-      updateStreamsRow(transaction, key, { noteDueAtMs: deps.clock.nowMs() + gapNoteDelayMs })
-    return
-  }
+  const hasGap = streams.some(hasExpectedGap)
+  if (hasGap && !isNoted)
+    updateStreamsRow(transaction, key, { noteDueAtMs: deps.clock.nowMs() + gapNoteDelayMs })
   // The device of a retired name can stay in a group, but will never answer.
   const mayAnswer = (device: Uint8Array): boolean => {
     const reader = findByDevice(readers, device)
@@ -37,12 +35,13 @@ export async function reviewGaps(
     return reader !== undefined && removals?.[bytesToHex(device)] === undefined
   }
   const isAnswered = unreadable !== undefined && !unreadable.devices.some(mayAnswer)
-  if (!isNoted && !isAnswered) return
+  // A gap may stay for ever. Once it has its own note, the other notes do not wait for it.
+  if (hasGap ? !isAnswered || note === undefined : !isNoted && !isAnswered) return
   const obsolete = new Set(isAnswered ? unreadable.notes : [])
-  if (note !== undefined && !unreadable?.notes.includes(note)) obsolete.add(note)
+  if (note !== undefined && hasGap) obsolete.delete(note)
+  else if (note !== undefined && !unreadable?.notes.includes(note)) obsolete.add(note)
   updateStreamsRow(transaction, key, {
-    note: undefined,
-    noteDueAtMs: undefined,
+    ...(!hasGap && { note: undefined, noteDueAtMs: undefined }),
     ...(isAnswered && { unreadable: undefined }),
   })
   const rows = await Promise.all([...obsolete].map((one) => transaction.get('history', one)))

@@ -94,10 +94,16 @@ export async function continueInNewMlsGroup(
       await sendSharedSettings(deps, transaction, group.key, group.members)
     }
     const note = { kind: 'group-note', note: 'recreated', text: reason } as const
-    await encryptAndQueueContent(deps, transaction, current, {
-      ...note,
-      groupId: hexToBytes(group.key),
-    })
+    await encryptAndQueueContent(
+      deps,
+      transaction,
+      current,
+      {
+        ...note,
+        groupId: hexToBytes(group.key),
+      },
+      { isLasting: true },
+    )
     for (const absent of gathered.absent.filter((one) => remaining.includes(one)))
       keepAsMemberWithoutDevice(deps, transaction, group.key, absent)
     if (isAutomatic) {

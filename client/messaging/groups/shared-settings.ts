@@ -5,6 +5,7 @@ import { supportsMessageUpdates } from '../contacts/update-support.js'
 import type { Content } from '../content/content.js'
 import { hasKey, memberNamesOf, peekMlsState } from '../membership/group-states.js'
 import { hasPermission } from '../membership/permissions.js'
+import { signIfAdminSetting, withStoredSignature } from '../membership/relayed-settings.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
@@ -18,7 +19,7 @@ import { scheduleRequest } from '../streams/gaps.js'
 import { streamsRowOf, updateStreamsRow } from '../streams/streams.js'
 import { reportedTitleOf } from './group-title.js'
 
-/** Returns the settings that all members share, as far as our name may change them. */
+/** Returns the settings that all members share, as far as our name may change or relay them. */
 export async function sharedSettingsOf(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -31,11 +32,24 @@ export async function sharedSettingsOf(
     formerMembers: former = [],
   } = transaction.find('conversations', group.conversation) ?? {}
   const includes = (setting: Setting): boolean =>
-    isWanted(setting) && hasPermission(group, deps.name, setting)
+    isWanted(setting) &&
+    (hasPermission(group, deps.name, setting) ||
+      (setting !== 'manage' && group.upkeep !== undefined))
+  const signed = (setting: Setting, content: Content): Content =>
+    hasPermission(group, deps.name, setting)
+      ? signIfAdminSetting(deps, group, content)
+      : withStoredSignature(transaction, group, content)
   const title = includes('rename') && (await reportedTitleOf(deps, transaction, group))
-  const contents: Content[] = title ? [title] : []
+  const contents: Content[] = title ? [signed('rename', title)] : []
   if (lifetime && includes('timer'))
-    contents.push({ kind: 'lifetime', id: deps.random(messageIdBytes), lifetime, isKnown: true })
+    contents.push(
+      signed('timer', {
+        kind: 'lifetime',
+        id: deps.random(messageIdBytes),
+        lifetime,
+        isKnown: true,
+      }),
+    )
   if ((door || former.length > 0) && includes('manage')) {
     // Without a link the time is 1, so that any real link is newer.
     const { id, link, setAtMs } = door ?? { id: deps.random(messageIdBytes), setAtMs: 1 }

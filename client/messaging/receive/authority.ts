@@ -10,6 +10,7 @@ import { isValidTitle } from '../content/group-title.js'
 import { settingAheadMsMax } from '../conversations/stored-marks.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { type Action, hasPermission, isAdmin, mayRecreateGroup } from '../membership/permissions.js'
+import { verifyRelayedSetting } from '../membership/relayed-settings.js'
 import { removedAtMs, unlistedAtMs } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -124,7 +125,8 @@ function isAllowedByContentRule(
     return mayRecreateGroup(deps, reading, group, sender.name, arrivedAtMs)
   }
   const action = requiredPermissionOf(content)
-  if (action !== undefined && !hasPermission(group, sender.name, action)) return false
+  if (action !== undefined && !hasPermission(group, sender.name, action))
+    return verifyRelayedSetting(deps, reading, group, sender.name, content) !== undefined
   if (content.kind === 'deletion' && content.writer !== undefined)
     return isAdmin(group, sender.name)
   if (rule.from === 'own-device') return sender.name === deps.name

@@ -14,7 +14,6 @@ import { handleUnreadList } from '../account/read-state.js'
 import { handleProfile } from '../account/receive-profile.js'
 import { applyOwnDeviceDecision } from '../account/requests-and-blocking.js'
 import { handleConversationCleared } from '../actions/delete-conversation.js'
-import { handleLifetime } from '../actions/set-lifetime.js'
 import { storeContactToken } from '../contacts/contact-tokens.js'
 import { recordUpdateSupport } from '../contacts/update-support.js'
 import {
@@ -41,7 +40,6 @@ import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
 import { handleUnprovenLeaveNote } from '../groups/departures.js'
-import { handleTitle } from '../groups/group-title.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
@@ -88,6 +86,7 @@ import type { Verdict } from './authority.js'
 import { checkSenderMaySendContent, checkSenderOfUnreadable } from './authority.js'
 import { handleDeletion, handleReaction } from './incoming-message-updates.js'
 import { handleReceipt, handleTextState } from './incoming-receipts.js'
+import { handleSetting } from './incoming-settings.js'
 import { awaitsTrustedKey, handleGapAnswer, handleGapRequest, wasShown } from './incoming-sync.js'
 import { handleText } from './incoming-texts.js'
 import { dropIfSenderSuspended } from './suspended-senders.js'
@@ -383,7 +382,7 @@ async function dispatchContent(
       return handleDirectAddress(deps, transaction, context, content)
     case 'group-note':
       return content.note === 'renamed'
-        ? handleTitle(deps, transaction, context, content.text, content.titleVersion)
+        ? handleSetting(deps, transaction, context, content)
         : handleGroupNote(deps, transaction, context, content)
     case 'history-note':
       return putMemberNote(deps, transaction, context, content)
@@ -396,7 +395,7 @@ async function dispatchContent(
     case 'deletion':
       return handleDeletion(deps, transaction, context, content)
     case 'lifetime':
-      return handleLifetime(deps, transaction, context, content)
+      return handleSetting(deps, transaction, context, content)
     case 'group-link':
       return handleLinkChange(deps, transaction, context, content)
     case 'knock':

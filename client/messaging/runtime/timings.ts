@@ -360,6 +360,9 @@ export const overtakingMs = 60_000
 /** How long a device waits to be added while the sequencer is silent, before the group moves. A node's restart is shorter. */
 export const goneForDevicesMs = 3_600_000
 
+/** How long such a device waits for an admin's move, before another member adds it without the sequencer. */
+export const adminMoveTimeoutMs = 6 * 3_600_000
+
 /** How much later than a commit the registration or leave note that justifies it may be dated, because clocks differ. */
 export const commitClockSkewMsMax = 5 * 60_000
 

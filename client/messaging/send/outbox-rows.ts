@@ -71,7 +71,8 @@ export async function giveUpEnvelope(
   const isWelcomeWaiting = transaction
     .list('outbox')
     .some((one) => one.group === row.group && one.recipient === row.recipient && isKeptWelcome(one))
-  if (isWelcomeWaiting && row.invited === undefined) return
+  // A new MLS group cannot reach a retired name either, and our own devices still need the present one.
+  if ((isWelcomeWaiting || isForGood) && row.invited === undefined) return
   if (isInDirectConversation(transaction, row) && !group.isConfirmed)
     await restartDirectConversation(deps, transaction, group)
   else if (row.invited === undefined) return

@@ -26,6 +26,7 @@ import {
 } from '../membership/group-states.js'
 import { hasUncommittedRemoval, isMemberWithoutDevice } from '../membership/membership.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
+import { signIfAdminSetting } from '../membership/relayed-settings.js'
 import { hasLeftWithoutCommit, readerNamesOf } from '../membership/removed-senders.js'
 import type { MlsGroupHandle } from '../mls/group.js'
 import {
@@ -78,9 +79,10 @@ export async function encryptAndQueueContent(
     position = addressing.position,
     report = addressing.report,
     titleVersion,
+    settingSignature,
     ...plain
   } = content
-  if (!(position || report || titleVersion))
+  if (!(position || report || titleVersion || settingSignature))
     return encryptAndQueue(deps, transaction, group, content, addressing)
   const state = await peekMlsState(deps, transaction, group.key)
   const isOlder = ({ leafIndex, deviceKey }: LeafRow): boolean =>
@@ -91,7 +93,9 @@ export async function encryptAndQueueContent(
   for (const isExtended of [true, false]) {
     const some = names.filter((name) => older.includes(name) !== isExtended)
     const current = transaction.find('groups', group.key) ?? group
-    const payload = isExtended ? { ...content, position, report } : plain
+    const payload = isExtended
+      ? { ...signIfAdminSetting(deps, group, content), position, report }
+      : plain
     if (some.length > 0)
       await encryptAndQueue(deps, transaction, current, payload, { ...addressing, names: some })
   }

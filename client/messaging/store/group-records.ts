@@ -3,6 +3,7 @@
  * deleted with their group. A key is `group/kind/id`, without the parts that are empty. The kinds are stored names too.
  */
 import type { CommitOrder } from '../../../proto/requests/messages.js'
+import type { SettingSignature } from '../content/content-extensions.js'
 import type { StoredEnvelope } from './rows/queue-rows.js'
 import type { RowReader, Transaction } from './transactions.js'
 
@@ -128,3 +129,13 @@ export const unrecordedMoves: GroupRecords<
 
 /** When this device found that it may have been restored, and the epoch in which it has since skipped message keys. */
 export const restores: GroupRecords<{ readonly skippedIn?: number }> = recordsOfKind('restored')
+
+/** An admin's signature of the present title or lifetime, which was set at `atMs`. The id is `rename` or `timer`. */
+export const signedSettings: GroupRecords<{
+  readonly value: string
+  readonly signature: SettingSignature
+}> = recordsOfKind('signed-setting')
+
+/** When another name added this device to a group whose only admin is our own name. */
+export const adminReturns: GroupRecords<{ readonly inviter: string }> =
+  recordsOfKind('admin-return')

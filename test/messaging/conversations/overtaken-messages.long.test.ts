@@ -129,3 +129,20 @@ t.test('the gaps that one absence leaves at two home nodes cause one warning', a
   await readBoth(30, { hasGap: true })
   t.equal(carol.warnings().length, 2, 'the next absence causes another one')
 })
+
+t.test(
+  'a device that was closed asks for the messages at a home node that stays silent',
+  async (t) => {
+    const { alice, carol, key, clock, divert, endOutage, mailbox } = await groupWithOutage(t)
+    await endOutage()
+    await divert(() => alice.messenger.sendGroup(key, 'Stranded'))
+    await carol.messenger.close()
+    await clock.pass(8 * 60 * minuteMs)
+    await carol.open()
+    await clock.pass(61 * minuteMs)
+    t.strictSame(await carol.texts(key), [], 'a short outage causes no requests')
+    await mailbox().onRead?.(new Uint8Array(32), clock.nowMs())
+    await clock.pass(120 * minuteMs)
+    t.strictSame(await carol.texts(key), ['Stranded'])
+  },
+)

@@ -109,6 +109,11 @@ export async function runStepsAfterCommit(
   await resendToNewDevices(deps, transaction, before, after, added)
   await syncNewOwnDevices(deps, transaction, key, added)
   await sendSharedSettings(deps, transaction, key, added, mustSend)
+  // From now on, members need an admin's signature to pass on these settings.
+  const isNewlyRestricted = (setting: Setting): boolean =>
+    hasPermission(before, '', setting) && !hasPermission(after, '', setting) && setting !== 'manage'
+  if (isOwn && after.upkeep)
+    await sendSharedSettings(deps, transaction, key, after.members, isNewlyRestricted)
   probeRejoinedDevices(deps, transaction, before, added)
   await resendToRejoined(deps, transaction, before, added)
   markRejoinRequestsDone(deps, transaction, before, added, committer.name)

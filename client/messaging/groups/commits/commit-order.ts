@@ -117,14 +117,14 @@ export async function unconfirmedCommitOf(
 }
 
 /**
- * Returns the record of our own commit, which the sequencer has accepted. The sequencer is asked once more later, in
- * case it gave other members a different answer.
+ * Returns the record of our own commit. Even if the sequencer has accepted it, it is asked once more later, in case it
+ * gave other members a different answer.
  */
 export async function ownUnconfirmedCommitOf(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, epoch }: GroupRow,
-  { messageId, envelope, receiptKey, order, commit }: PendingCommitRow,
+  { messageId, envelope, receiptKey, order, commit, isUnordered, silentSinceMs }: PendingCommitRow,
 ): Promise<UnprovenCommitRow> {
   const nowMs = deps.clock.nowMs()
   return {
@@ -141,6 +141,7 @@ export async function ownUnconfirmedCommitOf(
     takenAtMs: queueTimeMs(deps),
     attempts: 0,
     dueAtMs: nowMs + deps.timings.catchUpMs,
+    ...(isUnordered && { isOwn: false, isUnordered, attempts: 1, silentSinceMs }),
   }
 }
 
@@ -165,10 +166,15 @@ export function recheckOwnCommit(transaction: Transaction, key: string): void {
   if (row?.isOwn && row.attempts === 0) transaction.put('unproven', { ...row, dueAtMs: 0 })
 }
 
-/**
- * Whether the group's last commit is by another member and not yet confirmed. This device makes no commit on top of
- * such a commit.
- */
+/** Whether this device must not commit yet, because the group's last commit may still lose its slot. */
+export function mustDeferOwnCommit(reading: Pick<Transaction, 'find'>, key: string): boolean {
+  return (
+    hasUnconfirmedCommit(reading, key) &&
+    reading.find('unproven', key)?.bypassedEpoch !== reading.find('groups', key)?.epoch
+  )
+}
+
+/** Whether this device has applied a commit without hearing from the sequencer. */
 export function hasUnconfirmedCommit(transaction: Pick<Transaction, 'find'>, key: string): boolean {
   return transaction.find('unproven', key)?.isOwn === false
 }

@@ -100,7 +100,8 @@ async function handleSequencerAnswer(
     // The slot was free, so the committer had not sent the commit to the sequencer, and perhaps not to the other
     // members.
     if (!row.isOwn) {
-      await forwardCommit(deps, transaction, row, { ...group, ...row.movedFrom })
+      if (!row.isUnordered)
+        await forwardCommit(deps, transaction, row, { ...group, ...row.movedFrom })
       // The node may also have lost the log. A slot that we have filled ourselves says nothing about later ones.
       lastSlots.remove(transaction, row.key)
     }
@@ -160,7 +161,8 @@ async function replaceLostCommitWithWinner(
   const origin = { ...rest, members, ...(roles && { roles }) }
   await applyCommit(deps, transaction, group, received, { origin })
   if (transaction.find('groups', row.key) === undefined) return
-  if (row.isOwn) requeueRolledBackChanges(deps, transaction, row, group)
+  if ([row, ...(row.later ?? [])].some((one) => one.isOwn || one.isUnordered))
+    requeueRolledBackChanges(deps, transaction, row, group)
   for (const outboxRow of lost) await resendAfterRollback(deps, transaction, outboxRow)
 }
 

@@ -26,7 +26,7 @@ import {
   isRoleChangeDone,
   roleClaimForNextCommit,
 } from '../roles/role-changes.js'
-import { hasUnconfirmedCommit, sealForSequencer } from './commit-order.js'
+import { hasUnconfirmedCommit, mustDeferOwnCommit, sealForSequencer } from './commit-order.js'
 import { moveSequencer } from './sequencer-moves.js'
 
 /**
@@ -42,7 +42,7 @@ export async function createPendingCommit(
 ): Promise<void> {
   const row = transaction.find('groups', key)
   if (row === undefined || transaction.find('pendings', key) !== undefined) return
-  if (hasUnconfirmedCommit(transaction, key)) return
+  if (mustDeferOwnCommit(transaction, key)) return
   const isForked = await reviewRequestedRenewals(deps, transaction, row, wanted)
   // A Welcome ends a fork only if its branch ranks higher. The move needs a slot, because we may just be behind.
   if (isForked && (await moveSequencer(deps, transaction, row, { needsSlot: true }))) return
@@ -122,6 +122,7 @@ export async function createPendingCommit(
     ...(await sealForSequencer(deps, transaction, row, made.current, made.commit)),
     added: added.map(({ name, deviceKey }) => ({ name, deviceKey })),
     ...(unlisted.length > 0 && { unlisted }),
+    ...(hasUnconfirmedCommit(transaction, key) && { isUnordered: true }),
     attempts: 0,
     dueAtMs: deps.clock.nowMs(),
   })

@@ -25,7 +25,7 @@ import { type AddableDevice, fetchKeyPackagesOf } from '../new-group.js'
 import { isUpToDate } from '../resync/fetch-progress.js'
 import { isStateCurrent } from '../resync/resync-state.js'
 import { filterAllowedChanges } from '../roles/role-changes.js'
-import { hasUnconfirmedCommit } from './commit-order.js'
+import { mustDeferOwnCommit } from './commit-order.js'
 import { createPendingCommit, matchesDevice } from './create-commit.js'
 import { postPendingCommit } from './post-commit.js'
 
@@ -40,7 +40,7 @@ export function groupChangeDueTimes(deps: MessengerDeps): WorkQueue[] {
   // No commit is made on top of an unconfirmed commit, or on a state that may be stale.
   const isBusy = (group: string) =>
     transactions.find('pendings', group) !== undefined ||
-    hasUnconfirmedCommit(transactions, group) ||
+    mustDeferOwnCommit(transactions, group) ||
     !(isStateCurrent(transactions, group) || mayProbe(deps, group))
   const changes = committableChanges(deps).filter(({ group }) => !isBusy(group))
   const ofChanges = changes.map((change) => {

@@ -33,7 +33,7 @@ import { askAboutAbsence, markStateStale } from '../resync/stale-groups.js'
 import { isUnconfirmedAfterAbsence, removeAbsenceRecord } from '../resync/unconfirmed-absence.js'
 import { isRoleChange, isRoleChangeDone } from '../roles/role-changes.js'
 import { closeEpoch, runStepsAfterCommit } from './after-commit.js'
-import { isSlotForgotten, ownUnconfirmedCommitOf } from './commit-order.js'
+import { appendUnconfirmedCommit, isSlotForgotten, ownUnconfirmedCommitOf } from './commit-order.js'
 import { claimSlot, type Slot } from './commit-slots.js'
 import { matchesDevice } from './create-commit.js'
 import { handleCommitConflict } from './incoming-commits.js'
@@ -53,7 +53,7 @@ export async function postPendingCommit(
 ): Promise<void> {
   const row = deps.transactions.find('groups', pending.key)
   if (row === undefined) return
-  if (pending.isMove)
+  if (pending.isMove || pending.isUnordered)
     return deps.transactions.step((transaction) => applyOwnCommit(deps, transaction, pending))
   const markStale = async (transaction: Transaction) => markStateStale(deps, transaction, row.key)
   let ordered: Slot
@@ -104,7 +104,7 @@ function isSafeToApply(reading: RowReader, key: string): boolean {
   return !reading.find('doubts', key)?.isAfterAbsence && isOnlyLeafUpdatePending(reading, key)
 }
 
-/** Applies our commit after it has won its slot, and sends it to the other members. */
+/** Applies our commit after it has won its slot or needs none, and sends it to the other members. */
 async function applyOwnCommit(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -123,10 +123,13 @@ async function applyOwnCommit(
   if (isOnLaterBranch(describeGroup(next).epoch, before.epoch))
     transaction.remove('unproven', pending.key)
   else
-    transaction.put('unproven', {
-      ...(await ownUnconfirmedCommitOf(deps, transaction, before, pending)),
-      isLeafUpdate,
-    })
+    transaction.put(
+      'unproven',
+      appendUnconfirmedCommit(transaction.find('unproven', pending.key), {
+        ...(await ownUnconfirmedCommitOf(deps, transaction, before, pending)),
+        isLeafUpdate,
+      }),
+    )
   if (pending.isMove) scheduleMoveRecord(deps, transaction, before, pending)
   // A commit that only adds members keeps our leaf.
   const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(deps) }
@@ -187,7 +190,7 @@ async function queueCommitAndWelcome(
   const isForCreator = recipients
     .get(creator)
     ?.some((key) => !equalBytes(key, deps.engine.deviceKey))
-  const isLasting = pending.isMove || isOrderedByReplacement(deps, before)
+  const isLasting = pending.isMove || pending.isUnordered || isOrderedByReplacement(deps, before)
   const isGroup = !conversation.startsWith('@')
   // An older client gets the commits of a direct conversation again with later messages.
   const needsSpare = isGroup || before.upkeep !== undefined

@@ -35,6 +35,7 @@ import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
 import { commitSlotOf, dropPendingChangesAndCommits } from './commit-order.js'
 import { canMove, moveSequencer } from './sequencer-moves.js'
+import { bypassSequencer } from './unordered-commits.js'
 
 /**
  * Returns since when the sequencer has not answered, by the nodes' clocks. Silence counts only while one of our own
@@ -143,8 +144,7 @@ export function isSequencerGone(
  * the node is still a home node, not the node's own refusal.
  * @param error The error with which posting a commit failed.
  * @param sinceMs Since when the sequencer has been silent.
- * @returns Whether the conversation has a new sequencer. If that is not possible now, the caller retries the
- *   change later.
+ * @returns Whether the change can now be made without that node. If not, the caller retries it later.
  */
 export async function replaceSequencerIfGone(
   deps: MessengerDeps,
@@ -165,7 +165,12 @@ export async function replaceSequencerIfGone(
     if (!hasEnded && !(await mustRecreate(deps, group, error, sinceMs))) return false
     if (!hasEnded && !hasSuccessor && canMove(group)) {
       await waitForTurnToMove(deps, group)
-      return await stepWithLookups(deps, (transaction) => moveSequencer(deps, transaction, group))
+      return await stepWithLookups(
+        deps,
+        async (transaction) =>
+          (await moveSequencer(deps, transaction, group)) ||
+          bypassSequencer(deps, transaction, group),
+      )
     }
     // Another device may have recreated the group already. Then only the old group's pending changes remain to be
     // dropped.
@@ -183,8 +188,12 @@ export async function replaceSequencerIfGone(
 
 /** Gives another device's move time to arrive. Devices that wake up together are all overdue, and rival moves fork the group. */
 async function waitForTurnToMove(deps: MessengerDeps, group: GroupRow): Promise<void> {
-  const movers = group.members.filter(({ name }) => hasPermission(group, name, 'manage'))
-  const turn = movers.findIndex(({ leafIndex }) => leafIndex === group.ownLeaf) % moveTurns.count
+  const mayMove = hasPermission(group, deps.name, 'manage')
+  const rivals = group.members.filter(
+    ({ name }) => hasPermission(group, name, 'manage') === mayMove,
+  )
+  const index = rivals.findIndex(({ leafIndex }) => leafIndex === group.ownLeaf) % moveTurns.count
+  const turn = mayMove ? index : moveTurns.count + index
   if (turn > 0) await sleep(turn * moveTurns.intervalMs, deps)
 }
 
@@ -200,6 +209,10 @@ export function needsCommitsFromMembers(
   const { transactions } = deps
   const { key, conversation } = group
   if (transactions.find('doubts', key)?.isForgotten) return false
+  // Our own removal is applied only once the sequencer or a member has confirmed it.
+  const unproven = transactions.find('unproven', key)
+  if ([unproven, ...(unproven?.later ?? [])].some((row) => row?.isHeld) && canMove(group))
+    return isNotHome(error) || isUnknownName(error) || hasWaitedForNode(deps, sinceMs)
   if (conversation.startsWith('@') && !isReturning(deps, group)) return false
   return isLogLost(deps, group, error, sinceMs) && isMissingCommits(deps, transactions, key)
 }
@@ -212,9 +225,11 @@ export function isLogLost(
   sinceMs: number | undefined,
 ): boolean {
   if (isNotHome(error) || isUnknownName(error) || isSequencerGone(deps, sinceMs)) return true
-  return (
-    isReturning(deps, group) && deps.earliestTimeMs() - (sinceMs ?? Infinity) > goneForDevicesMs
-  )
+  return isReturning(deps, group) && hasWaitedForNode(deps, sinceMs)
+}
+
+function hasWaitedForNode({ earliestTimeMs }: MessengerDeps, sinceMs = Infinity): boolean {
+  return earliestTimeMs() - sinceMs > goneForDevicesMs
 }
 
 function isReturning({ transactions }: MessengerDeps, { key, upkeep }: GroupRow): boolean {

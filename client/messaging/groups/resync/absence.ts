@@ -4,11 +4,11 @@
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { dayMs } from '../../../../proto/basics/days.js'
-import { homeNodesMax } from '../../../../proto/limits.js'
 import { joinedUnreplacedGroups } from '../../membership/pending-changes.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { absenceClockSkewMsMax, absenceRecordIntervalMs } from '../../runtime/timings.js'
 import type { HomeNodeRow } from '../../store/rows/queue-rows.js'
+import type { Transaction } from '../../store/transactions.js'
 import { probeAfterAbsence, probeAfterSignOfLoss } from '../../streams/gaps.js'
 import { deleteObsoleteEpochs } from '../commits/retained-epochs.js'
 import { groupsLeftSince } from '../leave-notes.js'
@@ -44,13 +44,25 @@ function msSinceLatestTime(atMs: number, timesMs: readonly number[]): number {
   return atMs - Math.max(0, ...timesMs.filter((timeMs) => timeMs <= atMs + absenceClockSkewMsMax))
 }
 
-/** Whether a home node is new, and the one before it may have vanished with envelopes that we had not fetched. */
-function mayReplaceSilentNode(reads: readonly HomeNodeRow[], node: string, atMs: number): boolean {
-  const homes = reads.filter(({ key }) => key !== anyHomeNodeKey)
-  const latest = homes.sort((a, b) => b.readAtMs - a.readAtMs).slice(0, homeNodesMax)
-  return (
-    !homes.some(({ key }) => key === node) && latest.some(({ readAtMs }) => atMs - readAtMs > dayMs)
-  )
+/**
+ * Asks all chats for the envelopes that may wait at a silent home node, once for each outage. A node that fell silent while
+ * this device was online holds none, unless only this device cannot reach it. That is assumed after a day.
+ * @param previous The row of the node that has just been read, from before that read.
+ */
+function probeForSilentNodes(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  previous: HomeNodeRow | undefined,
+): void {
+  if (previous === undefined) return
+  const silent = transaction.list('homes').filter(({ key, readAtMs, probedForReadAtMs }) => {
+    if (key === anyHomeNodeKey || probedForReadAtMs === readAtMs) return false
+    const hasMissedPause = (previous.resumedAtMs ?? 0) - readAtMs > absenceRecordIntervalMs
+    return hasMissedPause || previous.readAtMs - readAtMs > dayMs
+  })
+  if (silent.length === 0) return
+  for (const row of silent) transaction.put('homes', { ...row, probedForReadAtMs: row.readAtMs })
+  for (const { key } of transaction.list('streams')) probeAfterSignOfLoss(deps, transaction, key)
 }
 
 /**
@@ -70,13 +82,19 @@ export async function recordMailboxRead(
     const reads = transaction.list('homes')
     const readAtOwnMs = deps.clock.nowMs()
     const key = bytesToHex(node)
-    const home = { ...transaction.find('homes', key), key, readAtMs: atMs, readAtOwnMs }
+    const previous = transaction.find('homes', key)
+    const isResumed = recordedAgoMs > 2 * absenceRecordIntervalMs
+    const home = {
+      ...previous,
+      key,
+      readAtMs: atMs,
+      readAtOwnMs,
+      ...(isResumed && { resumedAtMs: atMs }),
+    }
     transaction.put('homes', home)
     deleteObsoleteEpochs(deps, transaction)
     if (reads.length === 0) return
-    if (mayReplaceSilentNode(reads, key, atMs))
-      for (const row of transaction.list('streams'))
-        probeAfterSignOfLoss(deps, transaction, row.key)
+    probeForSilentNodes(deps, transaction, previous)
     const byNodes = reads.map((read) => read.readAtMs)
     const byUs = reads.map((read) => read.readAtOwnMs ?? read.readAtMs)
     const awayMs = Math.min(msSinceLatestTime(atMs, byNodes), msSinceLatestTime(readAtOwnMs, byUs))

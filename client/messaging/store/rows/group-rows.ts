@@ -86,6 +86,8 @@ export interface PendingCommitRow extends Row, StoredCommitEnvelope {
   readonly welcome?: Uint8Array
   /** True if the commit moves the group away from a sequencer that is gone, and so waits for no slot. */
   readonly isMove?: boolean
+  /** True if the commit is applied before it has a slot. See `unordered-commits.ts`. */
+  readonly isUnordered?: boolean
   /** The secret state of the group after the commit, which is used if the commit wins. */
   readonly next: Uint8Array
   readonly added: readonly { readonly name: string; readonly deviceKey: Uint8Array }[]
@@ -106,7 +108,12 @@ export interface UnprovenCommitRow extends Row, StoredCommitEnvelope {
   readonly before: Uint8Array
   /** Whether the commit is not applied yet, because it removes this device. */
   readonly isHeld: boolean
+  /** Whether the commit is ours and has got its slot, so that the sequencer's answer is only checked again. */
   readonly isOwn: boolean
+  /** True if the commit is ours, and was applied without a slot. */
+  readonly isUnordered?: boolean
+  /** The epoch in which this device may commit without waiting for the confirmation. */
+  readonly bypassedEpoch?: number
   /** True if the commit adds and removes no device. */
   readonly isLeafUpdate?: boolean
   /** For a move, the sequencer that the group has left. That node decides the slot if it still answers. */

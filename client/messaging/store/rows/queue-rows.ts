@@ -133,6 +133,10 @@ export interface HomeNodeRow extends Row {
   readonly readAtMs: number
   /** The same time by our own clock. Absent if it was not recorded. */
   readonly readAtOwnMs?: number
+  /** When a read of this node last followed a pause of some hours, by the node's clock. */
+  readonly resumedAtMs?: number
+  /** The value of `readAtMs` when the node's silence last made this device ask its chats for missed contents. */
+  readonly probedForReadAtMs?: number
   /** When a read of this node last ended a long absence, by the nodes' clocks. */
   readonly returnedAtMs?: number
   /** The position of the last envelope from this node, and when it was read, by the nodes' clocks. */

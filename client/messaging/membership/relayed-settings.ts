@@ -1,0 +1,139 @@
+/**
+ * Lets every member pass on a title or lifetime that only admins may set, so that no device waits for an admin to learn it.
+ * Admins sign these settings, and members keep the signatures.
+ */
+import { equalBytes, hexToBytes } from '../../../proto/basics/bytes.js'
+import { encode } from '../../../proto/codec.js'
+import { domainSeparatedBytes } from '../../../proto/signatures/domains.js'
+import * as wire from '../../../proto/wire.js'
+import type { Content } from '../content/content.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { adminReturns, signedSettings } from '../store/group-records.js'
+import type { GroupRow } from '../store/rows/group-rows.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { isAdmin } from './permissions.js'
+import { removedAtMs } from './removed-senders.js'
+
+interface Statement {
+  readonly setting: 'rename' | 'timer'
+  readonly value: string
+  readonly setAtMs: number
+  /** Whether the sender only passes the setting on. */
+  readonly isReported: boolean
+}
+
+/** The time of a setting that any other replaces. */
+const earliestSetAtMs = 1
+
+function statementOf(content: Content): Statement | undefined {
+  if (content.kind === 'lifetime') {
+    const { seconds, setAtMs } = content.lifetime
+    return { setting: 'timer', value: `${seconds}`, setAtMs, isReported: content.isKnown }
+  }
+  if (content.kind !== 'group-note' || content.note !== 'renamed') return undefined
+  return content.titleVersion && { setting: 'rename', value: content.text, ...content.titleVersion }
+}
+
+function withSetAtMs(content: Content, setAtMs: number): Content {
+  return content.kind === 'lifetime'
+    ? { ...content, lifetime: { ...content.lifetime, setAtMs } }
+    : { ...content, titleVersion: { setAtMs, isReported: true } }
+}
+
+function signedBytesOf(deps: MessengerDeps, { key }: GroupRow, statement: Statement): Uint8Array {
+  const { setting, value, setAtMs } = statement
+  const claim = encode(wire.SettingClaim, {
+    groupId: hexToBytes(key),
+    setAtMs,
+    ...(setting === 'rename' ? { title: value } : { lifetimeSeconds: Number(value) }),
+  })
+  return domainSeparatedBytes('setting', deps.federationId, claim)
+}
+
+/** Adds our signature to a title or lifetime if we are an admin. Other contents are returned unchanged. */
+export function signIfAdminSetting(
+  deps: MessengerDeps,
+  group: GroupRow,
+  content: Content,
+): Content {
+  const statement = statementOf(content)
+  if (!statement || content.settingSignature || !isAdmin(group, deps.name)) return content
+  const { signer, deviceKey: device } = deps.engine
+  const signature = signer.sign(signedBytesOf(deps, group, statement))
+  return { ...content, settingSignature: { device, signature } }
+}
+
+/** Returns a setting that we may not change, in the form in which an admin has signed it, if one has. */
+export function withStoredSignature(
+  reading: RowReader,
+  { key }: GroupRow,
+  content: Content,
+): Content {
+  const statement = statementOf(content)
+  const stored = statement && signedSettings.find(reading, key, statement.setting)
+  if (stored === undefined || stored.value !== statement?.value) return content
+  return { ...withSetAtMs(content, stored.atMs), settingSignature: stored.signature }
+}
+
+/** Returns the admin whose device in the group has signed a setting, if any. */
+function signerOf(
+  deps: MessengerDeps,
+  reading: RowReader,
+  group: GroupRow,
+  content: Content,
+): GroupRow['members'][number] | undefined {
+  const statement = statementOf(content)
+  if (!statement || !content.settingSignature) return undefined
+  const { device, signature } = content.settingSignature
+  const leaf = group.members.find(({ deviceKey }) => equalBytes(deviceKey, device))
+  if (!leaf || !isAdmin(group, leaf.name) || removedAtMs(reading, group, leaf) !== undefined)
+    return undefined
+  const bytes = signedBytesOf(deps, group, statement)
+  return deps.engine.signatures.verifyP256(device, bytes, signature) ? leaf : undefined
+}
+
+/** Stores the signature of a setting that has just been handled, if its value is the one in force. */
+export function storeSettingSignature(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  content: Content,
+): void {
+  const statement = statementOf(content)
+  const { settingSignature: signature } = content
+  if (!statement || !signature) return
+  const { setting, value, setAtMs: atMs } = statement
+  const { title, lifetime } = transaction.find('conversations', group.conversation) ?? {}
+  const isInForce = value === (setting === 'rename' ? title : `${lifetime?.seconds}`)
+  if (isInForce && signerOf(deps, transaction, group, content))
+    signedSettings.put(transaction, group.key, { atMs, value, signature }, setting)
+}
+
+/**
+ * Returns the form in which a setting counts although its sender may not change it, or undefined if it does not count.
+ *
+ * The only admin may have lost the devices that signed. Her new device then believes the member who has added it, and who
+ * could have forged the whole group. Such a setting gets the earliest time, so it replaces no other, here or elsewhere.
+ * @throws LookupNeeded
+ */
+export function verifyRelayedSetting(
+  deps: MessengerDeps,
+  reading: RowReader,
+  group: GroupRow,
+  sender: string,
+  content: Content,
+): Content | undefined {
+  const statement = statementOf(content)
+  // A setting from a wrong clock could be replayed against all later ones.
+  if (!statement?.isReported || statement.setAtMs > deps.timeMs()) return undefined
+  const { title, lifetime, titleSetAtMs } = reading.find('conversations', group.conversation) ?? {}
+  const isTitle = statement.setting === 'rename'
+  const knownMs = (isTitle ? titleSetAtMs : lifetime?.setAtMs) ?? 0
+  if (title === undefined || statement.setAtMs <= knownMs) return undefined
+  const signer = signerOf(deps, reading, group, content)
+  if (signer && !deps.nameCache.hasDroppedDevice(signer.name, signer.deviceKey)) return content
+  const returned = adminReturns.find(reading, group.key)
+  const isInviter =
+    returned?.inviter === sender && deps.timeMs() - returned.atMs < deps.timings.waitingMs
+  return isInviter && knownMs === 0 ? withSetAtMs(content, earliestSetAtMs) : undefined
+}

@@ -1,0 +1,31 @@
+/** Handles a title or lifetime, after its sender's authority has been checked. */
+
+import type { MessageContext } from '../account/message-context.js'
+import { handleLifetime } from '../actions/set-lifetime.js'
+import type { Content } from '../content/content.js'
+import { handleTitle } from '../groups/group-title.js'
+import { hasPermission } from '../membership/permissions.js'
+import { storeSettingSignature, verifyRelayedSetting } from '../membership/relayed-settings.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { Transaction } from '../store/transactions.js'
+
+/** @throws LookupNeeded */
+export async function handleSetting(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  context: MessageContext,
+  received: Content,
+): Promise<void> {
+  const { group, sender } = context
+  const content = hasPermission(
+    group,
+    sender.name,
+    received.kind === 'lifetime' ? 'timer' : 'rename',
+  )
+    ? received
+    : verifyRelayedSetting(deps, transaction, group, sender.name, received)
+  if (content?.kind === 'lifetime') await handleLifetime(deps, transaction, context, content)
+  if (content?.kind === 'group-note')
+    await handleTitle(deps, transaction, context, content.text, content.titleVersion)
+  storeSettingSignature(deps, transaction, group, received)
+}
