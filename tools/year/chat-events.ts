@@ -62,6 +62,7 @@ export const chatEvents: readonly SimulationEvent[] = [
       const forget = () => {
         if (!key.startsWith('@')) {
           simulation.ledger.drop(person.name, key)
+          simulation.ledger.rights.allowRemovalsOf(person.name, key)
           return simulation.ledger.remove(key, person.name, Date.now())
         }
         simulation.ledger.forget(key.slice(1), person.name)

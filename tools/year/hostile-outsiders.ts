@@ -71,8 +71,10 @@ async function actAsOwner(simulation: Simulation, device: Device): Promise<void>
     const next = await callIgnoringRefusal(device, (one) =>
       one.groups.recreate(key, simulation.nextForgeryMarkerText()),
     )
-    if (next !== undefined)
+    if (next !== undefined) {
       simulation.ledger.rights.recordMembersAdded(next.key, [device.name, ...members])
+      simulation.lifetimes.recordLifetimeSetting(device, next.key, next.lifetimeMs)
+    }
   }
   await simulation.town.time.pass(minuteMs)
 }

@@ -321,15 +321,18 @@ export function addSystemMessage(
 export async function recordDeliveryReport(
   transaction: Transaction,
   key: string,
-  name: string,
+  names: string | readonly string[],
   reported: Delivery,
   reporter: Reporter = 'node',
 ): Promise<void> {
   const row = await transaction.get('history', key)
-  const before = deliveryTo(row, name)
-  const next = before && deliveryAfterReport(before, reported, reporter)
-  if (row === undefined || next === undefined) return
-  await putDeliveries(transaction, row, { ...row.deliveries, [name]: next })
+  const changes = [names].flat().flatMap((name): [string, Delivery][] => {
+    const before = deliveryTo(row, name)
+    const next = before && deliveryAfterReport(before, reported, reporter)
+    return next ? [[name, next]] : []
+  })
+  if (row === undefined || changes.length === 0) return
+  await putDeliveries(transaction, row, { ...row.deliveries, ...Object.fromEntries(changes) })
 }
 
 /** Returns the state of our message for one of its recipients. `constructor` is a valid name, so only own properties count. */

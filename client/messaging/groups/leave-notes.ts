@@ -3,7 +3,12 @@
  * older client, a member who was away for longer would otherwise keep writing to us and add our new devices.
  */
 
+import type { MessageContext } from '../account/message-context.js'
+import { putChangedMessage } from '../conversations/history.js'
+import { memberDevicesOf } from '../membership/group-states.js'
+import { removedAtMs } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
+import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { areEpochKeysDeleted } from '../send/outdated-messages.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
@@ -78,4 +83,33 @@ export async function sendLeaveNoteToNewDevices(
     names: [...new Set(added.map(({ name }) => name))],
     devices: added.map(({ deviceKey }) => deviceKey),
   })
+}
+
+/** Shows that a member has left and was not removed, if the commit that followed its leave note was read first. */
+export async function correctRemovalNote(
+  transaction: Transaction,
+  { group, sender, arrivedAtMs }: MessageContext,
+): Promise<void> {
+  const { name } = sender
+  if (
+    memberDevicesOf(group, name).length > 0 ||
+    arrivedAtMs >= (removedAtMs(transaction, group, sender) ?? 0)
+  )
+    return
+  const rows = await transaction.readHistoryPage(
+    group.conversation,
+    Number.MAX_SAFE_INTEGER,
+    historyPageMax,
+  )
+  const last = rows.find(
+    ({ note, names }) => (note === 'removed' || note === 'left') && names?.includes(name),
+  )
+  if (last?.note === 'removed' && last.names?.length === 1)
+    putChangedMessage(transaction, {
+      ...last,
+      note: 'left',
+      sender: name,
+      direction: 'in',
+      text: '',
+    })
 }

@@ -163,6 +163,9 @@ export function syncGroupsWithRegistration(
     const isMember =
       contact.key === deps.name || leaves.length > 0 || mayReaddAutomatically(group, contact)
     if (!isMember || !isTrusted || hasUncommittedRemoval(group, contact.key)) continue
+    // A new device would not learn that the group was recreated, and would let its user write there.
+    const { successor = '' } = transaction.find('conversations', group.conversation) ?? {}
+    if (transaction.find('conversations', successor) !== undefined) continue
     if (
       gone.length === leaves.length &&
       unprovenDepartures.find(transaction, group.key, contact.key)

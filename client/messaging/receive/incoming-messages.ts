@@ -43,6 +43,7 @@ import { handleUnprovenLeaveNote } from '../groups/departures.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
+import { correctRemovalNote } from '../groups/leave-notes.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
 import { dropRequestedRenewal } from '../groups/resync/rejoin-requests.js'
 import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
@@ -453,6 +454,7 @@ async function handleGroupNote(
   // A former member may repeat this note until a commit removes it. Its text would be shown as the cause of the departure.
   else if (removedAtMs(transaction, group, sender) === undefined)
     putMemberNote(deps, transaction, context, { ...content, text: '' })
+  else await correctRemovalNote(transaction, context)
   const changed = conversationAfterGroupNote(deps, conversation, sender.name, content)
   transaction.put('conversations', changed)
   transaction.emitAfterCommit({

@@ -20,5 +20,5 @@ export async function declineInvitation(
   // The note is delayed, so that nodes do not see one mailbox answer another.
   const delayMs = randomBelow(Math.min(timings.receiptDelayMs, timings.repeatMaxMs), random)
   const content = { kind: 'group-note', note: 'left', text: '' } as const
-  await encryptAndQueueContent(deps, transaction, group, content, { delayMs })
+  await encryptAndQueueContent(deps, transaction, group, content, { delayMs, isLasting: true })
 }

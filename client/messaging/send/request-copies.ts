@@ -10,7 +10,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { encryptAndQueueContent } from './outgoing-messages.js'
-import { groupsForOwnDevices } from './sync-own-devices.js'
+import { groupsForOwnDevices, otherOwnDevices } from './sync-own-devices.js'
 
 /** Asks our other devices to send their waiting copies at once. Older clients do not delay copies. */
 export async function requestCopiesFromOwnDevices(
@@ -31,14 +31,14 @@ async function findSharedGroup(
   deps: MessengerDeps,
   transaction: Transaction,
 ): Promise<GroupRow | undefined> {
-  const { name, engine } = deps
+  const listed = otherOwnDevices(deps, transaction)
   const shared = groupsForOwnDevices(transaction, '').flatMap((group) => {
     const isOpen = transaction.find('conversations', group.conversation)?.standing === 'open'
-    const others = group.members.filter(
-      (leaf) => leaf.name === name && !hasKey([engine.deviceKey], leaf.deviceKey),
-    )
+    const others = group.members.filter(({ deviceKey }) => hasKey(listed, deviceKey))
     return isOpen && others.length > 0 ? [{ group, others }] : []
   })
+  // A conversation may lack our newer devices, for example because its other name is retired.
+  shared.sort((a, b) => b.others.length - a.others.length)
   for (const { group, others } of shared.slice(0, requestCopyGroupsSearchedMax)) {
     const opened = await loadMlsState(deps, transaction, group.key)
     if (others.every(({ leafIndex }) => supportsMessageStates(opened, leafIndex))) return group

@@ -112,3 +112,23 @@ t.test(
     await close([laptop, phone, bob, tablet])
   },
 )
+
+t.test('a new device is asked for copies although the latest chat lacks it', async (t) => {
+  const { place, laptop, phone, bob } = await acquainted(66)
+  const { clock, office } = place
+  const carol = await openUser(place, 'carol')
+  await carol.messenger.send('alice', 'goodbye')
+  await clock.pass(minuteMs)
+  await laptop.messenger.acceptRequest('@carol')
+  await close([carol, phone])
+  office.retire('carol')
+  const tablet = new Device(place, 'alice')
+  register(place, 'alice', [laptop, tablet], 2)
+  await tablet.open()
+  await clock.pass(8 * 60 * minuteMs)
+  await tablet.messenger.send('bob', 'written on the tablet')
+  await laptop.messenger.attend()
+  await clock.pass(2_000)
+  t.ok(await isThere(laptop, 'written on the tablet')())
+  await close([laptop, tablet, bob])
+})

@@ -4,8 +4,9 @@
  * because both sides may no longer share any keys. A direct conversation that nobody repairs is recreated.
  */
 
-import { equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
+import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../../proto/limits.js'
+import { hasKeyChanged } from '../../contacts/contacts.js'
 import { suspensionOf } from '../../contacts/suspended-names.js'
 import type { Content } from '../../content/content.js'
 import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-request.js'
@@ -13,7 +14,7 @@ import { noteUnreadableMessage } from '../../conversations/gap-notes.js'
 import { doubtLifetime } from '../../conversations/unconfirmed-lifetime.js'
 import { awaitsLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { probeWithEmptyCommit } from '../../legacy/probes.js'
-import { loadMlsState } from '../../membership/group-states.js'
+import { hasKey, loadMlsState } from '../../membership/group-states.js'
 import { dropPendingAdditions, joinedUnreplacedGroups } from '../../membership/pending-changes.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
@@ -342,11 +343,21 @@ async function awaitMemberAnswer(
   // re-adds this device.
   if (attempts <= decryptTriesMax && transaction.list('waiting').some((row) => row.group === key))
     return transaction.put('doubts', { ...resync, dueAtMs: retryAtMs(deps, attempts) })
-  if (deps.timeMs() - sinceMs <= deps.timings.doubtMs)
+  // If the members have replaced all devices that we know, they probably wait for us to add the new ones.
+  const isAlone = group.members.every(
+    (leaf) => leaf.leafIndex === group.ownLeaf || isKnownAsUnlisted(transaction, leaf),
+  )
+  if (deps.timeMs() - sinceMs <= deps.timings.doubtMs / (isAlone && canMove(group) ? 8 : 1))
     return askMembersIfStateIsCurrent(deps, transaction, group, resync)
   // No member has answered and nothing shows that commits are missing, so our changes wait no longer.
   finishResync(deps, transaction, key)
   if (resync.isAfterAbsence) recordUnansweredAbsence(transaction, key, deps.timeMs())
+}
+
+function isKnownAsUnlisted(transaction: Transaction, { name, deviceKey }: LeafRow): boolean {
+  return (
+    transaction.find('contacts', name)?.earliestRemovalMs?.[bytesToHex(deviceKey)] !== undefined
+  )
 }
 
 /** Returns the other devices whose clients answer rejoin requests. */
@@ -402,12 +413,16 @@ async function sendRejoinRequests(
   const reachable = [...devices.keys()].filter((one) => suspensionOf(deps, one) === undefined)
   const names = namesToAsk(reachable.length > 0 ? reachable : [...devices.keys()], resync.attempts)
   for (const [turn, recipient] of names.entries()) {
+    // The member may have changed its devices in the commits that we have missed.
+    const contact = row.upkeep && transaction.find('contacts', recipient)
+    const listed = contact && !hasKeyChanged(contact) ? contact.devices : []
+    const known = (devices.get(recipient) ?? []).filter((one) => !hasKey(listed, one))
     await sealAndQueueEnvelopes(deps, transaction, {
       conversation: row.conversation,
       group: row.key,
       message: encodeRejoinRequest(federationId, engine.signer, { ...claim, turn }),
       messageKind: 'rejoin',
-      recipients: new Map([[recipient, devices.get(recipient) ?? []]]),
+      recipients: new Map([[recipient, [...listed, ...known]]]),
       isExpendable: true,
     })
   }
