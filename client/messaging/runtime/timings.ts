@@ -417,3 +417,6 @@ export const probeIntervalMs = 6 * 3_600_000
 
 /** How long another of our devices counts as in use after it has said so. It gets copies without the usual delay. */
 export const attendedMs = 15 * 60_000
+
+/** How long a returning device waits for a member's answer if all other devices that it knows in the group are unlisted. */
+export const lastDeviceDoubtMs = 6 * 3_600_000

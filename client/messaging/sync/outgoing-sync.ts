@@ -85,7 +85,9 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
     const dueAtMs = clampDueTime(deps, noteDueAtMs, gapNoteDelayMs)
     tasks.push({ dueAtMs, run: (transaction) => showGapNote(deps, transaction, key) })
   }
-  const group = activeGroupOf(reading, conversation)
+  const active = activeGroupOf(reading, conversation)
+  // Our own devices still read a direct conversation whose other name has lost all its devices there.
+  const group = active ?? reading.find('groups', conversation?.groups.at(-1) ?? '')
   // The members could not read what we encrypt for an outdated epoch.
   if (
     group === undefined ||
@@ -96,7 +98,10 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
   const add = (name: string, atMs: number, run: Task['run']): void => {
     const isOwn = name === deps.name
     const contact = reading.find('contacts', name)
-    if (!isOwn && (!isOpen || (contact && hasKeyChanged(contact)) || suspensionOf(deps, name)))
+    if (
+      !isOwn &&
+      (!isOpen || !active || (contact && hasKeyChanged(contact)) || suspensionOf(deps, name))
+    )
       return
     const dueAtMs = clampDueTime(deps, atMs, deps.timings.wantedMaxMs + dayMs)
     tasks.push({ dueAtMs, run })

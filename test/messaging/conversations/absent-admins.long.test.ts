@@ -204,3 +204,48 @@ t.test('a member who has left is not shown as removed if the commit is read firs
   const notes = (await laptop.messenger.history(key)).filter(({ names }) => names?.includes('bob'))
   matches(t, notes, [{ note: 'left', sender: 'bob' }])
 })
+
+t.test(
+  'a group continues from its last device, although that one has missed a commit',
+  async (t) => {
+    const { clock, office, alice, bob, phone, laptop, key, addDevice, expectAllRead } =
+      await walks(t)
+    await expectAllRead('Hello', bob, phone)
+    const loseLog = office.backUpSlots()
+    await bob.messenger.close()
+    office.swallowed.add('bob')
+    await alice.messenger.changeRoles(key, { restrict: ['invite'] })
+    await clock.pass(minute)
+    office.swallowed.clear()
+    await alice.messenger.sendGroup(key, 'Goodbye')
+    await clock.pass(hour)
+    for (const { messenger } of [alice, phone, laptop]) await messenger.close()
+    loseLog()
+    office.retire('alice')
+    const replacement = await addDevice('carol')
+    await bob.open()
+    await clock.pass(3 * day)
+    await expectAllRead('Still here', bob, replacement)
+  },
+)
+
+t.test(
+  'own devices fill their gaps in a direct chat whose other name has replaced its device',
+  async (t) => {
+    const { clock, bob, phone, laptop } = await walks(t)
+    await phone.messenger.send('bob', 'One')
+    await clock.pass(hour)
+    await laptop.messenger.close()
+    await bob.messenger.send('carol', 'Two')
+    await clock.pass(hour)
+    await bob.messenger.close()
+    await phone.messenger.close()
+    const { sequence } = bob.world.office.registered('bob')
+    register(bob.world, 'bob', [new Device(bob.world, 'bob')], sequence + 1)
+    await phone.open()
+    await clock.pass(20 * day)
+    await laptop.open()
+    await clock.pass(2 * hour)
+    t.strictSame(await laptop.texts('@bob'), ['One', 'Two'])
+  },
+)

@@ -29,7 +29,7 @@ import {
   rethrowIfFault,
   retryAtMs,
 } from '../../runtime/messenger-deps.js'
-import { falseAlarmPauseMs, jitteredBackoffMs } from '../../runtime/timings.js'
+import { falseAlarmPauseMs, jitteredBackoffMs, lastDeviceDoubtMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { recordMissedMembers } from '../../send/missed-members.js'
 import { behindSinceMs } from '../../send/outdated-messages.js'
@@ -315,7 +315,17 @@ async function advanceResync(
         awaitsLeafUpdates(deps, transaction, group, next) &&
         (await leavesSupportingRejoin(deps, transaction, group)).length > 0
       if (isPair && !mayGetUpdates) return group.conversation
-      await askMembersIfStateIsCurrent(deps, transaction, group, next)
+      if (isLastListedDevice(transaction, group) && timeMs() - sinceMs > timings.doubtMs) {
+        // No device is left that has the later state, so the group continues from ours.
+        await dropWaitingMessages(
+          deps,
+          transaction,
+          key,
+          group.conversation,
+          Number.MAX_SAFE_INTEGER,
+        )
+        finishResync(deps, transaction, key)
+      } else await askMembersIfStateIsCurrent(deps, transaction, group, next)
       return undefined
     }
     case 'confirmed':
@@ -343,20 +353,23 @@ async function awaitMemberAnswer(
   // re-adds this device.
   if (attempts <= decryptTriesMax && transaction.list('waiting').some((row) => row.group === key))
     return transaction.put('doubts', { ...resync, dueAtMs: retryAtMs(deps, attempts) })
-  // If the members have replaced all devices that we know, they probably wait for us to add the new ones.
-  const isAlone = group.members.every(
-    (leaf) => leaf.leafIndex === group.ownLeaf || isKnownAsUnlisted(transaction, leaf),
-  )
-  if (deps.timeMs() - sinceMs <= deps.timings.doubtMs / (isAlone && canMove(group) ? 8 : 1))
+  const timeoutMs = isLastListedDevice(transaction, group)
+    ? Math.min(lastDeviceDoubtMs, deps.timings.doubtMs)
+    : deps.timings.doubtMs
+  if (deps.timeMs() - sinceMs <= timeoutMs)
     return askMembersIfStateIsCurrent(deps, transaction, group, resync)
   // No member has answered and nothing shows that commits are missing, so our changes wait no longer.
   finishResync(deps, transaction, key)
   if (resync.isAfterAbsence) recordUnansweredAbsence(transaction, key, deps.timeMs())
 }
 
-function isKnownAsUnlisted(transaction: Transaction, { name, deviceKey }: LeafRow): boolean {
-  return (
+/** Whether all other devices that we know in a group are unlisted. Their replacements then probably wait for us to add them. */
+function isLastListedDevice(transaction: Transaction, group: GroupRow): boolean {
+  const isUnlisted = ({ name, deviceKey }: LeafRow): boolean =>
     transaction.find('contacts', name)?.earliestRemovalMs?.[bytesToHex(deviceKey)] !== undefined
+  return (
+    canMove(group) &&
+    group.members.every((leaf) => leaf.leafIndex === group.ownLeaf || isUnlisted(leaf))
   )
 }
 
