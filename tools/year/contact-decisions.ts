@@ -104,7 +104,12 @@ export class ContactDecisions {
         open.add(device)
       } else if ((await hasAppliedDecision(device, conversation, answer)) === undefined)
         this.#latest.delete(key)
-      else await applyDecision(device, conversation, answer)
+      else {
+        // An acceptance may have followed an unblocking that is lost too.
+        if (answer === 'accept' && (await hasAppliedDecision(device, conversation, 'block')))
+          await applyDecision(device, conversation, 'unblock')
+        await applyDecision(device, conversation, answer)
+      }
     }
   }
 

@@ -174,6 +174,8 @@ export class LifetimeChecker {
     const one = this.#shown.get(`${device.id} ${key}`)
     if (one === undefined) return
     this.#shown.delete(`${device.id} ${key}`)
+    // The user has deleted the message on another device before this one got it.
+    if (this.#simulation.ledger.isDeletedBy({ text: one.head }, device.name)) return
     this.gone += 1
     // The sender's client reports no further delivery states for a message that has disappeared.
     if (one.isOwn) this.#simulation.ledger.delete(one.head)

@@ -222,7 +222,7 @@ export class DeliveryLedger {
     for (const text of texts) this.#ownDeletions.add(`${name} ${text}`)
   }
 
-  isDeletedBy({ text }: TrackedMessage, name: string): boolean {
+  isDeletedBy({ text }: Pick<TrackedMessage, 'text'>, name: string): boolean {
     return this.#ownDeletions.has(`${name} ${text}`)
   }
 

@@ -3,6 +3,7 @@
  * continues that group: anybody who knows the group's id can create another group with the same id, members and higher epoch.
  */
 
+import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import {
@@ -13,9 +14,12 @@ import {
 } from '../membership/permissions.js'
 import { removedAtMs } from '../membership/removed-senders.js'
 import type { GroupDescription } from '../mls/group.js'
+import { describeGroup } from '../mls/group.js'
+import type { JoinResult } from '../mls/joining.js'
 import { areSameSettings } from '../mls/roles.js'
 import { isOnLaterBranch } from '../mls/sequencer-move.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { directConversationKey } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 
@@ -83,4 +87,29 @@ function countsWelcomeSenderAsMember(
   const leaves = known.members.filter((leaf) => leaf.name === name)
   if (leaves.some((leaf) => removedAtMs(reading, known, leaf) === undefined)) return true
   return name === deps.name || isUnansweredAfterAbsence(deps, reading, known.key)
+}
+
+/**
+ * Whether the sender of a Welcome is listed. For a contact's invitation to a new conversation it is enough that the sender
+ * was certainly listed when the Welcome reached our mailbox, because a device that was online would have joined then.
+ * @throws LookupNeeded
+ */
+export function isInviterVerified(
+  deps: MessengerDeps,
+  reading: RowReader,
+  { group, inviter: { name, deviceKey } }: JoinResult,
+  arrivedAtMs: number,
+): boolean {
+  if (deps.nameCache.isDeviceListed(name, deviceKey)) return true
+  const { groupId, kind } = describeGroup(group)
+  const key = bytesToHex(groupId)
+  const contact = reading.find('contacts', name)
+  if (name === deps.name || contact === undefined || contact.isBlocked) return false
+  // The Welcome must replace nothing, least of all a group that the contact's new device has created.
+  if (
+    reading.find('groups', key) ||
+    reading.find('conversations', kind === 'pair' ? directConversationKey(name) : key)
+  )
+    return false
+  return arrivedAtMs < (contact.earliestRemovalMs?.[bytesToHex(deviceKey)] ?? 0)
 }

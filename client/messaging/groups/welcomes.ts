@@ -57,7 +57,7 @@ import { resyncStateOf } from './resync/resync-state.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
 import { isUnconfirmedAfterAbsence } from './resync/unconfirmed-absence.js'
 import { requestSecondSnapshot } from './shared-settings.js'
-import { trustInWelcome } from './welcome-trust.js'
+import { isInviterVerified, trustInWelcome } from './welcome-trust.js'
 
 /**
  * Handles a Welcome. The secrets of its key package are deleted in the same transaction, unless it is a last-resort
@@ -80,7 +80,7 @@ export async function handleWelcome(
     .find((row) => row !== undefined)
   // The Welcome is for our other devices, or it is a duplicate whose key package is used up.
   if (own === undefined) return true
-  const joined = await joinAndVerifyInviter(deps, transaction, welcome, own)
+  const joined = await joinAndVerifyInviter(deps, transaction, welcome, own, arrivedAtMs)
   const description = typeof joined === 'string' ? undefined : describeGroup(joined.group)
   const before =
     description && transaction.find('conversations', conversationKey(deps, description))
@@ -279,7 +279,7 @@ async function acceptWelcome(
   retryDraftsNow(deps, transaction, conversation.key)
   // This also removes devices that their names have unlisted since the Welcome was made.
   const unsure = description.members.filter(({ deviceKey }) => hasKey(unchecked, deviceKey))
-  for (const name of new Set([deps.name, ...unsure.map((member) => member.name)])) {
+  for (const name of new Set([deps.name, inviter, ...unsure.map((member) => member.name)])) {
     const contact = transaction.find('contacts', name)
     if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
   }
@@ -324,6 +324,7 @@ async function joinAndVerifyInviter(
   transaction: Transaction,
   welcome: Uint8Array,
   own: KeyPackageRow,
+  arrivedAtMs: number,
 ): Promise<JoinedWith | string> {
   const { nameCache, engine, name: ownName } = deps
   try {
@@ -331,7 +332,7 @@ async function joinAndVerifyInviter(
     // are checked below.
     const joined = await joinGroup(engine, welcome, own, () => true)
     const { inviter } = joined
-    if (!nameCache.isDeviceListed(inviter.name, inviter.deviceKey)) {
+    if (!isInviterVerified(deps, transaction, joined, arrivedAtMs)) {
       await requestAnotherWelcome(deps, transaction, joined)
       return 'A Welcome is of a device that its name does not list.'
     }

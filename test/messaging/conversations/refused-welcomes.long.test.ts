@@ -23,7 +23,8 @@ async function inviteAndLoseDevice(relation: 'contact' | 'blocked' | 'stranger',
     keys.push(await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true }))
   await clock.pass(hourMs)
   await alice.messenger.close()
-  register(place, 'alice', [new Device(place, 'alice')], 2)
+  // Bob misses a registration, so he cannot tell whether the device was lost before it invited him.
+  register(place, 'alice', [new Device(place, 'alice')], 3)
   await clock.pass(hourMs)
   await bob.open()
   await clock.pass(3 * hourMs)
@@ -54,3 +55,36 @@ t.test('a lost device causes requests for a limited number of groups', async (t)
   const groups = await Promise.all(keys.map((key) => bob.memory.get('groups', key)))
   t.equal(groups.filter((group) => group !== undefined).length, refusedWelcomesFollowedMax)
 })
+
+for (const end of ['retires', 'replaces her device']) {
+  t.test(`an invitation counts only if it arrived before its sender ${end}`, async (t) => {
+    const place = createWorld(5271)
+    const { clock, office } = place
+    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+    closeAtEnd(t, alice, bob)
+    await bob.messenger.send('alice', 'Hello')
+    await clock.pass(hourMs)
+    await bob.messenger.close()
+    const early = await alice.messenger.createGroup('Early', ['bob'])
+    await alice.messenger.sendGroup(early, 'Goodbye')
+    await clock.pass(hourMs)
+    office.relayed.add('bob')
+    const late = await alice.messenger.createGroup('Late', ['bob'])
+    await clock.pass(60_000)
+    await alice.messenger.close()
+    if (end === 'retires') office.retire('alice')
+    else
+      register(
+        place,
+        'alice',
+        [new Device(place, 'alice')],
+        office.registered('alice').sequence + 1,
+      )
+    await clock.pass(60_000)
+    office.relay()
+    await bob.open()
+    await clock.pass(60_000)
+    t.strictSame(await bob.texts(early), ['Goodbye'])
+    t.equal(bob.messenger.conversation(late), undefined)
+  })
+}

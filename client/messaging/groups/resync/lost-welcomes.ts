@@ -30,7 +30,8 @@ export async function requestAnotherWelcome(
   const key = bytesToHex(groupId)
   // Anybody can put a name into a Welcome, so only a device that we have seen listed makes us write to others.
   const contact = transaction.find('contacts', inviter.name)
-  const wasListed = contact?.unlistedAtMs?.[bytesToHex(inviter.deviceKey)] !== undefined
+  const wasListed =
+    bytesToHex(inviter.deviceKey) in { ...contact?.unlistedAtMs, ...contact?.earliestRemovalMs }
   if (kind !== 'group' || !wasListed || contact?.isBlocked) return
   if (!recordRequest(deps, transaction, key)) return
   const able = members.filter(
