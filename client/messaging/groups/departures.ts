@@ -11,6 +11,7 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
+import { isMemberWithoutDevice } from '../membership/membership.js'
 import {
   isRemovalQueued,
   joinedUnreplacedGroups,
@@ -157,11 +158,19 @@ export function handleUnprovenLeaveNote(
   const contact = transaction.find('contacts', name)
   if (contact === undefined || group.conversation.startsWith('@')) return
   const leaves = memberDevicesOf(group, name)
-  if (!hasKey(leaves, deviceKey) || leaves.some((key) => hasKey(contact.devices, key))) return
+  const wasInGroup = hasKey(leaves, deviceKey) || isMemberWithoutDevice(group, name)
+  if (!wasInGroup || leaves.some((key) => hasKey(contact.devices, key))) return
   if (atMs >= (contact.unlistedAtMs?.[bytesToHex(deviceKey)] ?? contact.devicesSinceMs ?? Infinity))
     return
   unprovenDepartures.put(transaction, group.key, { atMs }, name)
   dropDeviceAdditions(transaction, group.key, name)
+}
+
+/** Ends the membership of a name whose leave note is read only after a commit has removed its unlisted devices. */
+export function stopAwaiting(transaction: Transaction, key: string, name: string): void {
+  const group = transaction.find('groups', key)
+  if (group?.awaited?.includes(name))
+    transaction.put('groups', { ...group, awaited: group.awaited.filter((one) => one !== name) })
 }
 
 /** Drops the pending additions of a removed name's devices, so that it does not come back with a new device. */

@@ -39,7 +39,7 @@ import { addSystemMessage } from '../conversations/history.js'
 import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
-import { handleUnprovenLeaveNote } from '../groups/departures.js'
+import { handleUnprovenLeaveNote, stopAwaiting } from '../groups/departures.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
@@ -469,6 +469,7 @@ async function handleGroupNote(
   recordRemovedDevices(transaction, group.key, devices, context.arrivedAtMs)
   const delayMs = ownTurnIndex(group, '', gone) * deps.timings.turnMs
   dropPendingAdditions(transaction, group.key, sender.name)
+  stopAwaiting(transaction, group.key, sender.name)
   queueGroupChange(deps, transaction, group.key, { want: 'remove', name: sender.name, delayMs })
 }
 

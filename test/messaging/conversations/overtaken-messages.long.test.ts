@@ -4,7 +4,7 @@ import type { MailboxOptions, ReceivedEnvelope } from '../../../client/messaging
 import { pastEpochsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
 import { closeAtEnd } from './hostile.js'
-import { createWorld, type Device } from './people.js'
+import { createWorld, Device, register } from './people.js'
 import { createGroupOfThree, notesOf, updateLeaf } from './three-members.js'
 
 const minuteMs = 60_000
@@ -146,3 +146,21 @@ t.test(
     t.strictSame(await carol.texts(key), ['Stranded'])
   },
 )
+
+t.test('a leave note counts although its device was removed from the group first', async (t) => {
+  const { alice, bob, carol, key, clock, divert, endOutage } = await groupWithOutage(t)
+  await carol.messenger.sendGroup(key, 'Hello')
+  await clock.pass(minuteMs)
+  await alice.messenger.close()
+  await divert(() => bob.messenger.leave(key))
+  await bob.messenger.close()
+  const recovered = new Device(bob.world, 'bob')
+  register(bob.world, 'bob', [recovered], 2)
+  await recovered.open()
+  t.teardown(() => recovered.messenger.close())
+  await clock.pass(7 * 60 * minuteMs)
+  await endOutage()
+  await carol.messenger.accept('bob')
+  await clock.pass(60 * minuteMs)
+  t.equal(recovered.messenger.conversation(key), undefined)
+})
