@@ -33,7 +33,7 @@ import { declineInvitation } from '../send/decline-invitation.js'
 import { requestResendOfWithheld } from '../send/receipts.js'
 import { restartDirectConversation } from '../send/resend.js'
 import { retryDraftsNow } from '../send/retry-now.js'
-import { adminReturns } from '../store/group-records.js'
+import { believedInviters } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { KeyPackageRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -229,8 +229,12 @@ async function acceptWelcome(
   })
   if (known === undefined && !hasPermission(group, inviter, 'timer'))
     doubtLifetime(transaction, group)
-  if (known === undefined && inviter !== deps.name && group.roles?.admins.join() === deps.name)
-    adminReturns.put(transaction, key, { atMs: deps.timeMs(), inviter })
+  if (
+    known === undefined &&
+    group.roles &&
+    [inviter, group.roles.admins.join()].includes(deps.name)
+  )
+    believedInviters.put(transaction, key, { atMs: arrivedAtMs, inviter })
   clearRemovalsOfMembers(transaction, group)
   // Commits from before the Welcome may belong to another branch.
   pruneLeafUpdates(transaction, key, 0)

@@ -8,7 +8,8 @@ import { domainSeparatedBytes } from '../../../proto/signatures/domains.js'
 import * as wire from '../../../proto/wire.js'
 import type { Content } from '../content/content.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { adminReturns, signedSettings } from '../store/group-records.js'
+import { firstSettingsMs } from '../runtime/timings.js'
+import { believedInviters, signedSettings } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { isAdmin } from './permissions.js'
@@ -112,15 +113,22 @@ export function storeSettingSignature(
 /**
  * Returns the form in which a setting counts although its sender may not change it, or undefined if it does not count.
  *
- * The only admin may have lost the devices that signed. Her new device then believes the member who has added it, and who
- * could have forged the whole group. Such a setting gets the earliest time, so it replaces no other, here or elsewhere.
+ * The devices that signed may be gone. A new device then believes its own name, and one of the only admin believes the member
+ * who has added it, and who could have forged the whole group. Such a setting gets the earliest time, so it replaces no other, here or elsewhere.
  * @throws LookupNeeded
  */
 export function verifyRelayedSetting(
   deps: MessengerDeps,
   reading: RowReader,
-  group: GroupRow,
-  sender: string,
+  {
+    group,
+    sender,
+    arrivedAtMs,
+  }: {
+    readonly group: GroupRow
+    readonly sender: { readonly name: string }
+    readonly arrivedAtMs: number
+  },
   content: Content,
 ): Content | undefined {
   const statement = statementOf(content)
@@ -132,8 +140,8 @@ export function verifyRelayedSetting(
   if (title === undefined || statement.setAtMs <= knownMs) return undefined
   const signer = signerOf(deps, reading, group, content)
   if (signer && !deps.nameCache.hasDroppedDevice(signer.name, signer.deviceKey)) return content
-  const returned = adminReturns.find(reading, group.key)
+  const believed = believedInviters.find(reading, group.key)
   const isInviter =
-    returned?.inviter === sender && deps.timeMs() - returned.atMs < deps.timings.waitingMs
+    believed?.inviter === sender.name && arrivedAtMs - believed.atMs < firstSettingsMs
   return isInviter && knownMs === 0 ? withSetAtMs(content, earliestSetAtMs) : undefined
 }

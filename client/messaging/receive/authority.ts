@@ -126,7 +126,9 @@ function isAllowedByContentRule(
   }
   const action = requiredPermissionOf(content)
   if (action !== undefined && !hasPermission(group, sender.name, action))
-    return verifyRelayedSetting(deps, reading, group, sender.name, content) !== undefined
+    return (
+      verifyRelayedSetting(deps, reading, { group, sender, arrivedAtMs }, content) !== undefined
+    )
   if (content.kind === 'deletion' && content.writer !== undefined)
     return isAdmin(group, sender.name)
   if (rule.from === 'own-device') return sender.name === deps.name

@@ -23,7 +23,7 @@ export async function handleSetting(
     received.kind === 'lifetime' ? 'timer' : 'rename',
   )
     ? received
-    : verifyRelayedSetting(deps, transaction, group, sender.name, received)
+    : verifyRelayedSetting(deps, transaction, context, received)
   if (content?.kind === 'lifetime') await handleLifetime(deps, transaction, context, content)
   if (content?.kind === 'group-note')
     await handleTitle(deps, transaction, context, content.text, content.titleVersion)

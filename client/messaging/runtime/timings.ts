@@ -420,3 +420,6 @@ export const attendedMs = 15 * 60_000
 
 /** How long a returning device waits for a member's answer if all other devices that it knows in the group are unlisted. */
 export const lastDeviceDoubtMs = 6 * 3_600_000
+
+/** How long after its Welcome a device expects the inviter's copy of the group's settings. */
+export const firstSettingsMs = 3_600_000

@@ -31,6 +31,7 @@ import {
 } from './delivery-tracking.js'
 import { directAddressOf } from './direct-mode.js'
 import { reinviteAfterExpiredWelcome } from './invitations.js'
+import { postLogCopy } from './log-copies.js'
 import {
   giveUpEnvelope,
   isDeliveryTracked,
@@ -145,7 +146,8 @@ async function sendEnvelope(deps: MessengerDeps, row: OutboxRow): Promise<void> 
       recordDelivery(transaction, current, { state: 'sent' }),
     )
   }
-  const { alreadyAt } = row
+  const { alreadyAt, slot } = row
+  if (alreadyAt && slot) return postLogCopy(deps, row, slot, alreadyAt)
   const outgoing = {
     ...outgoingEnvelopeOf(row.recipient, row),
     ...(alreadyAt && { alreadyAt }),

@@ -189,7 +189,8 @@ export function queueRedundantCopy(
     envelope,
     receiptKey,
     wantsLongRetention,
-  }: StoredEnvelope & Pick<OutboxRow, 'recipient' | 'group' | 'wantsLongRetention'>,
+    slot,
+  }: StoredEnvelope & Pick<OutboxRow, 'recipient' | 'group' | 'wantsLongRetention' | 'slot'>,
   alreadyAt: Uint8Array,
 ): void {
   if (deps.mail.remembered(recipient)?.addressee?.homeNodes.length === 1) return
@@ -203,6 +204,7 @@ export function queueRedundantCopy(
     envelope,
     receiptKey,
     alreadyAt,
+    ...(slot && { slot }),
     ...(wantsLongRetention && { wantsLongRetention }),
     isExpendable: true,
     stage: 'waiting',

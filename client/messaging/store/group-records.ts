@@ -136,6 +136,10 @@ export const signedSettings: GroupRecords<{
   readonly signature: SettingSignature
 }> = recordsOfKind('signed-setting')
 
-/** When another name added this device to a group whose only admin is our own name. */
-export const adminReturns: GroupRecords<{ readonly inviter: string }> =
-  recordsOfKind('admin-return')
+/** The inviter whose first settings count without a signature, with the arrival of its Welcome. */
+export const believedInviters: GroupRecords<{ readonly inviter: string }> =
+  recordsOfKind('believed-inviter')
+
+/** The standby node whose copy of the log has supplied the commit that led to `epoch`. */
+export const logCopyReads: GroupRecords<{ readonly epoch: number; readonly node: Uint8Array }> =
+  recordsOfKind('log-copy-read')

@@ -8,7 +8,7 @@ import type { Content } from '../content/content.js'
 import { encodeContent } from '../content/content.js'
 import { showGapNote } from '../conversations/gap-notes.js'
 import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
-import { isStateCurrent } from '../groups/resync/resync-state.js'
+import { isStateCurrent, resyncStateOf } from '../groups/resync/resync-state.js'
 import { sharedSettingsOf } from '../groups/shared-settings.js'
 import { activeGroupOf, hasKey } from '../membership/group-states.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
@@ -88,11 +88,10 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
   const active = activeGroupOf(reading, conversation)
   // Our own devices still read a direct conversation whose other name has lost all its devices there.
   const group = active ?? reading.find('groups', conversation?.groups.at(-1) ?? '')
-  // The members could not read what we encrypt for an outdated epoch.
   if (
     group === undefined ||
     conversation?.standing === 'left' ||
-    !isStateCurrent(reading, group.key)
+    !isWorthSyncing(reading, group.key)
   )
     return tasks
   const add = (name: string, atMs: number, run: Task['run']): void => {
@@ -124,6 +123,18 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
     add(name, answer.dueAtMs, (transaction) => sendAnswer(deps, transaction, group, answer))
   }
   return tasks
+}
+
+/**
+ * The members could not read what we encrypt for an outdated epoch. But if they have been away too, none of them confirms
+ * our state for days. So a state that has no sign against it is used once they have had time to answer.
+ */
+function isWorthSyncing(reading: RowReader, key: string): boolean {
+  const isUnanswered = (reading.find('doubts', key)?.asked.length ?? 0) > 1
+  return (
+    isStateCurrent(reading, key) ||
+    (isUnanswered && resyncStateOf(reading, key) === 'asking-members')
+  )
 }
 
 function hasEnded(reading: RowReader, key: string): boolean {
@@ -173,9 +184,16 @@ async function sendRequest(
     (isUnanswered ||
       row.streams.some((stream) => (isOwn || stream.name === name) && hasGap(stream)))
   const requests = row.requests.filter((other) => other.name !== name)
-  if (isMissing && attempts < resendRequestsMax) {
+  // The members may be unable to read a probe in a state that is not confirmed.
+  const isTentative = isProbe && !isStateCurrent(transaction, group.key)
+  if ((isMissing || isTentative) && attempts < resendRequestsMax) {
     const delayMs = jitteredBackoffMs(attempts, gapRequestAgainMs, timings.wantedMaxMs, random)
-    requests.push({ name, attempts: attempts + 1, dueAtMs: clock.nowMs() + delayMs })
+    requests.push({
+      name,
+      attempts: attempts + 1,
+      dueAtMs: clock.nowMs() + delayMs,
+      ...(isTentative && { isProbe }),
+    })
   }
   updateStreamsRow(transaction, row.key, { requests })
   if (devices.length === 0 || !(isMissing || isProbe)) return

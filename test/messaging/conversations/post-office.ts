@@ -85,6 +85,8 @@ export class PostOffice {
   readonly swallowed = new Set<string>()
   /** Names whose home node answers neither requests for a commit slot nor status queries. */
   readonly silent = new Set<string>()
+  /** The keys (hex) of single nodes that answer no request for a commit slot. */
+  readonly silentNodes = new Set<string>()
   /** Names whose mailboxes refuse envelopes because they are full. */
   readonly full = new Set<string>()
   /** How far the home nodes' clock is ahead when they report that a mailbox has been read. */
@@ -224,7 +226,7 @@ export class PostOffice {
       post: (letter) => asked(() => this.#post(letter)),
       postInOrder: (letter, order, sequencer) =>
         asked(() => {
-          if (this.silent.has(letter.recipient))
+          if (this.silent.has(letter.recipient) || this.silentNodes.has(bytesToHex(sequencer)))
             throw new ClientError('timeout', 'No answer came.', { node: 'silent' })
           return this.#postInOrder(letter, order, sequencer)
         }),
@@ -484,7 +486,7 @@ export class PostOffice {
   }
 
   #readCommit(creator: string, { group, epoch }: CommitOrder, node: Uint8Array): SlotContent {
-    if (this.silent.has(creator))
+    if (this.silent.has(creator) || this.silentNodes.has(bytesToHex(node)))
       throw new ClientError('timeout', 'No answer came.', { node: 'silent' })
     if (!this.servesCommitLog || this.areMovesForgotten) return 'unsupported'
     this.slotReads++

@@ -33,7 +33,12 @@ import { askAboutAbsence, markStateStale } from '../resync/stale-groups.js'
 import { isUnconfirmedAfterAbsence, removeAbsenceRecord } from '../resync/unconfirmed-absence.js'
 import { isRoleChange, isRoleChangeDone } from '../roles/role-changes.js'
 import { closeEpoch, runStepsAfterCommit } from './after-commit.js'
-import { appendUnconfirmedCommit, isSlotForgotten, ownUnconfirmedCommitOf } from './commit-order.js'
+import {
+  appendUnconfirmedCommit,
+  commitSlotOf,
+  isSlotForgotten,
+  ownUnconfirmedCommitOf,
+} from './commit-order.js'
 import { claimSlot, type Slot } from './commit-slots.js'
 import { matchesDevice } from './create-commit.js'
 import { handleCommitConflict } from './incoming-commits.js'
@@ -194,11 +199,12 @@ async function queueCommitAndWelcome(
   const isGroup = !conversation.startsWith('@')
   // An older client gets the commits of a direct conversation again with later messages.
   const needsSpare = isGroup || before.upkeep !== undefined
-  if (isForCreator && !isLasting && needsSpare) {
+  const slot = before.upkeep && commitSlotOf(pending)
+  if ((isForCreator || slot) && !isLasting && needsSpare) {
     queueRedundantCopy(
       deps,
       transaction,
-      { ...pending, recipient: creator, group },
+      { ...pending, recipient: creator, group, ...(slot && { slot }) },
       before.sequencer,
     )
   }

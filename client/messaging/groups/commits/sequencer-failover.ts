@@ -5,8 +5,6 @@
  * (`sequencer-moves.ts`). A direct conversation, or a group with an older client, continues in a new MLS group instead.
  */
 
-import { bytesToHex, concatBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
-import { sha256 } from '../../../../proto/signatures/sha256.js'
 import { sleep } from '../../../core/deadlines.js'
 import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
@@ -23,6 +21,7 @@ import {
 } from '../../runtime/messenger-deps.js'
 import { lookUpIfRegistered, stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { goneForDevicesMs, moveTurns, recreateTurnMs } from '../../runtime/timings.js'
+import { standbyNodesOf } from '../../send/log-copies.js'
 import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import type {
   GroupChangeRow,
@@ -101,7 +100,7 @@ async function replacementSequencerAfterError(
     const group = await loadMlsState(deps, transaction, key)
     return members.every(({ leafIndex }) => supportsMessageStates(group, leafIndex))
   })
-  return allSupportFailover ? sequencerByRendezvousHash(homeNodes, key) : undefined
+  return allSupportFailover ? standbyNodesOf(homeNodes, key, sequencer)[0] : undefined
 }
 
 /** Whether a replacement orders a group whose members read logs. It changes whenever the creator leaves it. */
@@ -110,18 +109,6 @@ export function isOrderedByReplacement({ mail }: MessengerDeps, group: GroupRow)
   return (
     group.upkeep !== undefined && homeNodes !== undefined && !hasKey(homeNodes, group.sequencer)
   )
-}
-
-/**
- * Picks the replacement sequencer by rendezvous hashing. All members get the same node, which stays chosen when other
- * nodes leave the list.
- */
-function sequencerByRendezvousHash(
-  nodes: readonly Uint8Array[],
-  group: string,
-): Uint8Array | undefined {
-  const rank = (node: Uint8Array) => bytesToHex(sha256(concatBytes(hexToBytes(group), node)))
-  return [...nodes].sort((a, b) => (rank(a) < rank(b) ? -1 : 1))[0]
 }
 
 function isNotHome(error: unknown): boolean {

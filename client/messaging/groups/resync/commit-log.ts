@@ -20,14 +20,20 @@ import {
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { logReadIntervalMs, overtakingMs } from '../../runtime/timings.js'
 import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
-import { type LogVerdict, lastSlots, logReads } from '../../store/group-records.js'
+import { standbyNodesOf } from '../../send/log-copies.js'
+import { type LogVerdict, lastSlots, logCopyReads, logReads } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order.js'
 import { nextSlot } from '../commits/commit-slots.js'
 import { applyCommit } from '../commits/incoming-commits.js'
-import { askSequencer, isLogLost, silentSinceMs } from '../commits/sequencer-failover.js'
+import {
+  askSequencer,
+  isLogLost,
+  isOrderedByReplacement,
+  silentSinceMs,
+} from '../commits/sequencer-failover.js'
 import { dueAfterFetch, isAboutToBeRead } from './fetch-progress.js'
 import { isMissingCommits } from './missed-commits.js'
 import { resyncStateOf } from './resync-state.js'
@@ -98,6 +104,9 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
   const group = deps.transactions.find('groups', key)
   if (group === undefined) return
   const atMs = deps.clock.nowMs()
+  // The sequencer has just failed, so it would cost a timeout for each further commit.
+  const copy = logCopyReads.find(deps.transactions, key)
+  if (copy?.epoch === group.epoch && (await readFromCopies(deps, group, [copy.node]))) return
   let failures = 0
   let sinceMs: number | undefined
   const verdict = await readNextCommit(deps, group).catch((error: unknown) => {
@@ -111,6 +120,13 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
       : ('unavailable' as const)
   })
   if (verdict === undefined || deps.signal.aborted) return
+  const { homeNodes = [] } = deps.mail.remembered(group.creator)?.addressee ?? {}
+  const isSettled = verdict === 'current' && !isOrderedByReplacement(deps, group)
+  if (
+    !isSettled &&
+    (await readFromCopies(deps, group, standbyNodesOf(homeNodes, key, group.sequencer)))
+  )
+    return
   await deps.transactions.step(async (transaction) => {
     if (transaction.find('groups', key)?.epoch !== group.epoch) return
     logReads.put(transaction, key, {
@@ -131,11 +147,7 @@ async function readNextCommit(
 ): Promise<LogVerdict | undefined> {
   const read = async (slot: CommitOrder, node: Uint8Array): Promise<SlotContent> =>
     deps.mail.readCommit?.(group.creator, slot, node, newRequestDeadline(deps)) ?? 'unsupported'
-  const first = await deps.transactions.step(
-    async (transaction) =>
-      transaction.find('groups', group.key) &&
-      nextCommitOrder(deps.engine, await loadMlsState(deps, transaction, group.key)),
-  )
+  const first = await firstSlotOf(deps, group)
   if (first === undefined) return undefined
   for (let slot = first, count = 0; count < commitSlotsMax; slot = nextSlot(slot), count++) {
     const { node, content } = await askSequencer(deps, group, async (asked) => ({
@@ -148,7 +160,10 @@ async function readNextCommit(
       // A slot is also free at a node that has lost or forgotten the group. Such a node lacks our last commit too.
       const last = lastSlots.find(deps.transactions, group.key)
       const isKnown = last?.epoch === group.epoch && (await read(last.order, node)) !== 'free'
-      return isKnown ? 'current' : 'incomplete'
+      // A restored device that knows no earlier slot was in sync some days ago, like any device that commits.
+      const resync = deps.transactions.find('doubts', group.key)
+      const isRecent = resync?.isAfterGap && !resync.isAfterAbsence && group.epoch === 1
+      return isKnown || isRecent ? 'current' : 'incomplete'
     }
     const apply = (options: { readonly isLastSlot: boolean }) =>
       stepWithLookups(deps, (transaction) =>
@@ -164,13 +179,53 @@ async function readNextCommit(
   return 'incomplete'
 }
 
+function firstSlotOf(deps: MessengerDeps, { key }: GroupRow): Promise<CommitOrder | undefined> {
+  return deps.transactions.step(
+    async (transaction) =>
+      transaction.find('groups', key) &&
+      nextCommitOrder(deps.engine, await loadMlsState(deps, transaction, key)),
+  )
+}
+
+/**
+ * Applies the next commit from a copy of the log. Any member of that epoch can have filled its slot there. So copies are
+ * read only during a resync, in which a member checks the resulting state, and they never confirm a state.
+ * @returns Whether the group has changed.
+ */
+async function readFromCopies(
+  deps: MessengerDeps,
+  group: GroupRow,
+  nodes: readonly Uint8Array[],
+): Promise<boolean> {
+  const { key, creator, upkeep } = group
+  const slot =
+    upkeep &&
+    nodes.length > 0 &&
+    deps.transactions.find('doubts', key) &&
+    (await firstSlotOf(deps, group))
+  if (!slot) return false
+  for (const node of nodes) {
+    try {
+      const content = await deps.mail.readCommit?.(creator, slot, node, newRequestDeadline(deps))
+      if (content === undefined || typeof content === 'string') continue
+      const outcome = await stepWithLookups(deps, (transaction) =>
+        applyFromLog(deps, transaction, group, content, { isLastSlot: true, copyAt: node }),
+      )
+      if (outcome === undefined) return true
+    } catch (error) {
+      if (!deps.signal.aborted) rethrowIfFault(error)
+    }
+  }
+  return false
+}
+
 /** @throws LookupNeeded */
 async function applyFromLog(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, epoch }: GroupRow,
   envelope: Uint8Array,
-  { isLastSlot }: { readonly isLastSlot: boolean },
+  { isLastSlot, copyAt }: { readonly isLastSlot: boolean; readonly copyAt?: Uint8Array },
 ): Promise<'forbidden' | 'conditional' | 'incomplete' | undefined> {
   const row = transaction.find('groups', key)
   if (row?.epoch !== epoch || isBusy(transaction, key)) return undefined
@@ -178,12 +233,17 @@ async function applyFromLog(
   const message = await openWinningCommit(deps, state, row.creator, envelope)
   const received = message && (await decryptAndVerifyMessage(deps.engine, state, message))
   if (received?.kind === 'own') await resyncIfRestored(deps, transaction, key, message)
-  if (received?.kind !== 'commit') return 'incomplete'
+  if (received?.kind !== 'commit' || (copyAt && received.isSelfRemoved)) return 'incomplete'
   const isAllowed = isCommitAllowed(deps, transaction, row, received.summary)
   // The note or registration that justified a commit may be gone, and passing over the commit would then split the group.
   if (isConditionalCommit(deps, row, received.summary) && !(isAllowed && isLastSlot))
     return 'conditional'
   if (!isAllowed) return 'forbidden'
   await applyCommit(deps, transaction, row, received, { message, isFromLog: true })
+  const after = transaction.find('groups', key)
+  if (copyAt && after) {
+    lastSlots.remove(transaction, key)
+    logCopyReads.put(transaction, key, { atMs: deps.timeMs(), epoch: after.epoch, node: copyAt })
+  }
   return undefined
 }

@@ -1,3 +1,4 @@
+import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import type { Row } from './row.js'
 
 export interface StoredEnvelope {
@@ -64,6 +65,8 @@ export interface OutboxRow extends Row, StoredEnvelope, AwaitsRecipient {
   readonly spare?: Uint8Array | undefined
   /** Set if this row is such a redundant copy: the key of the home node that already has the envelope. */
   readonly alreadyAt?: Uint8Array
+  /** Set if that copy is also one for the log of commits. */
+  readonly slot?: CommitOrder
 }
 
 /** A received message that cannot be processed yet. The key identifies its envelope, and the partition is its group. */
