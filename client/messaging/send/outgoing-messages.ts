@@ -326,11 +326,47 @@ export async function encryptAndQueueMessage(
     !(await findOwnPosition(deps, transaction, row))
   const position =
     isNew && (await appendToOwnStream(deps, transaction, group, contentFromHistoryRow(row), row.id))
-  await queueHistoryRow(deps, transaction, group, row, { names: all, text: row.key, timesAgain })
+  const hasOwnCopy =
+    timesAgain === 0 && (await queueCopyWithRecipients(deps, transaction, group, row))
+  await queueHistoryRow(deps, transaction, transaction.find('groups', group.key) ?? group, row, {
+    names: hasOwnCopy ? names : all,
+    text: row.key,
+    timesAgain,
+  })
   if (!position) return
   // The other members do not get this content, as with the edit of a message from before they joined.
   const others = readerNamesOf(transaction, group).filter((name) => !all.includes(name))
   await queueEmptyEntry(deps, transaction, group.key, position, others)
+}
+
+/**
+ * Sends our other devices a message or an edit as an entry that names its recipients, if those are not all names of the MLS
+ * group. They would otherwise pass it on to a name that was no member when it was written.
+ * @returns False if the ordinary copy has to be sent.
+ */
+async function queueCopyWithRecipients(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  row: HistoryRow,
+): Promise<boolean> {
+  const { name, engine } = deps
+  const own = streamsRowOf(transaction, group.conversation).readers.filter(
+    (one) => one.name === name,
+  )
+  const unconfirmedBy = Object.keys(row.deliveries ?? {})
+  if (row.amends && row.amends.what !== 'edit') return false
+  if (own.length === 0 || own.some(({ isSupported }) => !isSupported)) return false
+  if (memberNamesOf(group).every((one) => one === name || unconfirmedBy.includes(one))) return false
+  const position = await findOwnPosition(deps, transaction, row)
+  if (position === undefined || row.isDeleted || row.isAfterRemoval) return false
+  const { number, tag, previousTag } = position
+  const content = encodeContent(contentFromHistoryRow(row))
+  const entries = [{ first: number, last: number, tag, previousTag, content, unconfirmedBy }]
+  const parts = [{ name, device: engine.deviceKey, entries, isReset: false }]
+  const answer = { kind: 'gap-answer', parts, snapshot: [], hasMore: false } as const
+  await encryptAndQueue(deps, transaction, group, answer, { names: [name], text: row.key })
+  return true
 }
 
 /** Tells some members that a number of our stream holds nothing for them, so that they see no gap. */

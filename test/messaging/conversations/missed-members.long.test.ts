@@ -1,6 +1,7 @@
 /** Tests what happens when a device acts before it has learned who has joined or left. */
 import t from 'tap'
-import { backUp, createSettledGroup, day, hour, minute } from './gaps.js'
+import { backUp, createSettledGroup, day, hour, minute, whileLosing } from './gaps.js'
+import { closeAtEnd } from './hostile.js'
 import { Device, openUser, register } from './people.js'
 
 /** Opens a device that sends, but does not fetch. */
@@ -160,5 +161,25 @@ t.test(
     await alice.messenger.invite(key, ['bob'])
     await clock.pass(hour)
     t.ok(recovered.messenger.conversation(key), 'an invitation still works')
+  },
+)
+
+t.test(
+  'a device that has only the edit of a message does not pass it on to a later member',
+  async (t) => {
+    const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(6641)
+    const dave = await openUser(world, 'dave')
+    closeAtEnd(t, alice, bob, phone, laptop, dave)
+    await whileLosing(laptop, () => phone.messenger.sendGroup(key, 'Before Dave'))
+    const { key: message = '' } = (await phone.messenger.history(key)).at(-1) ?? {}
+    await alice.messenger.invite(key, ['dave'])
+    await clock.pass(minute)
+    await dave.messenger.acceptRequest(key)
+    await phone.messenger.edit(message, 'Edited')
+    await clock.pass(2 * hour)
+    await laptop.messenger.edit(message, 'Edited again')
+    await clock.pass(2 * hour)
+    t.strictSame(await bob.texts(key), ['Edited again'])
+    t.strictSame(await dave.texts(key), [])
   },
 )

@@ -103,7 +103,7 @@ export class AgreementChecks {
       devices: devices.filter(({ name }) =>
         isDirect(conversation)
           ? !facts.isEitherBlocked(name, from)
-          : !ledger.hasLeftSince(message, name),
+          : !ledger.hasLeftSince(message, name) && ledger.rights.isMember(conversation, name),
       ),
       sources: hasWriterLeft ? [] : [from],
       isLostAtSource:
