@@ -63,6 +63,8 @@ import { createBackgroundWorkers } from './workers.js'
 
 export type { HistoryOptions, WriteOptions } from './calls.js'
 
+import { verifyUncheckedMembers } from './groups/unchecked-members.js'
+
 export interface MessengerOptions {
   /** Our name, in normal form. Its certified registration must list the device. */
   readonly name: string
@@ -491,6 +493,7 @@ async function createMessengerDeps(
       await applyRetirement(deps, name, retirement)
       await removeRetiredName(deps, name, retirement.sequence)
     },
+    onStored: (asked) => verifyUncheckedMembers(deps, asked),
     onAnswer: (addressee) => handleLookupResult(deps, addressee),
   })
   const engine = await createDeviceMlsEngine({

@@ -24,7 +24,7 @@ function hasUncheckedDevices(reading: RowReader, name: string): boolean {
   return reading.list('groups').some((group) => uncheckedDeviceKeysOf(group, name).length > 0)
 }
 
-/** Applies the result of a name lookup to the contact, and to group members that were still unchecked. */
+/** Applies the result of a name lookup to the contact. */
 export async function handleLookupResult(
   deps: MessengerDeps,
   addressee: RecipientInfo,
@@ -32,10 +32,14 @@ export async function handleLookupResult(
   await takeOverMessages(deps, addressee)
   await applyContactRegistration(deps, addressee)
   await recordDevicesListed(deps, addressee.name)
+}
+
+/** Verifies the group members of a name that were still unchecked, after a lookup of that name. */
+export async function verifyUncheckedMembers(deps: MessengerDeps, name: string): Promise<void> {
   const { transactions } = deps
-  if (!hasUncheckedDevices(transactions, addressee.name)) return
+  if (!hasUncheckedDevices(transactions, name)) return
   await transactions.step(async (transaction) =>
-    verifyOrRemoveMemberDevices(deps, transaction, addressee.name),
+    verifyOrRemoveMemberDevices(deps, transaction, name),
   )
 }
 

@@ -12,11 +12,13 @@ import { ConfirmationNeeded, LookupNeeded } from '../runtime/name-cache.js'
 import type { GroupChangeRow, GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
+import { mayReaddAutomatically } from './membership.js'
 import { removedAtMs } from './removed-senders.js'
 
 /** Whether any member may change the devices of a name. */
 function isOpenToUpkeep(group: GroupRow, name: string): boolean {
-  return group.upkeep !== undefined && memberDevicesOf(group, name).length > 0
+  const isMember = memberDevicesOf(group, name).length > 0 || group.roles?.seniority.includes(name)
+  return group.upkeep !== undefined && isMember === true
 }
 
 /**
@@ -89,6 +91,7 @@ export function isOwnUpkeepJustified(
   if (deviceKey === undefined || contact === undefined || !isOpenToUpkeep(group, name)) return false
   const leaves = group.members.filter((leaf) => leaf.name === name)
   if (isDeparting(reading, group, name)) return false
+  if (leaves.length === 0) return want === 'add' && mayReaddAutomatically(group, contact)
   if (want === 'renew') return isUpkeepAllowed(group, group.members, { name, deviceKey })
   const hasListedLeaf = leaves.some((leaf) => hasKey(contact.devices, leaf.deviceKey))
   // An admin who still has a device in the group needs no help.

@@ -90,7 +90,7 @@ async function createCommitFromState(
   expectNewKeys(state, change)
   const context = { state: withCurrentCapabilities(state, change), cipherSuite: engine.suite }
   const extraProposals = proposalsOf(change)
-  const roles = rolesAfterCommit(state, commitSummaryOf(state, change))
+  const roles = rolesAfterCommit(state, commitSummaryOf(state, change), change.unlisted)
   const options = {
     extraProposals,
     ratchetTreeExtension: true,

@@ -395,7 +395,7 @@ async function receiveCommit(
   if (countLeaves(ratchetTree) > groupDevicesMax) throw new Error('It makes the group too large.')
   expectStillSound(state.ratchetTree, ratchetTree)
   const added = membersAddedBy(proposals, ratchetTree)
-  const roles = rolesAfterCommit(state, summary)
+  const roles = rolesAfterCommit(state, summary, unlistedLeaves)
   wipeAfterCommit(state, result)
   const next = sequencer
     ? withMovedSequencer(result.newState, committer.leafIndex, sequencer)

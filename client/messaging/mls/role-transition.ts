@@ -1,6 +1,7 @@
 /** The committer and all receivers derive the next roles with this one function, so that they agree. */
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { type GroupState, membersOf } from './group.js'
+import { groupDevicesMax } from '../../../proto/limits.js'
+import { type GroupState, membersOf, upkeepOf } from './group.js'
 import { groupMetadataOf } from './group-metadata.js'
 import type { CommitSummary, Roles } from './roles.js'
 import { hasMoved } from './sequencer-move.js'
@@ -9,6 +10,7 @@ import { hasMoved } from './sequencer-move.js'
 export function rolesAfterCommit(
   { roles: before, ratchetTree, groupContext }: GroupState,
   { sender, added, removed, claim }: CommitSummary,
+  unlistedLeaves: readonly number[] = [],
 ): Roles | undefined {
   const claimed = claim === 'malformed' ? undefined : claim
   // After a move the metadata no longer names the creator, so the receiver of the commit checks that.
@@ -27,9 +29,18 @@ export function rolesAfterCommit(
   const names = [...staying, ...added].map(({ name }) => name)
   const isMember = (name: string): boolean => names.includes(name)
   if (before === undefined && !settings.admins.some(isMember)) return undefined
+  // A name that has replaced all its devices stays until an admin's next commit, so that any member can add the new ones.
+  const members = membersOf(ratchetTree)
+  const waiting = before?.admins.includes(sender)
+    ? members.filter(({ leafIndex }) => unlistedLeaves.includes(leafIndex)).map(({ name }) => name)
+    : (before?.seniority ?? []).filter((name) => !members.some((one) => one.name === name))
+  const senior = (before?.seniority ?? []).filter((name) =>
+    members.some((one) => one.name === name),
+  )
+  const order = [...senior.filter(isMember), ...names, ...(upkeepOf(ratchetTree) ? waiting : [])]
   return {
     admins: settings.admins.filter(isMember),
     rights: settings.rights,
-    seniority: [...new Set([...(before?.seniority ?? []).filter(isMember), ...names])],
+    seniority: [...new Set(order)].slice(0, groupDevicesMax),
   }
 }

@@ -28,7 +28,10 @@ export interface RoleSettings {
 }
 
 export interface Roles extends RoleSettings {
-  /** All members, in the order in which they joined. Each device derives it from the commits. */
+  /**
+   * All members, in the order in which they joined, and then those who wait for a new device. Each device derives it from
+   * the commits.
+   */
   readonly seniority: readonly string[]
 }
 

@@ -37,8 +37,10 @@ export interface NameCacheDeps {
   readonly clock: Clock
   /** Whether a registration that this device has seen has removed the device. */
   readonly wasUnlisted: (name: string, deviceKey: Uint8Array) => boolean
-  /** Called with each lookup result, before any other code acts on it. */
+  /** Stores each lookup result. No transaction can read the result from the cache until this has finished. */
   readonly onAnswer: (addressee: RecipientInfo) => Promise<void>
+  /** Called after `onAnswer`, when the cache serves the result. */
+  readonly onStored?: (name: string) => Promise<void>
   /** Called when a lookup finds that a name is retired. */
   readonly onRetired?: (
     name: string,
@@ -49,7 +51,7 @@ export interface NameCacheDeps {
 export class NameCache {
   readonly #deps: NameCacheDeps
   /**
-   * The results that have been passed to `onAnswer`. `Mail` also looks names up by itself. With such a result, a
+   * The results that `onAnswer` has stored. `Mail` also looks names up by itself. With such a result, a
    * transaction could admit a device that the stored contact does not list yet, and the next one would remove it again.
    */
   readonly #handledResults = new WeakSet<RecipientInfo>()
@@ -158,8 +160,9 @@ export class NameCache {
     try {
       const addressee = await mail.addressee(name, deadline, { isFresh })
       recordLookup()
-      this.#handledResults.add(addressee)
       await onAnswer(addressee)
+      this.#handledResults.add(addressee)
+      await this.#deps.onStored?.(name)
       return addressee
     } catch (error) {
       if (!(error instanceof ClientError && error.code === 'unknown-name')) throw error

@@ -30,9 +30,7 @@ export function updateReaders(
     if (known?.name === name && known.isSupported === isSupported) return known
     const wasMember = name === deps.name || row.readers.some((reader) => reader.name === name)
     const listedAtMs =
-      !known && isSupported && wasMember
-        ? listedSinceMs(deps, transaction, name, device)
-        : undefined
+      !known && isSupported && wasMember ? listedSinceMs(transaction, name, device) : undefined
     const listed = listedAtMs !== undefined && { listedAtMs }
     const isFounding = group.epoch === 1 && !row.key.startsWith('@')
     const joined = !known && (row.readers.length > 0 || isFounding) && { joinedEpoch: group.epoch }
@@ -67,18 +65,9 @@ export function updateReaders(
 }
 
 /** Returns since when a name is known to list a device, if it does. */
-function listedSinceMs(
-  { mail }: MessengerDeps,
-  reading: RowReader,
-  name: string,
-  device: Uint8Array,
-): number | undefined {
+function listedSinceMs(reading: RowReader, name: string, device: Uint8Array): number | undefined {
   const contact = reading.find('contacts', name)
-  if (contact === undefined) return undefined
-  if (hasKey(contact.devices, device)) return contact.devicesSinceMs ?? 0
-  // A commit can be verified by a lookup whose result has yet to be stored in the contact.
-  const newest = mail.remembered(name)?.addressee
-  return newest && hasKey(newest.devices, device) ? newest.issuedAtMs : undefined
+  return contact && hasKey(contact.devices, device) ? (contact.devicesSinceMs ?? 0) : undefined
 }
 
 /** Updates the readers from the stored state of a group. */

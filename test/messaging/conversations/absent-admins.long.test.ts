@@ -3,7 +3,7 @@ import t, { type Test } from 'tap'
 import { signIfAdminSetting } from '../../../client/messaging/membership/relayed-settings.js'
 import { matches } from '../../support/matches.js'
 import { backUp, createSettledGroup, day, hour, minute } from './gaps.js'
-import { closeAtEnd, takeOver } from './hostile.js'
+import { closeAtEnd, forgeCommit, takeOver } from './hostile.js'
 import { Device, federationId, register } from './people.js'
 
 async function walks(t: Test) {
@@ -249,3 +249,29 @@ t.test(
     t.strictSame(await laptop.texts('@bob'), ['One', 'Two'])
   },
 )
+
+for (const isRemoved of [false, true]) {
+  t.test(
+    `a member can ${isRemoved ? 'not add a removed' : 'add a recovered'} name whose old device the admin has removed`,
+    async (t) => {
+      const { world, clock, alice, bob, phone, laptop, key, expectAllRead } = await walks(t)
+      await alice.messenger.changeRoles(key, { restrict: ['invite'] })
+      await expectAllRead('Hello', bob, phone, laptop)
+      await bob.messenger.close()
+      const recovered = new Device(world, 'bob')
+      register(world, 'bob', [recovered], 2)
+      await recovered.open()
+      closeAtEnd(t, recovered)
+      await clock.pass(7 * hour)
+      t.strictSame(laptop.messenger.conversation(key)?.members, ['alice'])
+      if (isRemoved) await alice.messenger.remove(key, 'bob')
+      await clock.pass(minute)
+      await alice.messenger.close()
+      if (isRemoved) await forgeCommit(phone, key, [laptop], { plant: 'bob' })
+      else await phone.messenger.accept('bob')
+      await clock.pass(hour)
+      if (isRemoved) t.match(laptop.warnings().join(), /'carol' tried a change/)
+      else await expectAllRead('Back', recovered, phone, laptop)
+    },
+  )
+}

@@ -15,7 +15,7 @@ function alice(sequence: number, devices: readonly Uint8Array[]): RecipientInfo 
   return { name: 'alice', sequence, issuedAtMs: 0, ownerKey: phone, devices, homeNodes: [] }
 }
 
-function rig() {
+function rig(store = async () => {}) {
   let nowMs = 0
   const clock = { elapsedMs: () => nowMs, nowMs: () => nowMs, startTimer: () => () => {} }
   const remembered = new LookupCache(clock)
@@ -34,6 +34,7 @@ function rig() {
     wasUnlisted: () => false,
     onAnswer: async ({ sequence }) => {
       place.followed.push(sequence)
+      await store()
     },
   })
   const ask = (isFresh: boolean) =>
@@ -104,4 +105,11 @@ t.test('finds a device that is added right after the first message to its name',
   )
   await ask(true)
   t.ok(cache.isDeviceListed('alice', laptop))
+})
+
+t.test('withholds a result while the contact is being stored', async (t) => {
+  const { cache, ask } = rig(async () => {
+    t.throws(() => cache.cachedRegistrationOf('alice'), LookupNeeded)
+  })
+  t.equal(await ask(false), cache.cachedRegistrationOf('alice'))
 })
