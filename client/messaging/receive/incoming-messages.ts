@@ -81,6 +81,7 @@ import {
   recordHead,
   scheduleRequest,
 } from '../streams/gaps.js'
+import { targetOf } from '../streams/journal.js'
 import { hasRejoinedSince, updateReaders } from '../streams/readers.js'
 import { handleReport } from '../sync/reports.js'
 import type { Verdict } from './authority.js'
@@ -147,6 +148,7 @@ export async function handleApplicationMessage(
       range,
       previousTag,
       content: isShown ? content : undefined,
+      isWithheld: !isShown && targetOf(sender.name, content) !== undefined,
       atMs: arrivedAtMs,
     })
   }

@@ -18,6 +18,7 @@ import {
   missingRanges,
   overstated,
   understated,
+  withoutRanges,
   withRange,
 } from './number-ranges.js'
 import {
@@ -36,6 +37,8 @@ export interface Arrival {
   readonly previousTag: number
   /** The content, if this device has accepted it. */
   readonly content: Content | undefined
+  /** True if a message or its update was held back. */
+  readonly isWithheld?: boolean
   readonly atMs: number
 }
 
@@ -45,18 +48,23 @@ export function recordArrival(
   transaction: Transaction,
   key: string,
   author: Author,
-  { range, previousTag, content, atMs }: Arrival,
+  { range, previousTag, content, isWithheld, atMs }: Arrival,
 ): void {
   const stream = streamOf(streamsRowOf(transaction, key), author)
   // Numbers of our own stream would hide that a restore has made us use some twice.
-  if (containsRange(stream.received, range) || equalBytes(stream.device, deps.engine.deviceKey))
-    return
+  if (equalBytes(stream.device, deps.engine.deviceKey)) return
+  const { withheld: earlier = [] } = stream
+  if (containsRange(stream.received, range) && !containsRange(earlier, range)) return
+  const withheld = isWithheld
+    ? withRange(earlier, { ...range, tag: 0 })
+    : withoutRanges(earlier, [range])
   const unshown = content ? stream.unshown : withRange(stream.unshown, { ...range, tag: 0 })
   putStream(deps, transaction, key, {
     ...stream,
     highest: Math.max(stream.highest, range.last),
     received: understated(withRange(stream.received, range, previousTag), storedRangesMax),
     unshown: overstated(unshown, reportedRangesMax),
+    ...((isWithheld || stream.withheld) && { withheld: withheld.slice(-storedRangesMax) }),
   })
   if (content)
     putJournalRow(transaction, key, stream, {

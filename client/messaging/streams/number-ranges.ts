@@ -68,3 +68,15 @@ export function overstated(
     .slice(-countMax)
     .map((range, i) => (i === 0 ? { ...range, first: ranges[0]?.first ?? 1 } : range))
 }
+
+/** Returns the list without some numbers. A range that gets a new end has no tag. */
+export function withoutRanges(
+  ranges: readonly NumberRange[],
+  removed: readonly NumberRange[],
+): NumberRange[] {
+  return ranges.flatMap(({ first, last, tag }) =>
+    missingRanges(removed, first, last).map((rest) =>
+      rest.last === last ? { ...rest, tag } : rest,
+    ),
+  )
+}

@@ -42,6 +42,7 @@ export async function resetStream(
     ...stream,
     received: [],
     unshown: [],
+    withheld: [],
     highest: 0,
     acknowledged: {},
   })

@@ -2,13 +2,13 @@
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { devicesMax } from '../../../proto/limits.js'
-import type { StreamReport } from '../content/content-extensions.js'
+import type { NumberRange, StreamReport } from '../content/content-extensions.js'
 import { reportedRangesMax, streamsMax } from '../content/content-extensions.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { Stream, StreamsRow } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { understated } from './number-ranges.js'
+import { understated, withoutRanges } from './number-ranges.js'
 
 export function streamsRowOf(reading: RowReader, key: string): StreamsRow {
   const empty = { streams: [], readers: [], requests: [], answers: [], nextIndex: 0, first: 1 }
@@ -122,6 +122,12 @@ export function supportingDevicesOf({ readers }: StreamsRow, name: string): Uint
     .map(({ device }) => device)
 }
 
+/** Returns the received numbers without the withheld ones, as far as a report has room for further ranges. */
+function withoutWithheld({ received, withheld = [] }: Stream): readonly NumberRange[] {
+  const room = reportedRangesMax - received.length
+  return room > 0 ? withoutRanges(received, withheld.slice(-room)) : received
+}
+
 /** Returns our cumulative receipt for a name. */
 export function reportFor(
   deps: MessengerDeps,
@@ -137,7 +143,10 @@ export function reportFor(
     }),
     streams: streams.slice(hasAllStreams ? 0 : -devicesMax).map((stream) => ({
       device: stream.device,
-      received: understated(stream.received, reportedRangesMax),
+      received: understated(
+        name === deps.name ? withoutWithheld(stream) : stream.received,
+        reportedRangesMax,
+      ),
       unshown: name === deps.name ? [] : stream.unshown,
     })),
   }

@@ -183,3 +183,25 @@ t.test(
     t.strictSame(await dave.texts(key), [])
   },
 )
+
+t.test(
+  'a device gets a message that it has withheld, if its sender was unblocked during its absence',
+  async (t) => {
+    const { clock, alice, bob, phone, laptop } = await createSettledGroup(6642)
+    closeAtEnd(t, alice, bob, phone, laptop)
+    await phone.messenger.send('bob', 'Hello')
+    await clock.pass(hour)
+    await phone.messenger.block('bob')
+    await clock.pass(hour)
+    await bob.messenger.send('carol', 'Withheld')
+    await clock.pass(hour)
+    await laptop.messenger.close()
+    await phone.messenger.unblock('bob')
+    await clock.pass(2 * hour)
+    await bob.messenger.close()
+    await clock.pass(15 * day)
+    await laptop.open()
+    await clock.pass(hour)
+    t.strictSame(await laptop.texts('@bob'), ['Hello', 'Withheld'])
+  },
+)

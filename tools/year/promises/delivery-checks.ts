@@ -239,6 +239,7 @@ export class DeliveryChecks {
     const isWaiting = facts.arrivalsOf(message.text, reader).some((one) => one.isWaiting)
     const mayBeOnItsWay = facts.nowMs - message.atMs < dayMs
     if (isWaiting || mayBeOnItsWay || fetchDueAtMs < Infinity) return undefined
+    if (facts.hasDisappearedFor(reader.name, message.text)) return 'deleted'
     if (this.#suppliersOf(expected).length > 0) return undefined
     if (message.writer.isReleased) return '0.3.0'
     return this.#hasWriterLeft(message) ? 'writer left' : 'no copy'

@@ -126,6 +126,14 @@ export class Facts {
     )
   }
 
+  /** Whether a message has disappeared on a device of a user. Its author's copy may be lost, or have had no lifetime. */
+  hasDisappearedFor(name: string, text: string): boolean {
+    return this.devicesOf(name).some((device) => {
+      const copy = this.viewOf(device).copies.get(text)
+      return copy?.isRemoved === true && copy.hasLifetime
+    })
+  }
+
   viewOf(device: Device): DeviceView {
     const view = this.#views.get(device) ?? new DeviceView(this.nowMs)
     this.#views.set(device, view)

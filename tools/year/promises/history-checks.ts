@@ -106,15 +106,7 @@ export class HistoryChecks {
       this.verdicts.excuse('no copy', `note ${message.text} ${device.id}`)
       return false
     }
-    // The ledger learns from the author's copy that a message has disappeared, unless a restore has erased that copy.
-    const hasDisappeared = (view: DeviceView): boolean => {
-      const copy = view.copies.get(message.text)
-      return copy?.isRemoved === true && copy.hasLifetime
-    }
-    if (
-      facts.lostUpdates.has(message.text) &&
-      facts.devicesOf(device.name).some((one) => hasDisappeared(facts.viewOf(one)))
-    ) {
+    if (facts.hasDisappearedFor(device.name, message.text)) {
       this.verdicts.excuse('deleted', `note ${message.text} ${device.id}`)
       return false
     }

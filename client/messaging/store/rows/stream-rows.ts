@@ -1,10 +1,12 @@
 /** The rows by which devices notice and fill the gaps in a conversation (`../../sync/README.md`). */
 
-import type { StreamProgress } from '../../content/content-extensions.js'
+import type { NumberRange, StreamProgress } from '../../content/content-extensions.js'
 import type { Row } from './row.js'
 
 /** The numbered contents of one device in one conversation, as far as this device has them. */
 export interface Stream extends StreamProgress {
+  /** The received numbers whose contents were held back, as from a blocked name. Our other devices may get them later. */
+  readonly withheld?: readonly NumberRange[]
   readonly name: string
   /** The highest number that is known to exist. */
   readonly highest: number
