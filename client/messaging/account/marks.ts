@@ -95,13 +95,14 @@ export async function mergeMarks(
       historyPageMax,
     )
     // A later message takes the conversation out of the archive on the other device too.
-    const hasLater = last.some(
+    const later = last.filter(
       (row) => row.kind === 'text' && !row.isBrought && messageTimeMs(row) > atMs,
     )
-    if (hasLater && after.archived === 'until-text') {
+    if (later.length > 0 && after.archived === 'until-text') {
       after = withMarks(after, { archived: { ...changes.archived, value: 0 } })
-      // That device may never get the message, for example because it was deleted before it left.
-      await sendToOwnDevices(deps, transaction, await marksContentOf(deps, transaction, after))
+      // That device never gets a message that was deleted before it left.
+      if (later.every(({ isDeleted }) => isDeleted))
+        await sendToOwnDevices(deps, transaction, await marksContentOf(deps, transaction, after))
     }
   }
   if (after.isDeleted) transaction.put('conversations', after)

@@ -11,6 +11,7 @@ import {
   isAdmin,
   isResyncUnanswered,
   isUnansweredAfterAbsence,
+  mayRecreateGroup,
 } from '../membership/permissions.js'
 import { removedAtMs } from '../membership/removed-senders.js'
 import type { GroupDescription } from '../mls/group.js'
@@ -29,6 +30,7 @@ import type { RowReader } from '../store/transactions.js'
  */
 export type WelcomeTrust = 'full' | 'renewal' | 'none'
 
+/** @throws LookupNeeded */
 export function trustInWelcome(
   deps: MessengerDeps,
   reading: RowReader,
@@ -42,7 +44,7 @@ export function trustInWelcome(
   // Members on our own branch may have confirmed our state meanwhile. The sender could have moved the group anyway.
   const isOpen = reading.find('conversations', known.conversation)?.standing === 'open'
   const isMove = known.upkeep && isOpen && isOnLaterBranch(welcome.epoch, known.epoch)
-  if (isMove && hasPermission(known, sender, 'manage')) return 'full'
+  if (isMove && mayRecreateGroup(deps, reading, known, sender)) return 'full'
   const resync = reading.find('doubts', known.key)
   // An admin adds a device again to give it the roles that it has missed.
   const bringsRoles = known.roles === undefined && isAdmin(welcome, sender)

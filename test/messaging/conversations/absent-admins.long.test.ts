@@ -4,7 +4,7 @@ import { signIfAdminSetting } from '../../../client/messaging/membership/relayed
 import { matches } from '../../support/matches.js'
 import { backUp, createSettledGroup, day, hour, minute } from './gaps.js'
 import { closeAtEnd, forgeCommit, takeOver } from './hostile.js'
-import { Device, federationId, register } from './people.js'
+import { Device, federationId, openUser, register } from './people.js'
 
 async function walks(t: Test) {
   const group = await createSettledGroup(6621)
@@ -275,3 +275,19 @@ for (const isRemoved of [false, true]) {
     },
   )
 }
+
+t.test('a member whose commit has crossed a takeover follows the successor', async (t) => {
+  const { world, clock, office, alice, bob, phone, laptop, key, expectAllRead } = await walks(t)
+  const dave = await openUser(world, 'dave')
+  closeAtEnd(t, dave)
+  for (const { messenger } of [alice, bob]) await messenger.close()
+  office.retire('alice')
+  office.swallowed.add('bob')
+  await phone.messenger.invite(key, ['dave'])
+  await clock.pass(day)
+  t.strictSame(laptop.messenger.conversation(key)?.members, ['alice', 'bob', 'dave'])
+  office.swallowed.clear()
+  await bob.open()
+  await clock.pass(day)
+  await expectAllRead('Together', bob, phone, laptop, dave)
+})

@@ -329,7 +329,7 @@ t.test('until an admin is online, messages disappear for a new member too', asyn
   await bob.messenger.sendGroup(key, 'Soon gone')
   await clock.pass(hourMs)
   t.strictSame(await carol.texts(key), ['Soon gone'])
-  t.equal(carol.messenger.conversation(key)?.lifetimeMs, 0, 'a member does not set the timer')
+  t.equal(carol.messenger.conversation(key)?.lifetimeMs, dayMs, 'a member relays the signed timer')
   await clock.pass(16 * dayMs)
   t.strictSame(await carol.texts(key), [])
   await alice.open()

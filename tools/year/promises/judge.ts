@@ -53,7 +53,12 @@ export class Judge {
     const listed = [from, ...fates.keys()]
     const members = isDirect(conversation) ? listed : facts.membersOf(conversation)
     // A member counts once the writer lists it or it has joined, so a writer with an outdated list excuses nothing.
+    // A closed device still shows the group of an earlier membership while a new invitation is pending.
+    const { pending } = facts.simulation.ledger.changes
     const hasJoined = (name: string): boolean =>
+      !pending.some(
+        ({ group, topic }) => group === facts.originOf(conversation) && topic === name,
+      ) &&
       facts.devicesOf(name).some((device) => facts.chatOn(device, facts.originOf(conversation)))
     const isRightful = members.includes(from)
     if (!isRightful) this.verdicts.excuse('writer left', tracked.text)

@@ -1,5 +1,5 @@
 /**
- * Lets a member who may not move a group add a waiting device although the sequencer is gone. The member applies its commit
+ * Lets a member who may not move a group add a waiting device or an invited name although the sequencer is gone. The member applies its commit
  * without a slot. Like every receiver, it submits the commit later, and rolls back if another one holds the slot.
  */
 import { ownTurnIndex } from '../../membership/pending-changes.js'
@@ -34,8 +34,8 @@ export function bypassSequencer(
 
 function hasOverdueDevice(deps: MessengerDeps, transaction: Transaction, group: GroupRow): boolean {
   return transaction.list('wishes').some((change) => {
-    const { want, name, deviceKey, request, dueAtMs } = change
-    if (change.group !== group.key || !deviceKey || !(want === 'add' || request)) return false
+    const { want, name, request, dueAtMs } = change
+    if (change.group !== group.key || !(want === 'add' || request)) return false
     const turnMs = ownTurnIndex(group, name, []) * deps.timings.catchUpMs
     return deps.clock.nowMs() - dueAtMs > adminMoveTimeoutMs + turnMs
   })
