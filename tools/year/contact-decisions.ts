@@ -170,6 +170,13 @@ export class ContactDecisions {
     device = this.#simulation.chance.pick(person.open),
   ): Promise<void> {
     if (device === undefined) return
+    // A recovery since the block has erased the contact.
+    if (
+      answer === 'unblock' &&
+      !this.#latest.has(keyOf(person.name, conversation)) &&
+      (await hasAppliedDecision(device, conversation, answer)) === undefined
+    )
+      return
     // The judge has to see which messages were held back until now.
     if (isDirect(conversation)) await this.#simulation.judge?.check()
     if (answer === 'block') await this.#excuseMessagesOfRequest(person, device, conversation)

@@ -168,6 +168,10 @@ export const nameEvents: readonly SimulationEvent[] = [
       simulation.people.splice(simulation.people.indexOf(person), 1)
       simulation.retired.add(person.name)
       simulation.ledger.rights.allowRemovalsOf(person.name)
+      const { changes } = simulation.ledger
+      for (const { group, description } of changes.pending)
+        if (description.startsWith(`${person.name} returns`))
+          changes.stopTrackingChange(group, person.name)
       await closeAndRevokeOtherDevices(simulation, person)
       simulation.ledger.recordAllDevicesLost(person.name)
       return person.name

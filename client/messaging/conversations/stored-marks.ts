@@ -67,7 +67,8 @@ export function winningMarks(row: StoredMarks, theirs: Marks, nowMs: number): Pa
     return order > 0 && setAtMs <= nowMs + settingAheadMsMax
   })
   // A message may have undone the archiving here before the mute arrived that has prevented this on the other device.
-  const isNewlyMuted = winners.includes('muted') && theirs.muted.value > 0
-  if (isNewlyMuted && theirs.archived.setAtMs === ours.archived.setAtMs) winners.push('archived')
+  // Likewise, a mute that had ended there may have prevented it here.
+  const isAffected = winners.includes('muted') && theirs.muted.value + ours.archived.value > 0
+  if (isAffected && theirs.archived.setAtMs === ours.archived.setAtMs) winners.push('archived')
   return Object.fromEntries(winners.map((name) => [name, theirs[name]]))
 }

@@ -4,6 +4,7 @@
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
+import { hasKeyChanged } from '../contacts/contacts.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
 import {
   decodeRemovalNotice,
@@ -12,6 +13,7 @@ import {
 } from '../content/removal-notice.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
+import { hasKey } from '../membership/group-states.js'
 import { hasPermission, isUnansweredAfterAbsence } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
@@ -98,7 +100,18 @@ export async function handleRemovalNotice(deps: MessengerDeps, message: Uint8Arr
     const group = transaction.find('groups', bytesToHex(notice.groupId))
     const doubt = transaction.find('doubts', bytesToHex(notice.groupId))
     const isAnswer = doubt?.asked.some((id) => equalBytes(id, notice.request))
-    const member = group?.members.find((one) => equalBytes(one.deviceKey, notice.deviceKey))
+    // The member may have changed its devices in the commits that we have missed.
+    const listsSigner = (name: string): boolean => {
+      const contact = transaction.find('contacts', name)
+      return (
+        contact !== undefined &&
+        !hasKeyChanged(contact) &&
+        hasKey(contact.devices, notice.deviceKey)
+      )
+    }
+    const member =
+      group?.members.find((one) => equalBytes(one.deviceKey, notice.deviceKey)) ??
+      group?.members.find(({ name }) => listsSigner(name))
     if (group === undefined || !isAnswer || member === undefined) return
     if (
       !hasPermission(group, member.name, 'manage') &&

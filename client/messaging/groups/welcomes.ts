@@ -17,7 +17,7 @@ import {
   saveMlsStateAndRow,
 } from '../membership/group-states.js'
 import { syncGroupsWithRegistration, unseenSequence } from '../membership/pending-changes.js'
-import { hasPermission, recordNewAdmins } from '../membership/permissions.js'
+import { hasPermission, isAdmin, recordNewAdmins } from '../membership/permissions.js'
 import { clearRemovalsOfMembers } from '../membership/removed-senders.js'
 import { describeGroup, type GroupDescription, type Member } from '../mls/group.js'
 import { type JoinResult, joinGroup } from '../mls/joining.js'
@@ -232,7 +232,7 @@ async function acceptWelcome(
   if (
     known === undefined &&
     group.roles &&
-    [inviter, group.roles.admins.join()].includes(deps.name)
+    (isAdmin(group, inviter) || [inviter, group.roles.admins.join()].includes(deps.name))
   )
     believedInviters.put(transaction, key, { atMs: arrivedAtMs, inviter })
   clearRemovalsOfMembers(transaction, group)

@@ -23,10 +23,10 @@ interface Statement {
   readonly isReported: boolean
 }
 
-/** The time of a setting that any other replaces. */
-const earliestSetAtMs = 1
+/** The time of a setting that a device has only from its inviter. Any other setting replaces it, and no other name adopts it. */
+export const unverifiedSetAtMs = 2
 
-function statementOf(content: Content): Statement | undefined {
+export function statementOf(content: Content): Statement | undefined {
   if (content.kind === 'lifetime') {
     const { seconds, setAtMs } = content.lifetime
     return { setting: 'timer', value: `${seconds}`, setAtMs, isReported: content.isKnown }
@@ -58,7 +58,13 @@ export function signIfAdminSetting(
   content: Content,
 ): Content {
   const statement = statementOf(content)
-  if (!statement || content.settingSignature || !isAdmin(group, deps.name)) return content
+  if (
+    !statement ||
+    statement.setAtMs === unverifiedSetAtMs ||
+    content.settingSignature ||
+    !isAdmin(group, deps.name)
+  )
+    return content
   const { signer, deviceKey: device } = deps.engine
   const signature = signer.sign(signedBytesOf(deps, group, statement))
   return { ...content, settingSignature: { device, signature } }
@@ -113,8 +119,8 @@ export function storeSettingSignature(
 /**
  * Returns the form in which a setting counts although its sender may not change it, or undefined if it does not count.
  *
- * The devices that signed may be gone. A new device then believes its own name, and one of the only admin believes the member
- * who has added it, and who could have forged the whole group. Such a setting gets the earliest time, so it replaces no other, here or elsewhere.
+ * The devices that signed may be gone. A new device then believes an inviter of its own name or an admin, and one of the only admin believes the member
+ * who has added it, and who could have forged the whole group.
  * @throws LookupNeeded
  */
 export function verifyRelayedSetting(
@@ -143,5 +149,5 @@ export function verifyRelayedSetting(
   const believed = believedInviters.find(reading, group.key)
   const isInviter =
     believed?.inviter === sender.name && arrivedAtMs - believed.atMs < firstSettingsMs
-  return isInviter && knownMs === 0 ? withSetAtMs(content, earliestSetAtMs) : undefined
+  return isInviter && knownMs === 0 ? withSetAtMs(content, unverifiedSetAtMs) : undefined
 }

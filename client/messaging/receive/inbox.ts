@@ -210,7 +210,11 @@ async function handlePrivateMessage(
     case 'undecryptable': {
       // The message may be encrypted for a rival commit that won the slot of ours.
       recheckOwnCommit(transaction, row.key)
-      if (transaction.find('unproven', row.key) !== undefined) {
+      const unproven = transaction.find('unproven', row.key)
+      if (unproven !== undefined) {
+        // The sequencer may never decide between the two.
+        if (unproven.attempts > 0 && incoming.hasWaited === undefined)
+          resyncAfterUndecryptable(deps, transaction, row)
         return deferMessage(deps, transaction, incoming, 'unproven')
       }
       await noteLoss()

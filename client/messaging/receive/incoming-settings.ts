@@ -5,7 +5,12 @@ import { handleLifetime } from '../actions/set-lifetime.js'
 import type { Content } from '../content/content.js'
 import { handleTitle } from '../groups/group-title.js'
 import { hasPermission } from '../membership/permissions.js'
-import { storeSettingSignature, verifyRelayedSetting } from '../membership/relayed-settings.js'
+import {
+  statementOf,
+  storeSettingSignature,
+  unverifiedSetAtMs,
+  verifyRelayedSetting,
+} from '../membership/relayed-settings.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { Transaction } from '../store/transactions.js'
 
@@ -17,13 +22,12 @@ export async function handleSetting(
   received: Content,
 ): Promise<void> {
   const { group, sender } = context
-  const content = hasPermission(
-    group,
-    sender.name,
-    received.kind === 'lifetime' ? 'timer' : 'rename',
-  )
-    ? received
-    : verifyRelayedSetting(deps, transaction, context, received)
+  const isUnverified = statementOf(received)?.setAtMs === unverifiedSetAtMs
+  const content =
+    !isUnverified &&
+    hasPermission(group, sender.name, received.kind === 'lifetime' ? 'timer' : 'rename')
+      ? received
+      : verifyRelayedSetting(deps, transaction, context, received)
   if (content?.kind === 'lifetime') await handleLifetime(deps, transaction, context, content)
   if (content?.kind === 'group-note')
     await handleTitle(deps, transaction, context, content.text, content.titleVersion)

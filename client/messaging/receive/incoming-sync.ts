@@ -124,7 +124,9 @@ export async function handleGapAnswer(
     updateStreamsRow(transaction, key, { requests: row.requests.filter((one) => one !== pending) })
   // Another of our devices may have read or deleted the new messages, or may have the missing ones.
   const hasContents = !isOwn && parts.some(({ entries }) => entries.some(({ content }) => content))
-  if (hasContents || row.nextIndex > before.nextIndex || (hasProgressed && hasExpectedGap(stream)))
+  // An answer of our own name without a report is only the copy of a new message.
+  const hasGrown = row.nextIndex > before.nextIndex && !(isOwn && report === undefined)
+  if (hasContents || hasGrown || (hasProgressed && hasExpectedGap(stream)))
     scheduleRequest(deps, transaction, key, deps.name, { isProbe: true })
 }
 
@@ -222,11 +224,12 @@ async function applyEntry(
     arrivedAtMs,
     group: { conversation: key },
   } = context
-  const record = (content: Content | undefined, atMs = arrivedAtMs): void =>
+  const record = (content: Content | undefined, atMs = arrivedAtMs, isWithheld = false): void =>
     recordArrival(deps, transaction, key, sender, {
       range: { first, last, tag },
       previousTag,
       content,
+      isWithheld,
       atMs,
     })
   if (bytes === undefined) return record(undefined)
@@ -252,10 +255,8 @@ async function applyEntry(
   })
   for (const name of isOwn && target.what === 'version' ? confirmedBy : [])
     await confirmDelivery(deps, transaction, messageKeyOf(key, deps.name, target.id), name)
-  record(
-    isAccepted && wasShown(deps, transaction, key, sender, content) ? content : undefined,
-    sentAtMs,
-  )
+  const isShown = isAccepted && wasShown(deps, transaction, key, sender, content)
+  record(isShown ? content : undefined, sentAtMs, !isShown && !context.isBrought)
 }
 
 /** Whether a content that has just been handled took effect. Its handler has then scheduled the receipt for it. */

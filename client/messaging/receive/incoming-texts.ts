@@ -29,6 +29,7 @@ import {
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
 import { isBackAfterAbsence } from '../conversations/unconfirmed-lifetime.js'
 import { hasPermission } from '../membership/permissions.js'
+import { unverifiedSetAtMs } from '../membership/relayed-settings.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { nextCopyDueAtMs, releaseCopiesAfterReply } from '../send/own-copies.js'
 import { scheduleReceipt, scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
@@ -108,7 +109,11 @@ export async function handleText(
   // The sender may be an impostor, who must not make messages of others disappear.
   const isTrusted =
     !context.isAfterRemoval && !context.isBrought && !(contact && hasKeyChanged(contact))
-  if (isTrusted && hasPermission(context.group, sender.name, 'timer')) {
+  if (
+    isTrusted &&
+    content.lifetime?.setAtMs !== unverifiedSetAtMs &&
+    hasPermission(context.group, sender.name, 'timer')
+  ) {
     await handleStatedLifetime(deps, transaction, context, content.lifetime, 'reported')
   }
   // The user has replied on another device, which accepts the message request.

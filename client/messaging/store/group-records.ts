@@ -95,8 +95,12 @@ export const addedDevices: GroupRecords = recordsOfKind('added')
 export const unprovenDepartures: GroupRecords = recordsOfKind('unproven-departure')
 
 /** The first slot of the commit that has led to `epoch`. */
-export const lastSlots: GroupRecords<{ readonly epoch: number; readonly order: CommitOrder }> =
-  recordsOfKind('last-slot')
+export const lastSlots: GroupRecords<{
+  readonly epoch: number
+  readonly order: CommitOrder
+  /** Whether the commit was made or fetched after a standby node had replaced the sequencer. */
+  readonly isAtReplacement?: boolean
+}> = recordsOfKind('last-slot')
 
 /**
  * The outcome of a read that has found no commit to apply.

@@ -121,6 +121,8 @@ t.test(
     office.silent.add('alice')
     // The admin would move the group to add him again.
     await alice.messenger.close()
+    // The other members would do so without the sequencer, if they got his requests.
+    for (const name of ['carol', 'dave']) office.swallowed.add(name)
     await carol.messenger.sendGroup(key, 'To the lake?')
     const told = async () => (await carol.messenger.history(key)).at(-1)?.deliveries?.bob
     await clock.pass(dayMs)
@@ -137,6 +139,7 @@ t.test(
       })
     }
     office.silent.clear()
+    office.swallowed.clear()
     await clock.pass(dayMs)
     t.strictSame(await bob.texts(key), ['To the lake?'])
     t.strictSame(await told(), { state: 'delivered', isConfirmed: true })

@@ -36,6 +36,7 @@ import { dropRequestedRenewal, markRejoinRequestsDone } from '../resync/rejoin-r
 import { applyRoleEffects } from '../roles/role-effects.js'
 import { hasChangedRecently, sendSharedSettings } from '../shared-settings.js'
 import { retainDroppedEpochs } from './retained-epochs.js'
+import { isOrderedByReplacement } from './sequencer-failover.js'
 
 /** Keeps the keys and the slot that the group's stored state has and `next` lacks. Call it before saving `next`. */
 export async function closeEpoch(
@@ -51,7 +52,9 @@ export async function closeEpoch(
   // After a rollback, the stored state belongs to the branch that has lost.
   if (describeGroup(stored).epoch !== epoch - 1) return lastSlots.remove(transaction, key)
   const order = await nextCommitOrder(deps.engine, stored)
-  lastSlots.put(transaction, key, { epoch, order, atMs: deps.timeMs() })
+  const row = transaction.find('groups', key)
+  const isAtReplacement = row !== undefined && isOrderedByReplacement(deps, row)
+  lastSlots.put(transaction, key, { epoch, order, isAtReplacement, atMs: deps.timeMs() })
   endedEpochs.put(
     transaction,
     key,

@@ -124,7 +124,16 @@ export async function ownUnconfirmedCommitOf(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, epoch }: GroupRow,
-  { messageId, envelope, receiptKey, order, commit, isUnordered, silentSinceMs }: PendingCommitRow,
+  {
+    messageId,
+    envelope,
+    receiptKey,
+    order,
+    commit,
+    added,
+    isUnordered,
+    silentSinceMs,
+  }: PendingCommitRow,
 ): Promise<UnprovenCommitRow> {
   const nowMs = deps.clock.nowMs()
   return {
@@ -141,7 +150,7 @@ export async function ownUnconfirmedCommitOf(
     takenAtMs: queueTimeMs(deps),
     attempts: 0,
     dueAtMs: nowMs + deps.timings.catchUpMs,
-    ...(isUnordered && { isOwn: false, isUnordered, attempts: 1, silentSinceMs }),
+    ...(isUnordered && { isOwn: false, unorderedAdditions: added, attempts: 1, silentSinceMs }),
   }
 }
 

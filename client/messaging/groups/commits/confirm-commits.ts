@@ -40,6 +40,7 @@ import {
   replaceSequencerIfGone,
   silentSinceMs,
 } from './sequencer-failover.js'
+import { requeueUnorderedAdditions } from './unordered-commits.js'
 
 export function commitConfirmationDueTimes(deps: MessengerDeps): WorkQueue[] {
   const delayMsMax = longestRetryDelayMs(deps.timings)
@@ -100,7 +101,7 @@ async function handleSequencerAnswer(
     // The slot was free, so the committer had not sent the commit to the sequencer, and perhaps not to the other
     // members.
     if (!row.isOwn) {
-      if (!row.isUnordered)
+      if (!row.unorderedAdditions)
         await forwardCommit(deps, transaction, row, { ...group, ...row.movedFrom })
       // The node may also have lost the log. A slot that we have filled ourselves says nothing about later ones.
       lastSlots.remove(transaction, row.key)
@@ -161,8 +162,8 @@ async function replaceLostCommitWithWinner(
   const origin = { ...rest, members, ...(roles && { roles }) }
   await applyCommit(deps, transaction, group, received, { origin })
   if (transaction.find('groups', row.key) === undefined) return
-  if ([row, ...(row.later ?? [])].some((one) => one.isOwn || one.isUnordered))
-    requeueRolledBackChanges(deps, transaction, row, group)
+  if (row.isOwn) requeueRolledBackChanges(deps, transaction, row, group)
+  requeueUnorderedAdditions(deps, transaction, row, origin)
   for (const outboxRow of lost) await resendAfterRollback(deps, transaction, outboxRow)
 }
 

@@ -28,6 +28,7 @@ import {
 } from '../roles/role-changes.js'
 import { hasUnconfirmedCommit, mustDeferOwnCommit, sealForSequencer } from './commit-order.js'
 import { moveSequencer } from './sequencer-moves.js'
+import { endBypass } from './unordered-commits.js'
 
 /**
  * Creates and stores a commit for the changes. Changes that the group already reflects are dropped, and may leave
@@ -82,6 +83,8 @@ export async function createPendingCommit(
       ? isRoleChangeDone(row, deps.name, change)
       : needsNoCommit(change, added, remove)
   for (const change of changes.filter(isIdle)) transaction.remove('wishes', change.key)
+  if (added.length === 0 && hasUnconfirmedCommit(transaction, key))
+    return endBypass(transaction, key)
   if (changes.every(isIdle)) return
   const claim = roleClaimForNextCommit(row, deps.name, changes)
   if (

@@ -51,6 +51,7 @@ import {
   silentSinceMs,
 } from './sequencer-failover.js'
 import { scheduleMoveRecord } from './sequencer-moves.js'
+import { claimStandbySlot } from './unordered-commits.js'
 
 export async function postPendingCommit(
   deps: MessengerDeps,
@@ -58,6 +59,7 @@ export async function postPendingCommit(
 ): Promise<void> {
   const row = deps.transactions.find('groups', pending.key)
   if (row === undefined) return
+  if (pending.isUnordered && !(await claimStandbySlot(deps, row, pending))) return
   if (pending.isMove || pending.isUnordered)
     return deps.transactions.step((transaction) => applyOwnCommit(deps, transaction, pending))
   const markStale = async (transaction: Transaction) => markStateStale(deps, transaction, row.key)

@@ -29,12 +29,13 @@ import type {
   PendingCommitRow,
   UnprovenCommitRow,
 } from '../../store/rows/group-rows.js'
+import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
-import { commitSlotOf, dropPendingChangesAndCommits } from './commit-order.js'
+import { commitSlotOf, dropPendingChangesAndCommits, mustDeferNextCommit } from './commit-order.js'
 import { canMove, moveSequencer } from './sequencer-moves.js'
-import { bypassSequencer } from './unordered-commits.js'
+import { bypassSequencer, mayBypassSequencer } from './unordered-commits.js'
 
 /**
  * Returns since when the sequencer has not answered, by the nodes' clocks. Silence counts only while one of our own
@@ -152,12 +153,13 @@ export async function replaceSequencerIfGone(
     if (!hasEnded && !(await mustRecreate(deps, group, error, sinceMs))) return false
     if (!hasEnded && !hasSuccessor && canMove(group)) {
       await waitForTurnToMove(deps, group)
-      return await stepWithLookups(
-        deps,
-        async (transaction) =>
+      return await stepWithLookups(deps, async (transaction) => {
+        if (!hasCurrentMemberList(deps, group)) return false
+        return (
           (await moveSequencer(deps, transaction, group)) ||
-          bypassSequencer(deps, transaction, group),
-      )
+          bypassSequencer(deps, transaction, group)
+        )
+      })
     }
     // Another device may have recreated the group already. Then only the old group's pending changes remain to be
     // dropped.
@@ -176,6 +178,7 @@ export async function replaceSequencerIfGone(
 /** Gives another device's move time to arrive. Devices that wake up together are all overdue, and rival moves fork the group. */
 async function waitForTurnToMove(deps: MessengerDeps, group: GroupRow): Promise<void> {
   const mayMove = hasPermission(group, deps.name, 'manage')
+  if (!mayMove && !mayBypassSequencer(deps, deps.transactions, group)) return
   const rivals = group.members.filter(
     ({ name }) => hasPermission(group, name, 'manage') === mayMove,
   )
@@ -317,10 +320,13 @@ function hasCurrentMemberList(
   { key, conversation }: GroupRow,
 ): boolean {
   const unproven = transactions.find('unproven', key)
+  // Messages of a rival commit must not stop the move that ends the fork.
+  const isOfRival = ({ why }: WaitingRow): boolean =>
+    why === 'unproven' && !mustDeferNextCommit(transactions, key)
   return (
     transactions.find('conversations', conversation)?.standing === 'open' &&
     transactions.find('doubts', key) === undefined &&
-    !transactions.list('waiting').some((row) => row.group === key) &&
+    !transactions.list('waiting').some((row) => row.group === key && !isOfRival(row)) &&
     ![unproven, ...(unproven?.later ?? [])].some((row) => row?.isHeld)
   )
 }

@@ -2,41 +2,142 @@
  * Lets a member who may not move a group add a waiting device or an invited name although the sequencer is gone. The member applies its commit
  * without a slot. Like every receiver, it submits the commit later, and rolls back if another one holds the slot.
  */
-import { ownTurnIndex } from '../../membership/pending-changes.js'
+
+import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { memberDevicesOf } from '../../membership/group-states.js'
+import { ownTurnIndex, queueGroupChange } from '../../membership/pending-changes.js'
 import { unprovenCommitsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { newRequestDeadline, rethrowIfFault } from '../../runtime/messenger-deps.js'
 import { adminMoveTimeoutMs } from '../../runtime/timings.js'
-import type { GroupRow } from '../../store/rows/group-rows.js'
-import type { Transaction } from '../../store/transactions.js'
+import { standbyNodesOf } from '../../send/log-copies.js'
+import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
+import type {
+  GroupChangeRow,
+  GroupRow,
+  PendingCommitRow,
+  UnprovenCommitRow,
+} from '../../store/rows/group-rows.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
 import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
+import { commitSlotOf } from './commit-order.js'
 
-/** Lets our next commit go without a slot, if a device has waited long enough for an admin's move. Returns whether it has. */
+/** Whether a device or an invited name has waited long enough for an admin's move. */
+export function mayBypassSequencer(
+  deps: MessengerDeps,
+  reading: RowReader,
+  group: GroupRow,
+): boolean {
+  if (isUnconfirmedAfterAbsence(reading, group.key)) return false
+  return changesOf(reading, group.key).some((change) => {
+    const turnMs = ownTurnIndex(group, change.name, []) * deps.timings.catchUpMs
+    return isAddition(change) && deps.clock.nowMs() - change.dueAtMs > adminMoveTimeoutMs + turnMs
+  })
+}
+
+/**
+ * Lets our next addition go without a slot.
+ * @returns Whether our pending commit has changed, and so must not be postponed.
+ */
 export function bypassSequencer(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
 ): boolean {
   const { key, epoch } = group
-  if (transaction.find('groups', key)?.epoch !== epoch) return false
-  if (isUnconfirmedAfterAbsence(transaction, key) || !hasOverdueDevice(deps, transaction, group))
+  if (
+    transaction.find('groups', key)?.epoch !== epoch ||
+    !mayBypassSequencer(deps, transaction, group)
+  )
     return false
   const pending = transaction.find('pendings', key)
-  if (pending !== undefined) {
-    transaction.put('pendings', { ...pending, isUnordered: true, dueAtMs: 0 })
-    return true
-  }
   const unproven = transaction.find('unproven', key)
-  if (unproven === undefined || unproven.bypassedEpoch === epoch) return false
-  if ((unproven.later?.length ?? 0) + 1 >= unprovenCommitsMax) return false
-  transaction.put('unproven', { ...unproven, bypassedEpoch: epoch })
+  if (pending?.added.length)
+    transaction.put('pendings', { ...pending, isUnordered: true, dueAtMs: 0 })
+  else if (pending) {
+    // The additions go first.
+    transaction.remove('pendings', key)
+    postponeChanges(
+      deps,
+      transaction,
+      changesOf(transaction, key).filter((change) => !isAddition(change)),
+    )
+  } else if (unproven && (unproven.later?.length ?? 0) + 1 < unprovenCommitsMax)
+    transaction.put('unproven', { ...unproven, bypassedEpoch: epoch })
+  return pending !== undefined
+}
+
+export function endBypass(transaction: Transaction, key: string): void {
+  const unproven = transaction.find('unproven', key)
+  if (unproven) transaction.put('unproven', { ...unproven, bypassedEpoch: undefined })
+}
+
+/**
+ * Offers our commit to the first standby node that answers, so that two members do not fork the group.
+ * @returns False if that node has another commit for the epoch. Ours is then dropped, and its additions wait again.
+ */
+export async function claimStandbySlot(
+  deps: MessengerDeps,
+  { key, creator, sequencer }: GroupRow,
+  pending: PendingCommitRow,
+): Promise<boolean> {
+  const { homeNodes = [] } = deps.mail.remembered(creator)?.addressee ?? {}
+  for (const node of standbyNodesOf(homeNodes, key, sequencer)) {
+    const answer = await deps.mail
+      .postInOrder(
+        outgoingEnvelopeOf(creator, pending),
+        commitSlotOf(pending),
+        node,
+        newRequestDeadline(deps),
+      )
+      .catch((error: unknown) => void (deps.signal.aborted || rethrowIfFault(error)))
+    if (deps.signal.aborted) return false
+    if (answer === undefined) continue
+    if (answer.outcome === 'stored' || equalBytes(answer.messageId, pending.messageId)) break
+    await deps.transactions.step(async (transaction) => {
+      transaction.remove('pendings', key)
+      endBypass(transaction, key)
+      postponeChanges(deps, transaction, changesOf(transaction, key))
+    })
+    return false
+  }
   return true
 }
 
-function hasOverdueDevice(deps: MessengerDeps, transaction: Transaction, group: GroupRow): boolean {
-  return transaction.list('wishes').some((change) => {
-    const { want, name, request, dueAtMs } = change
-    if (change.group !== group.key || !(want === 'add' || request)) return false
-    const turnMs = ownTurnIndex(group, name, []) * deps.timings.catchUpMs
-    return deps.clock.nowMs() - dueAtMs > adminMoveTimeoutMs + turnMs
-  })
+/**
+ * Queues the additions of our commits without a slot again, after a rollback. A name that the winner has removed stays out.
+ * @param origin The group before the first of the lost commits.
+ */
+export function requeueUnorderedAdditions(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  lost: UnprovenCommitRow,
+  origin: GroupRow,
+): void {
+  const group = transaction.find('groups', lost.key)
+  for (const { name, deviceKey } of [lost, ...(lost.later ?? [])].flatMap(
+    (row) => row.unorderedAdditions ?? [],
+  )) {
+    if (group && (memberDevicesOf(group, name).length > 0 || group.roles?.seniority.includes(name)))
+      queueGroupChange(deps, transaction, lost.key, { want: 'add', name, deviceKey })
+    else if (origin.roles && !origin.roles.seniority.includes(name))
+      queueGroupChange(deps, transaction, lost.key, { want: 'add', name })
+  }
+}
+
+function isAddition({ want, request }: GroupChangeRow): boolean {
+  return want === 'add' || request !== undefined
+}
+
+function changesOf(reading: RowReader, key: string): GroupChangeRow[] {
+  return reading.list('wishes').filter(({ group }) => group === key)
+}
+
+function postponeChanges(
+  { clock, timings }: MessengerDeps,
+  transaction: Transaction,
+  changes: readonly GroupChangeRow[],
+): void {
+  for (const change of changes)
+    transaction.put('wishes', { ...change, dueAtMs: clock.nowMs() + timings.repeatMaxMs })
 }

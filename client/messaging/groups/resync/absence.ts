@@ -56,7 +56,7 @@ function probeForSilentNodes(
 ): void {
   if (previous === undefined) return
   const silent = transaction.list('homes').filter(({ key, readAtMs, probedForReadAtMs }) => {
-    if (key === anyHomeNodeKey || probedForReadAtMs === readAtMs) return false
+    if ([anyHomeNodeKey, previous.key].includes(key) || probedForReadAtMs === readAtMs) return false
     const hasMissedPause = (previous.resumedAtMs ?? 0) - readAtMs > absenceRecordIntervalMs
     return hasMissedPause || previous.readAtMs - readAtMs > dayMs
   })

@@ -3,6 +3,7 @@
  * member in an epoch knows the id of its slot, so each commit costs one request.
  */
 
+import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import type { SlotContent } from '../../mail/mail.js'
@@ -28,12 +29,7 @@ import type { RowReader, Transaction } from '../../store/transactions.js'
 import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order.js'
 import { nextSlot } from '../commits/commit-slots.js'
 import { applyCommit } from '../commits/incoming-commits.js'
-import {
-  askSequencer,
-  isLogLost,
-  isOrderedByReplacement,
-  silentSinceMs,
-} from '../commits/sequencer-failover.js'
+import { askSequencer, isLogLost, silentSinceMs } from '../commits/sequencer-failover.js'
 import { dueAfterFetch, isAboutToBeRead } from './fetch-progress.js'
 import { isMissingCommits } from './missed-commits.js'
 import { resyncStateOf } from './resync-state.js'
@@ -121,9 +117,8 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
   })
   if (verdict === undefined || deps.signal.aborted) return
   const { homeNodes = [] } = deps.mail.remembered(group.creator)?.addressee ?? {}
-  const isSettled = verdict === 'current' && !isOrderedByReplacement(deps, group)
   if (
-    !isSettled &&
+    verdict !== 'current' &&
     (await readFromCopies(deps, group, standbyNodesOf(homeNodes, key, group.sequencer)))
   )
     return
@@ -159,6 +154,9 @@ async function readNextCommit(
     if (content === 'free') {
       // A slot is also free at a node that has lost or forgotten the group. Such a node lacks our last commit too.
       const last = lastSlots.find(deps.transactions, group.key)
+      // A replacement may have only a copy of our last commit, and lack that of the next.
+      if (group.upkeep && !equalBytes(node, group.sequencer) && !last?.isAtReplacement)
+        return 'incomplete'
       const isKnown = last?.epoch === group.epoch && (await read(last.order, node)) !== 'free'
       // A restored device that knows no earlier slot was in sync some days ago, like any device that commits.
       const resync = deps.transactions.find('doubts', group.key)
@@ -239,7 +237,10 @@ async function applyFromLog(
   if (isConditionalCommit(deps, row, received.summary) && !(isAllowed && isLastSlot))
     return 'conditional'
   if (!isAllowed) return 'forbidden'
+  const { isAtReplacement = false } = lastSlots.find(transaction, key) ?? {}
   await applyCommit(deps, transaction, row, received, { message, isFromLog: true })
+  const last = lastSlots.find(transaction, key)
+  if (last) lastSlots.put(transaction, key, { ...last, isAtReplacement })
   const after = transaction.find('groups', key)
   if (copyAt && after) {
     lastSlots.remove(transaction, key)

@@ -36,6 +36,7 @@ import { behindSinceMs } from '../../send/outdated-messages.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { encryptAndQueueMessage } from '../../send/outgoing-messages.js'
 import { restartDirectConversation } from '../../send/resend.js'
+import { otherOwnDevices } from '../../send/sync-own-devices.js'
 import { logReads } from '../../store/group-records.js'
 import type { GroupRow, LeafRow, ResyncRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
@@ -315,8 +316,7 @@ async function advanceResync(
         awaitsLeafUpdates(deps, transaction, group, next) &&
         (await leavesSupportingRejoin(deps, transaction, group)).length > 0
       if (isPair && !mayGetUpdates) return group.conversation
-      if (isLastListedDevice(transaction, group) && timeMs() - sinceMs > timings.doubtMs) {
-        // No device is left that has the later state, so the group continues from ours.
+      if (timeMs() - sinceMs > timings.doubtMs && isLaterStateLost(transaction, group)) {
         await dropWaitingMessages(
           deps,
           transaction,
@@ -325,6 +325,7 @@ async function advanceResync(
           Number.MAX_SAFE_INTEGER,
         )
         finishResync(deps, transaction, key)
+        recordUnansweredAbsence(transaction, key, timeMs())
       } else await askMembersIfStateIsCurrent(deps, transaction, group, next)
       return undefined
     }
@@ -373,6 +374,20 @@ function isLastListedDevice(transaction: Transaction, group: GroupRow): boolean 
   )
 }
 
+/** Whether no device seems to be left that has the commits which we lack, so that the group has to continue from our state. */
+function isLaterStateLost(transaction: Transaction, group: GroupRow): boolean {
+  if (resyncStateOf(transaction, group.key) !== 'stale' || !isLastListedDevice(transaction, group))
+    return false
+  const removalTimes = group.members.map(({ name, deviceKey }) => {
+    const contact = transaction.find('contacts', name)
+    return contact?.unlistedAtMs?.[bytesToHex(deviceKey)] ?? contact?.retiredAtMs ?? 0
+  })
+  const lastMs = Math.max(...removalTimes)
+  return !transaction
+    .list('waiting')
+    .some((row) => row.group === group.key && row.arrivedAtMs > lastMs)
+}
+
 /** Returns the other devices whose clients answer rejoin requests. */
 async function leavesSupportingRejoin(
   deps: MessengerDeps,
@@ -393,7 +408,8 @@ async function askMembersIfStateIsCurrent(
   resync: ResyncRow,
 ): Promise<void> {
   const able = await leavesSupportingRejoin(deps, transaction, row)
-  if (able.length > 0) return sendRejoinRequests(deps, transaction, row, resync, able)
+  if (able.length > 0 || hasOtherOwnDevices(deps, transaction, row))
+    return sendRejoinRequests(deps, transaction, row, resync, able)
   if (!resync.isForgotten || resync.attempts > 1) return
   transaction.emitAfterCommit({
     kind: 'warning',
@@ -402,6 +418,15 @@ async function askMembersIfStateIsCurrent(
       'This group changed while this device was offline. Ask a member to remove you and add you again, or create a new group.',
     conversation: row.conversation,
   })
+}
+
+/** Whether our name has devices that may have joined in the commits that we lack, as after a restore. */
+function hasOtherOwnDevices(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { upkeep }: GroupRow,
+): boolean {
+  return upkeep !== undefined && otherOwnDevices(deps, transaction).length > 0
 }
 
 async function sendRejoinRequests(
@@ -422,6 +447,7 @@ async function sendRejoinRequests(
     sentAtMs: timeMs(),
   }
   const devices = deviceKeysByName(able)
+  if (!devices.has(name) && hasOtherOwnDevices(deps, transaction, row)) devices.set(name, [])
   // A suspended member cannot answer, and the others would wait for its turn.
   const reachable = [...devices.keys()].filter((one) => suspensionOf(deps, one) === undefined)
   const names = namesToAsk(reachable.length > 0 ? reachable : [...devices.keys()], resync.attempts)

@@ -110,10 +110,10 @@ export interface UnprovenCommitRow extends Row, StoredCommitEnvelope {
   readonly isHeld: boolean
   /** Whether the commit is ours and has got its slot, so that the sequencer's answer is only checked again. */
   readonly isOwn: boolean
-  /** True if the commit is ours, and was applied without a slot. */
-  readonly isUnordered?: boolean
+  /** The devices that the commit adds, if it is ours and was applied without a slot. */
+  readonly unorderedAdditions?: PendingCommitRow['added']
   /** The epoch in which this device may commit without waiting for the confirmation. */
-  readonly bypassedEpoch?: number
+  readonly bypassedEpoch?: number | undefined
   /** True if the commit adds and removes no device. */
   readonly isLeafUpdate?: boolean
   /** For a move, the sequencer that the group has left. That node decides the slot if it still answers. */

@@ -1,0 +1,97 @@
+/** Tests that members pass on the settings that only admins may change. */
+import t from 'tap'
+import { signIfAdminSetting } from '../../../client/messaging/membership/relayed-settings.js'
+import { matches } from '../../support/matches.js'
+import { backUp, day, hour, minute } from './gaps.js'
+import { takeOver } from './hostile.js'
+import { type Device, federationId } from './people.js'
+import { createWalks, settings } from './walks.js'
+
+for (const author of ['the admin', 'a member']) {
+  t.test(`a new device learns restricted settings that ${author} has made`, async (t) => {
+    const { clock, alice, bob, key, addDevice, restrict, changeSettings } = await createWalks(t)
+    if (author === 'a member') await changeSettings(bob)
+    await restrict()
+    if (author === 'the admin') await changeSettings(alice)
+    await alice.messenger.close()
+    const tablet = await addDevice('bob', bob)
+    await clock.pass(8 * hour)
+    matches(t, tablet.messenger.conversation(key), settings)
+  })
+}
+
+t.test('the only admin gets her settings back after a restore', async (t) => {
+  const { clock, alice, bob, key, restrict, changeSettings } = await createWalks(t)
+  await restrict()
+  const restore = await backUp(alice)
+  await changeSettings(alice)
+  await bob.messenger.sendGroup(key, 'One')
+  await clock.pass(hour)
+  await restore()
+  await bob.messenger.sendGroup(key, 'Two')
+  await clock.pass(8 * hour)
+  matches(t, alice.messenger.conversation(key), settings)
+})
+
+t.test('the only admin gets her settings back after replacing her device', async (t) => {
+  const { clock, alice, key, addDevice, restrict, changeSettings } = await createWalks(t)
+  await restrict()
+  await changeSettings(alice)
+  await alice.messenger.close()
+  const replacement = await addDevice('alice')
+  await clock.pass(8 * hour)
+  matches(t, replacement.messenger.conversation(key), { ...settings, roles: { admins: ['alice'] } })
+})
+
+t.test('a relayed title counts only with a fitting signature of a present admin', async (t) => {
+  const { clock, alice, bob, phone, key, addDevice, restrict, changeSettings } =
+    await createWalks(t)
+  await restrict()
+  const earlyMs = clock.nowMs() - 1
+  await changeSettings(alice)
+  const forge = await takeOver(bob, key)
+  const signed = ({ name, signer }: Device, text: string, setAtMs = clock.nowMs(), group = key) =>
+    signIfAdminSetting(
+      { name, federationId, engine: { signer, deviceKey: signer.publicKey } } as never,
+      { key: group, roles: { admins: [name] } } as never,
+      { kind: 'group-note', note: 'renamed', text, titleVersion: { setAtMs, isReported: true } },
+    )
+  const titleAfter = async (content: Parameters<typeof forge>[1]) => {
+    await forge(phone, content)
+    await clock.pass(minute)
+    return phone.messenger.conversation(key)?.title
+  }
+  const forgeries = {
+    'by a member': signed(bob, 'Forged'),
+    'of another title': { ...signed(alice, 'Hikes'), text: 'Forged' },
+    'for another group': signed(alice, 'Forged', clock.nowMs(), '00'.repeat(32)),
+    outdated: signed(alice, 'Forged', earlyMs),
+    'from the future': signed(alice, 'Forged', clock.nowMs() + hour),
+  }
+  for (const [kind, content] of Object.entries(forgeries))
+    t.equal(await titleAfter(content), 'Hikes', kind)
+  t.equal(await titleAfter(signed(alice, 'Genuine')), 'Genuine')
+  await alice.messenger.close()
+  await addDevice('alice')
+  await clock.pass(10 * minute)
+  t.equal(await titleAfter(signed(alice, 'Stolen')), 'Genuine', 'by a removed device')
+})
+
+t.test('a timer that a recovered admin has only from a member does not spread', async (t) => {
+  const { clock, alice, bob, phone, laptop, key, addDevice, restrict, expectAllRead } =
+    await createWalks(t)
+  await restrict()
+  for (const { messenger } of [alice, bob, phone, laptop]) await messenger.close()
+  const row = await bob.memory.get('conversations', key)
+  const lifetime = { seconds: 7 * 86_400, setAtMs: clock.nowMs() }
+  if (row) await bob.memory.commit([{ table: 'conversations', put: { ...row, lifetime } }])
+  await bob.open()
+  const replacement = await addDevice('alice')
+  await clock.pass(8 * hour)
+  t.equal(replacement.messenger.conversation(key)?.lifetimeMs, 7 * day)
+  await clock.pass(13 * day)
+  await phone.open()
+  await expectAllRead('Hello', replacement, phone)
+  await clock.pass(2 * hour)
+  t.equal(phone.messenger.conversation(key)?.lifetimeMs, 0)
+})

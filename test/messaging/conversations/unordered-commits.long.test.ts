@@ -1,0 +1,132 @@
+/** Tests that members add devices while the sequencer and the admins are away. */
+import t from 'tap'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { day, hour, minute } from './gaps.js'
+import { closeAtEnd } from './hostile.js'
+import { openUser } from './people.js'
+import { createWalks } from './walks.js'
+
+for (const end of ['returns', 'stays away']) {
+  t.test(`members add devices without the admin and the sequencer, which ${end}`, async (t) => {
+    const { clock, office, alice, bob, phone, laptop, addDevice, expectAllRead } =
+      await createWalks(t)
+    await alice.messenger.close()
+    office.silent.add('alice')
+    const tablet = await addDevice('bob', bob)
+    await clock.pass(16 * hour)
+    await expectAllRead('One', phone, tablet, bob)
+    const desktop = await addDevice('carol', phone, laptop)
+    await clock.pass(16 * hour)
+    await expectAllRead('Two', tablet, desktop, phone, laptop, bob)
+    await clock.pass(2 * day)
+    if (end === 'returns') office.silent.clear()
+    await alice.open()
+    await clock.pass(day)
+    await expectAllRead('Three', alice, bob, tablet, phone, laptop, desktop)
+    await expectAllRead('Four', desktop, alice)
+  })
+}
+
+t.test('a device that was added without the sequencer rejoins if that commit loses', async (t) => {
+  const { clock, office, alice, bob, phone, laptop, key, addDevice, expectAllRead } =
+    await createWalks(t)
+  for (const name of ['bob', 'carol']) office.swallowed.add(name)
+  await alice.messenger.changeRoles(key, { restrict: ['invite'] })
+  await clock.pass(minute)
+  await alice.messenger.close()
+  office.swallowed.clear()
+  office.silent.add('alice')
+  const tablet = await addDevice('bob', bob)
+  await clock.pass(16 * hour)
+  await expectAllRead('One', phone, tablet)
+  office.silent.clear()
+  await clock.pass(hour)
+  await phone.messenger.sendGroup(key, 'Two')
+  await clock.pass(2 * day)
+  await alice.open()
+  await expectAllRead('Three', tablet, alice, bob, phone, laptop)
+  await clock.pass(2 * hour)
+  for (const one of [alice, tablet])
+    t.strictSame((await one.texts(key)).sort(), ['One', 'Three', 'Two'])
+})
+
+t.test('a member learns of its removal although the sequencer is gone', async (t) => {
+  const { clock, office, alice, bob, key } = await createWalks(t)
+  await bob.messenger.close()
+  await alice.messenger.remove(key, 'bob')
+  await clock.pass(hour)
+  office.silent.add('alice')
+  await bob.open()
+  await clock.pass(2 * hour)
+  t.equal(bob.messenger.conversation(key)?.standing, 'removed')
+})
+
+t.test('a member whose commit has crossed a takeover follows the successor', async (t) => {
+  const { world, clock, office, alice, bob, phone, laptop, key, expectAllRead } =
+    await createWalks(t)
+  const dave = await openUser(world, 'dave')
+  closeAtEnd(t, dave)
+  for (const { messenger } of [alice, bob]) await messenger.close()
+  office.retire('alice')
+  office.swallowed.add('bob')
+  await phone.messenger.invite(key, ['dave'])
+  await clock.pass(day)
+  t.strictSame(laptop.messenger.conversation(key)?.members, ['alice', 'bob', 'dave'])
+  office.swallowed.clear()
+  await bob.open()
+  await clock.pass(day)
+  await expectAllRead('Together', bob, phone, laptop, dave)
+})
+
+for (const hasStandby of [true, false]) {
+  t.test(
+    `rival additions end in one group ${hasStandby ? 'through a standby node' : "by the admin's move"}`,
+    async (t) => {
+      const { clock, office, alice, bob, phone, laptop, addDevice, expectAllRead } =
+        await createWalks(t)
+      await expectAllRead('Hello', phone, bob)
+      for (const { messenger } of [alice, laptop]) await messenger.close()
+      const creator = office.registered('alice')
+      const standby = new Uint8Array(32).fill(1)
+      office.register({ ...creator, sequence: 2, homeNodes: [standby, ...creator.homeNodes] })
+      for (const node of [...creator.homeNodes, ...(hasStandby ? [] : [standby])])
+        office.silentNodes.add(bytesToHex(node))
+      for (const name of ['bob', 'carol']) office.relayed.add(name)
+      const tablet = await addDevice('bob', bob)
+      await clock.pass(16 * hour)
+      office.relayed.clear()
+      office.relay()
+      await clock.pass(hour)
+      if (!hasStandby) {
+        office.silentNodes.delete(bytesToHex(standby))
+        await alice.open()
+        for (const one of [bob, phone]) await expectAllRead('Apart', one)
+        await clock.pass(day)
+      }
+      await expectAllRead('Together', phone, bob, tablet)
+      await expectAllRead('Again', tablet, bob, phone)
+    },
+  )
+}
+
+t.test(
+  'an addition without the sequencer does not undo a removal that it has missed',
+  async (t) => {
+    const { clock, office, alice, bob, phone, laptop, key, addDevice, expectAllRead } =
+      await createWalks(t)
+    await expectAllRead('Hello', phone, bob)
+    office.swallowed.add('carol')
+    await alice.messenger.remove(key, 'bob')
+    await clock.pass(minute)
+    await alice.messenger.close()
+    office.swallowed.clear()
+    office.silent.add('alice')
+    const tablet = await addDevice('bob', bob)
+    await clock.pass(16 * hour)
+    t.ok(tablet.messenger.conversation(key))
+    office.silent.clear()
+    await clock.pass(hour)
+    for (const { messenger } of [phone, laptop])
+      t.strictSame(messenger.conversation(key)?.members, ['alice'])
+  },
+)
