@@ -423,3 +423,6 @@ export const lastDeviceDoubtMs = 6 * 3_600_000
 
 /** How long after its Welcome a device expects the inviter's copy of the group's settings. */
 export const firstSettingsMs = 3_600_000
+
+/** The minimum time between two resyncs for undecryptable messages. Each can lead to commits that cause further ones. */
+export const forkCheckIntervalMs = 3_600_000

@@ -147,3 +147,6 @@ export const believedInviters: GroupRecords<{ readonly inviter: string }> =
 /** The standby node whose copy of the log has supplied the commit that led to `epoch`. */
 export const logCopyReads: GroupRecords<{ readonly epoch: number; readonly node: Uint8Array }> =
   recordsOfKind('log-copy-read')
+
+/** When an undecryptable message last started a resync. */
+export const forkChecks: GroupRecords = recordsOfKind('fork-check')

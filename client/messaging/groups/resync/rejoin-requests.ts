@@ -28,6 +28,7 @@ import { scheduleReceipt } from '../../send/receipts.js'
 import { endedEpochs, handledRejoins } from '../../store/group-records.js'
 import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
+import { findByDevice, streamsRowOf } from '../../streams/streams.js'
 import { canMove } from '../commits/sequencer-moves.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { sendSharedSettings } from '../shared-settings.js'
@@ -196,9 +197,26 @@ export async function reviewRequestedRenewals(
     if (state === 'current') transaction.remove('wishes', change.key)
     const isRanked =
       isOnLaterBranch(request.epoch, group.epoch) || isOnLaterBranch(group.epoch, request.epoch)
-    isForked ||= state === 'apart' && !isRanked
+    if (state !== 'apart' || isRanked) continue
+    if (mustYieldInFork(deps, transaction, group, request)) transaction.remove('wishes', change.key)
+    else isForked = true
   }
   return isForked
+}
+
+/**
+ * Whether we leave a fork to the requester, who was in the group before us. The commit that has added us may have lost its
+ * slot. If both sides added each other again, neither branch would ever be ahead.
+ */
+function mustYieldInFork(
+  deps: MessengerDeps,
+  reading: RowReader,
+  group: GroupRow,
+  { deviceKey }: RejoinRequest,
+): boolean {
+  if (!canMove(group) || hasPermission(group, deps.name, 'manage')) return false
+  const { readers } = streamsRowOf(reading, group.conversation)
+  return findByDevice(readers, deviceKey)?.joinedEpoch === undefined
 }
 
 /** Drops the renewal that a device has asked for, because it has written or committed in our epoch. */

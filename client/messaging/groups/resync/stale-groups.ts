@@ -29,7 +29,12 @@ import {
   rethrowIfFault,
   retryAtMs,
 } from '../../runtime/messenger-deps.js'
-import { falseAlarmPauseMs, jitteredBackoffMs, lastDeviceDoubtMs } from '../../runtime/timings.js'
+import {
+  falseAlarmPauseMs,
+  forkCheckIntervalMs,
+  jitteredBackoffMs,
+  lastDeviceDoubtMs,
+} from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { recordMissedMembers } from '../../send/missed-members.js'
 import { behindSinceMs } from '../../send/outdated-messages.js'
@@ -37,7 +42,7 @@ import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { encryptAndQueueMessage } from '../../send/outgoing-messages.js'
 import { restartDirectConversation } from '../../send/resend.js'
 import { otherOwnDevices } from '../../send/sync-own-devices.js'
-import { logReads } from '../../store/group-records.js'
+import { forkChecks, logReads } from '../../store/group-records.js'
 import type { GroupRow, LeafRow, ResyncRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { updatesPartitionOf } from '../../store/update-rows.js'
@@ -511,6 +516,14 @@ export function resyncAfterUndecryptable(
   const read = logReads.find(transaction, key)
   const isRecent =
     read?.epoch === epoch && Math.abs(deps.clock.nowMs() - read.atMs) < falseAlarmPauseMs
-  if (canMove(group) && !isRecent && !transaction.find('doubts', key))
-    startResync(deps, transaction, key, deps.timeMs())
+  const checkedAgoMs = Math.abs(deps.timeMs() - (forkChecks.find(transaction, key)?.atMs ?? 0))
+  if (
+    !canMove(group) ||
+    isRecent ||
+    checkedAgoMs < forkCheckIntervalMs ||
+    transaction.find('doubts', key)
+  )
+    return
+  forkChecks.put(transaction, key, { atMs: deps.timeMs() })
+  startResync(deps, transaction, key, deps.timeMs())
 }
