@@ -34,18 +34,6 @@ t.test('a new device is added only to the successor of a recreated group', async
   matches(t, tablet.messenger.conversations(), [{ key: next }])
 })
 
-t.test('a member who has left is not shown as removed if the commit is read first', async (t) => {
-  const { clock, office, bob, laptop, key } = await createWalks(t)
-  await laptop.messenger.close()
-  await bob.messenger.leave(key)
-  await clock.pass(hour)
-  office.reverseQueue('carol', laptop.signer.publicKey)
-  await laptop.open()
-  await clock.pass(minute)
-  const notes = (await laptop.messenger.history(key)).filter(({ names }) => names?.includes('bob'))
-  matches(t, notes, [{ note: 'left', sender: 'bob' }])
-})
-
 t.test(
   'a group continues from its last device, although that one has missed a commit',
   async (t) => {

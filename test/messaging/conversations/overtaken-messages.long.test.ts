@@ -164,3 +164,18 @@ t.test('a leave note counts although its device was removed from the group first
   await clock.pass(60 * minuteMs)
   t.equal(recovered.messenger.conversation(key), undefined)
 })
+
+t.test('a member who has left is not shown as removed if the commit is read first', async (t) => {
+  const { alice, bob, carol, key, clock, divert, endOutage } = await groupWithOutage(t)
+  const notes = async () =>
+    (await carol.messenger.history(key))
+      .filter(({ names }) => names?.includes('bob'))
+      .map(({ note, sender }) => `${sender} ${note}`)
+  await alice.messenger.close()
+  await divert(() => bob.messenger.leave(key))
+  await alice.open()
+  await clock.pass(10 * minuteMs)
+  t.strictSame(await notes(), ['alice removed'])
+  await endOutage()
+  t.strictSame(await notes(), ['bob left'])
+})
