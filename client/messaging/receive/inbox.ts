@@ -45,7 +45,7 @@ import {
 } from '../runtime/messenger-deps.js'
 import { LookupNeeded } from '../runtime/name-cache.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
-import { commitClockSkewMsMax } from '../runtime/timings.js'
+import { commitClockSkewMsMax, goneForDevicesMs } from '../runtime/timings.js'
 import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { WaitingRow } from '../store/rows/queue-rows.js'
@@ -212,8 +212,10 @@ async function handlePrivateMessage(
       recheckOwnCommit(transaction, row.key)
       const unproven = transaction.find('unproven', row.key)
       if (unproven !== undefined) {
-        // The sequencer may never decide between the two.
-        if (unproven.attempts > 0 && incoming.hasWaited === undefined)
+        // After a long silence, the sequencer may never decide between the two.
+        const isOverdue =
+          unproven.attempts > 0 && deps.timeMs() - unproven.takenAtMs > goneForDevicesMs
+        if (isOverdue && incoming.hasWaited === undefined)
           resyncAfterUndecryptable(deps, transaction, row)
         return deferMessage(deps, transaction, incoming, 'unproven')
       }
