@@ -41,7 +41,7 @@ import { createKeyPackageSupply } from './groups/key-packages.js'
 import { initializeLastRead, recordMailboxRead } from './groups/resync/absence.js'
 import type { RoleChange } from './groups/roles/role-changes.js'
 import { syncSuspensions } from './groups/sync-suspensions.js'
-import { handleLookupResult } from './groups/unchecked-members.js'
+import { handleLookupResult, verifyUncheckedMembers } from './groups/unchecked-members.js'
 import { migrateSentSettings } from './legacy/sent-settings.js'
 import type { HomeState, Mail, Mailbox, MailboxOptions } from './mail/mail.js'
 import { createDeviceMlsEngine } from './mls/engine.js'
@@ -62,8 +62,6 @@ import { type Transaction, TransactionRunner } from './store/transactions.js'
 import { createBackgroundWorkers } from './workers.js'
 
 export type { HistoryOptions, WriteOptions } from './calls.js'
-
-import { verifyUncheckedMembers } from './groups/unchecked-members.js'
 
 export interface MessengerOptions {
   /** Our name, in normal form. Its certified registration must list the device. */

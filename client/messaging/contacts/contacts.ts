@@ -126,6 +126,12 @@ export function hasKeyChanged({ pinnedKey, ownerKey }: ContactRow): boolean {
   return !equalBytes(pinnedKey, ownerKey)
 }
 
+/** Returns the devices that a contact lists, or none while the user has yet to accept its changed key. */
+export function trustedDevicesOf(reading: RowReader, name: string): readonly Uint8Array[] {
+  const contact = reading.find('contacts', name)
+  return contact && !hasKeyChanged(contact) ? contact.devices : []
+}
+
 /**
  * Asserts that none of the names has an owner key that the user still has to accept.
  * @throws ClientError `key-changed`

@@ -7,7 +7,12 @@
 
 import { describeReason } from '../../../proto/reasons.js'
 import { addSystemMessage } from '../conversations/history.js'
-import { loadMlsState, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
+import {
+  loadMlsState,
+  memberDevicesOf,
+  memberNamesOf,
+  stopAwaiting,
+} from '../membership/group-states.js'
 import {
   hasUncommittedRemoval,
   isMemberWithoutDevice,
@@ -72,8 +77,7 @@ export async function recordAnnouncedRemoval(
     return
   }
   if (isMemberWithoutDevice(group, name)) {
-    const awaited = (group.awaited ?? []).filter((one) => one !== name)
-    transaction.put('groups', { ...group, awaited })
+    stopAwaiting(transaction, key, name)
     // A commit that may have reached the sequencer cannot be withdrawn.
     const isBeingAdded = transaction.find('pendings', key)?.added.some((one) => one.name === name)
     if (isBeingAdded) queueGroupChange(deps, transaction, key, { want: 'remove', name })

@@ -166,13 +166,6 @@ export function handleUnprovenLeaveNote(
   dropDeviceAdditions(transaction, group.key, name)
 }
 
-/** Ends the membership of a name whose leave note is read only after a commit has removed its unlisted devices. */
-export function stopAwaiting(transaction: Transaction, key: string, name: string): void {
-  const group = transaction.find('groups', key)
-  if (group?.awaited?.includes(name))
-    transaction.put('groups', { ...group, awaited: group.awaited.filter((one) => one !== name) })
-}
-
 /** Drops the pending additions of a removed name's devices, so that it does not come back with a new device. */
 function dropDeviceAdditions(transaction: Transaction, group: string, name: string): void {
   for (const change of transaction.list('wishes')) {

@@ -4,7 +4,7 @@
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
-import { hasKeyChanged } from '../contacts/contacts.js'
+import { trustedDevicesOf } from '../contacts/contacts.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
 import {
   decodeRemovalNotice,
@@ -101,17 +101,11 @@ export async function handleRemovalNotice(deps: MessengerDeps, message: Uint8Arr
     const doubt = transaction.find('doubts', bytesToHex(notice.groupId))
     const isAnswer = doubt?.asked.some((id) => equalBytes(id, notice.request))
     // The member may have changed its devices in the commits that we have missed.
-    const listsSigner = (name: string): boolean => {
-      const contact = transaction.find('contacts', name)
-      return (
-        contact !== undefined &&
-        !hasKeyChanged(contact) &&
-        hasKey(contact.devices, notice.deviceKey)
-      )
-    }
     const member =
       group?.members.find((one) => equalBytes(one.deviceKey, notice.deviceKey)) ??
-      group?.members.find(({ name }) => listsSigner(name))
+      group?.members.find(({ name }) =>
+        hasKey(trustedDevicesOf(transaction, name), notice.deviceKey),
+      )
     if (group === undefined || !isAnswer || member === undefined) return
     if (
       !hasPermission(group, member.name, 'manage') &&

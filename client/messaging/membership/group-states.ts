@@ -261,3 +261,10 @@ export function requireGroupConversation(transaction: Transaction, key: string):
     )
   return row
 }
+
+/** Ends the membership of a name that has no device in the group, because it has left or was removed. */
+export function stopAwaiting(transaction: Transaction, key: string, name: string): void {
+  const group = transaction.find('groups', key)
+  if (group?.awaited?.includes(name))
+    transaction.put('groups', { ...group, awaited: group.awaited.filter((one) => one !== name) })
+}

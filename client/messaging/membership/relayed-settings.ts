@@ -10,7 +10,7 @@ import type { Content } from '../content/content.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { firstSettingsMs } from '../runtime/timings.js'
 import { believedInviters, signedSettings } from '../store/group-records.js'
-import type { GroupRow } from '../store/rows/group-rows.js'
+import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { isAdmin } from './permissions.js'
 import { removedAtMs } from './removed-senders.js'
@@ -23,7 +23,7 @@ interface Statement {
   readonly isReported: boolean
 }
 
-/** The time of a setting that a device has only from its inviter. Any other setting replaces it, and no other name adopts it. */
+/** The time of a setting that a device has only from its inviter. Any other setting replaces it. */
 export const unverifiedSetAtMs = 2
 
 export function statementOf(content: Content): Statement | undefined {
@@ -88,7 +88,7 @@ function signerOf(
   reading: RowReader,
   group: GroupRow,
   content: Content,
-): GroupRow['members'][number] | undefined {
+): LeafRow | undefined {
   const statement = statementOf(content)
   if (!statement || !content.settingSignature) return undefined
   const { device, signature } = content.settingSignature
@@ -110,6 +110,14 @@ export function storeSettingSignature(
   const { settingSignature: signature } = content
   if (!statement || !signature) return
   const { setting, value, setAtMs: atMs } = statement
+  // Every snapshot of an admin repeats the signature, which needs neither another check nor another write.
+  const stored = signedSettings.find(transaction, group.key, setting)
+  if (
+    stored?.value === value &&
+    stored.atMs === atMs &&
+    equalBytes(stored.signature.device, signature.device)
+  )
+    return
   const { title, lifetime } = transaction.find('conversations', group.conversation) ?? {}
   const isInForce = value === (setting === 'rename' ? title : `${lifetime?.seconds}`)
   if (isInForce && signerOf(deps, transaction, group, content))
@@ -119,8 +127,8 @@ export function storeSettingSignature(
 /**
  * Returns the form in which a setting counts although its sender may not change it, or undefined if it does not count.
  *
- * The devices that signed may be gone. A new device then believes an inviter of its own name or an admin, and one of the only admin believes the member
- * who has added it, and who could have forged the whole group.
+ * The devices that signed may be gone. A new device then believes its inviter if that is an admin or its own name, or if its
+ * own name is the only admin.
  * @throws LookupNeeded
  */
 export function verifyRelayedSetting(

@@ -19,7 +19,8 @@ export function rolesAfterCommit(
   const isFirst = claimed?.isFirst && mayBeCreator
   const settings = before === undefined && !isFirst ? undefined : (claimed ?? before)
   if (settings === undefined) return undefined
-  const staying = membersOf(ratchetTree).filter(
+  const members = membersOf(ratchetTree)
+  const staying = members.filter(
     (member) =>
       !removed.some(
         (gone) => gone.name === member.name && equalBytes(gone.deviceKey, member.deviceKey),
@@ -29,15 +30,14 @@ export function rolesAfterCommit(
   const names = [...staying, ...added].map(({ name }) => name)
   const isMember = (name: string): boolean => names.includes(name)
   if (before === undefined && !settings.admins.some(isMember)) return undefined
+  const { seniority = [] } = before ?? {}
+  const hadDevice = (name: string): boolean => members.some((one) => one.name === name)
   // A name that has replaced all its devices stays until an admin's next commit, so that any member can add the new ones.
-  const members = membersOf(ratchetTree)
   const waiting = before?.admins.includes(sender)
     ? members.filter(({ leafIndex }) => unlistedLeaves.includes(leafIndex)).map(({ name }) => name)
-    : (before?.seniority ?? []).filter((name) => !members.some((one) => one.name === name))
-  const senior = (before?.seniority ?? []).filter((name) =>
-    members.some((one) => one.name === name),
-  )
-  const order = [...senior.filter(isMember), ...names, ...(upkeepOf(ratchetTree) ? waiting : [])]
+    : seniority.filter((name) => !hadDevice(name))
+  const senior = seniority.filter((name) => hadDevice(name) && isMember(name))
+  const order = [...senior, ...names, ...(upkeepOf(ratchetTree) ? waiting : [])]
   return {
     admins: settings.admins.filter(isMember),
     rights: settings.rights,

@@ -39,7 +39,7 @@ import { addSystemMessage } from '../conversations/history.js'
 import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
-import { handleUnprovenLeaveNote, stopAwaiting } from '../groups/departures.js'
+import { handleUnprovenLeaveNote } from '../groups/departures.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
@@ -55,6 +55,7 @@ import {
   memberDevicesOf,
   memberNamesOf,
   saveGroupAfterMessage,
+  stopAwaiting,
 } from '../membership/group-states.js'
 import {
   dropPendingAdditions,

@@ -11,6 +11,7 @@ import { type Content, encodeContent, type TextContent } from '../content/conten
 import type { StreamPosition, StreamReport } from '../content/content-extensions.js'
 import { toFallbackText, withoutPresentation } from '../content/fallback-content.js'
 import { adaptContentForOlderClients } from '../content/older-client-text.js'
+import type { StreamEntry } from '../content/sync-content.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { removeDeliveryStates } from '../conversations/message-updates.js'
 import { repeatOwnLeafUpdates } from '../legacy/missed-leaf-updates.js'
@@ -350,7 +351,7 @@ async function queueCopyWithRecipients(
   group: GroupRow,
   row: HistoryRow,
 ): Promise<boolean> {
-  const { name, engine } = deps
+  const { name } = deps
   const own = streamsRowOf(transaction, group.conversation).readers.filter(
     (one) => one.name === name,
   )
@@ -360,13 +361,21 @@ async function queueCopyWithRecipients(
   if (memberNamesOf(group).every((one) => one === name || unconfirmedBy.includes(one))) return false
   const position = await findOwnPosition(deps, transaction, row)
   if (position === undefined || row.isDeleted || row.isAfterRemoval) return false
-  const { number, tag, previousTag } = position
   const content = encodeContent(contentFromHistoryRow(row))
-  const entries = [{ first: number, last: number, tag, previousTag, content, unconfirmedBy }]
-  const parts = [{ name, device: engine.deviceKey, entries, isReset: false }]
-  const answer = { kind: 'gap-answer', parts, snapshot: [], hasMore: false } as const
+  const answer = singleEntryAnswerOf(deps, position, { content, unconfirmedBy })
   await encryptAndQueue(deps, transaction, group, answer, { names: [name], text: row.key })
   return true
+}
+
+/** Returns a gap answer that settles one number of our stream. */
+function singleEntryAnswerOf(
+  { name, engine }: MessengerDeps,
+  { number, tag, previousTag }: StreamPosition,
+  fields: Pick<StreamEntry, 'content' | 'unconfirmedBy'> = {},
+): Content {
+  const entries = [{ first: number, last: number, tag, previousTag, ...fields }]
+  const parts = [{ name, device: engine.deviceKey, entries, isReset: false }]
+  return { kind: 'gap-answer', parts, snapshot: [], hasMore: false }
 }
 
 /** Tells some members that a number of our stream holds nothing for them, so that they see no gap. */
@@ -374,7 +383,7 @@ export async function queueEmptyEntry(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
-  { number, tag, previousTag }: StreamPosition,
+  position: StreamPosition,
   names: readonly string[],
 ): Promise<void> {
   const group = transaction.find('groups', key)
@@ -383,9 +392,7 @@ export async function queueEmptyEntry(
     supportingDevicesOf(streamsRowOf(transaction, group.conversation), name),
   )
   if (devices.length === 0) return
-  const entries = [{ first: number, last: number, tag, previousTag }]
-  const parts = [{ name: deps.name, device: deps.engine.deviceKey, entries, isReset: false }]
-  const content = { kind: 'gap-answer', parts, snapshot: [], hasMore: false } as const
+  const content = singleEntryAnswerOf(deps, position)
   const isCopy = names.includes(deps.name)
   await encryptAndQueue(deps, transaction, group, content, {
     names,

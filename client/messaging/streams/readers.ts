@@ -28,10 +28,11 @@ export function updateReaders(
     const isSupported = supportsStreams(state, leafIndex)
     const known = findByDevice(row.readers, device)
     if (known?.name === name && known.isSupported === isSupported) return known
+    const contact = transaction.find('contacts', name)
     const wasMember = name === deps.name || row.readers.some((reader) => reader.name === name)
-    const listedAtMs =
-      !known && isSupported && wasMember ? listedSinceMs(transaction, name, device) : undefined
-    const listed = listedAtMs !== undefined && { listedAtMs }
+    const isFurther =
+      !known && isSupported && wasMember && contact && hasKey(contact.devices, device)
+    const listed = isFurther && { listedAtMs: contact.devicesSinceMs ?? 0 }
     const isFounding = group.epoch === 1 && !row.key.startsWith('@')
     const joined = !known && (row.readers.length > 0 || isFounding) && { joinedEpoch: group.epoch }
     const fromIndex = findByDevice(row.formerReaders ?? [], device)?.fromIndex ?? row.nextIndex
@@ -62,12 +63,6 @@ export function updateReaders(
       first: ownStreamOf(deps, row).highest + 1,
     }),
   })
-}
-
-/** Returns since when a name is known to list a device, if it does. */
-function listedSinceMs(reading: RowReader, name: string, device: Uint8Array): number | undefined {
-  const contact = reading.find('contacts', name)
-  return contact && hasKey(contact.devices, device) ? (contact.devicesSinceMs ?? 0) : undefined
 }
 
 /** Updates the readers from the stored state of a group. */

@@ -196,8 +196,18 @@ export function hasUnconfirmedCommit(transaction: Pick<Transaction, 'find'>, key
 export function mustDeferNextCommit(transaction: Pick<Transaction, 'find'>, key: string): boolean {
   const row = transaction.find('unproven', key)
   if (row === undefined || row.isOwn) return false
-  const all = [row, ...(row.later ?? [])]
-  return row.attempts === 0 || all.length >= unprovenCommitsMax || all.some(({ isHeld }) => isHeld)
+  return row.attempts === 0 || isChainFull(row) || hasHeldCommit(transaction, key)
+}
+
+/** Whether no further commit may be applied on top of these unconfirmed ones. */
+export function isChainFull({ later = [] }: UnprovenCommitRow): boolean {
+  return 1 + later.length >= unprovenCommitsMax
+}
+
+/** Whether a commit that removes this device waits for its confirmation. */
+export function hasHeldCommit(reading: Pick<Transaction, 'find'>, key: string): boolean {
+  const row = reading.find('unproven', key)
+  return [row, ...(row?.later ?? [])].some((one) => one?.isHeld)
 }
 
 /**

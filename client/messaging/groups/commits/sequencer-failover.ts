@@ -33,7 +33,12 @@ import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
-import { commitSlotOf, dropPendingChangesAndCommits, mustDeferNextCommit } from './commit-order.js'
+import {
+  commitSlotOf,
+  dropPendingChangesAndCommits,
+  hasHeldCommit,
+  mustDeferNextCommit,
+} from './commit-order.js'
 import { canMove, moveSequencer } from './sequencer-moves.js'
 import { bypassSequencer, mayBypassSequencer } from './unordered-commits.js'
 
@@ -200,8 +205,7 @@ export function needsCommitsFromMembers(
   const { key, conversation } = group
   if (transactions.find('doubts', key)?.isForgotten) return false
   // Our own removal is applied only once the sequencer or a member has confirmed it.
-  const unproven = transactions.find('unproven', key)
-  if ([unproven, ...(unproven?.later ?? [])].some((row) => row?.isHeld) && canMove(group))
+  if (hasHeldCommit(transactions, key) && canMove(group))
     return isNotHome(error) || isUnknownName(error) || hasWaitedForNode(deps, sinceMs)
   if (conversation.startsWith('@') && !isReturning(deps, group)) return false
   return isLogLost(deps, group, error, sinceMs) && isMissingCommits(deps, transactions, key)
@@ -319,7 +323,6 @@ function hasCurrentMemberList(
   { transactions }: MessengerDeps,
   { key, conversation }: GroupRow,
 ): boolean {
-  const unproven = transactions.find('unproven', key)
   // Messages of a rival commit must not stop the move that ends the fork.
   const isOfRival = ({ why }: WaitingRow): boolean =>
     why === 'unproven' && !mustDeferNextCommit(transactions, key)
@@ -327,7 +330,7 @@ function hasCurrentMemberList(
     transactions.find('conversations', conversation)?.standing === 'open' &&
     transactions.find('doubts', key) === undefined &&
     !transactions.list('waiting').some((row) => row.group === key && !isOfRival(row)) &&
-    ![unproven, ...(unproven?.later ?? [])].some((row) => row?.isHeld)
+    !hasHeldCommit(transactions, key)
   )
 }
 

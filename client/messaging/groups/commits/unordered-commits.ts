@@ -6,7 +6,6 @@
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { memberDevicesOf } from '../../membership/group-states.js'
 import { ownTurnIndex, queueGroupChange } from '../../membership/pending-changes.js'
-import { unprovenCommitsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { newRequestDeadline, rethrowIfFault } from '../../runtime/messenger-deps.js'
 import { adminMoveTimeoutMs } from '../../runtime/timings.js'
@@ -20,7 +19,7 @@ import type {
 } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
-import { commitSlotOf } from './commit-order.js'
+import { commitSlotOf, isChainFull } from './commit-order.js'
 
 /** Whether a device or an invited name has waited long enough for an admin's move. */
 export function mayBypassSequencer(
@@ -62,7 +61,7 @@ export function bypassSequencer(
       transaction,
       changesOf(transaction, key).filter((change) => !isAddition(change)),
     )
-  } else if (unproven && (unproven.later?.length ?? 0) + 1 < unprovenCommitsMax)
+  } else if (unproven && !isChainFull(unproven))
     transaction.put('unproven', { ...unproven, bypassedEpoch: epoch })
   return pending !== undefined
 }

@@ -240,11 +240,10 @@ async function applyFromLog(
   const { isAtReplacement = false } = lastSlots.find(transaction, key) ?? {}
   await applyCommit(deps, transaction, row, received, { message, isFromLog: true })
   const last = lastSlots.find(transaction, key)
-  if (last) lastSlots.put(transaction, key, { ...last, isAtReplacement })
   const after = transaction.find('groups', key)
   if (copyAt && after) {
     lastSlots.remove(transaction, key)
     logCopyReads.put(transaction, key, { atMs: deps.timeMs(), epoch: after.epoch, node: copyAt })
-  }
+  } else if (last) lastSlots.put(transaction, key, { ...last, isAtReplacement })
   return undefined
 }

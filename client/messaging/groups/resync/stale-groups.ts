@@ -4,24 +4,18 @@
  * because both sides may no longer share any keys. A direct conversation that nobody repairs is recreated.
  */
 
-import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
-import { messageIdBytes } from '../../../../proto/limits.js'
-import { hasKeyChanged } from '../../contacts/contacts.js'
-import { suspensionOf } from '../../contacts/suspended-names.js'
+import { equalBytes } from '../../../../proto/basics/bytes.js'
 import type { Content } from '../../content/content.js'
-import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-request.js'
 import { noteUnreadableMessage } from '../../conversations/gap-notes.js'
 import { doubtLifetime } from '../../conversations/unconfirmed-lifetime.js'
 import { awaitsLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { probeWithEmptyCommit } from '../../legacy/probes.js'
-import { hasKey, loadMlsState } from '../../membership/group-states.js'
+import { loadMlsState } from '../../membership/group-states.js'
 import { dropPendingAdditions, joinedUnreplacedGroups } from '../../membership/pending-changes.js'
-import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
-import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
 import { isOwnSignedCommit } from '../../mls/messages.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
-import { decryptTriesMax, historyPageMax, membersAskedAtOnceMax } from '../../runtime/limits.js'
+import { decryptTriesMax, historyPageMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
   longestRetryDelayMs,
@@ -38,21 +32,20 @@ import {
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { recordMissedMembers } from '../../send/missed-members.js'
 import { behindSinceMs } from '../../send/outdated-messages.js'
-import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { encryptAndQueueMessage } from '../../send/outgoing-messages.js'
 import { restartDirectConversation } from '../../send/resend.js'
-import { otherOwnDevices } from '../../send/sync-own-devices.js'
 import { forkChecks, logReads } from '../../store/group-records.js'
-import type { GroupRow, LeafRow, ResyncRow } from '../../store/rows/group-rows.js'
+import type { GroupRow, ResyncRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { updatesPartitionOf } from '../../store/update-rows.js'
 import { dropPendingChangesAndCommits } from '../commits/commit-order.js'
 import { canMove } from '../commits/sequencer-moves.js'
 import { groupsLeftSince } from '../leave-notes.js'
-import { deviceKeysByName } from '../new-group.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
+import { askMembersIfStateIsCurrent, leavesSupportingRejoin } from './ask-members.js'
 import { dueAfterFetch } from './fetch-progress.js'
+import { isLastListedDevice, isLaterStateLost } from './last-device.js'
 import { isMissingCommits, lastSkippedCommitAtMs, recordFalseAlarm } from './missed-commits.js'
 import { dropRequestedRenewal } from './rejoin-requests.js'
 import { isStateCurrent, logVerdictOf, resyncStateOf } from './resync-state.js'
@@ -367,122 +360,6 @@ async function awaitMemberAnswer(
   // No member has answered and nothing shows that commits are missing, so our changes wait no longer.
   finishResync(deps, transaction, key)
   if (resync.isAfterAbsence) recordUnansweredAbsence(transaction, key, deps.timeMs())
-}
-
-/** Whether all other devices that we know in a group are unlisted. Their replacements then probably wait for us to add them. */
-function isLastListedDevice(transaction: Transaction, group: GroupRow): boolean {
-  const isUnlisted = ({ name, deviceKey }: LeafRow): boolean =>
-    transaction.find('contacts', name)?.earliestRemovalMs?.[bytesToHex(deviceKey)] !== undefined
-  return (
-    canMove(group) &&
-    group.members.every((leaf) => leaf.leafIndex === group.ownLeaf || isUnlisted(leaf))
-  )
-}
-
-/** Whether no device seems to be left that has the commits which we lack, so that the group has to continue from our state. */
-function isLaterStateLost(transaction: Transaction, group: GroupRow): boolean {
-  if (resyncStateOf(transaction, group.key) !== 'stale' || !isLastListedDevice(transaction, group))
-    return false
-  const removalTimes = group.members.map(({ name, deviceKey }) => {
-    const contact = transaction.find('contacts', name)
-    return contact?.unlistedAtMs?.[bytesToHex(deviceKey)] ?? contact?.retiredAtMs ?? 0
-  })
-  const lastMs = Math.max(...removalTimes)
-  return !transaction
-    .list('waiting')
-    .some((row) => row.group === group.key && row.arrivedAtMs > lastMs)
-}
-
-/** Returns the other devices whose clients answer rejoin requests. */
-async function leavesSupportingRejoin(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  { key, members, ownLeaf }: GroupRow,
-): Promise<LeafRow[]> {
-  const group = await loadMlsState(deps, transaction, key)
-  return members.filter(
-    ({ leafIndex }) => leafIndex !== ownLeaf && supportsMessageStates(group, leafIndex),
-  )
-}
-
-/** Asks a few members whether our state is current, different ones on each attempt. */
-async function askMembersIfStateIsCurrent(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  row: GroupRow,
-  resync: ResyncRow,
-): Promise<void> {
-  const able = await leavesSupportingRejoin(deps, transaction, row)
-  if (able.length > 0 || hasOtherOwnDevices(deps, transaction, row))
-    return sendRejoinRequests(deps, transaction, row, resync, able)
-  if (!resync.isForgotten || resync.attempts > 1) return
-  transaction.emitAfterCommit({
-    kind: 'warning',
-    code: 'group-stuck',
-    sentence:
-      'This group changed while this device was offline. Ask a member to remove you and add you again, or create a new group.',
-    conversation: row.conversation,
-  })
-}
-
-/** Whether our name has devices that may have joined in the commits that we lack, as after a restore. */
-function hasOtherOwnDevices(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  { upkeep }: GroupRow,
-): boolean {
-  return upkeep !== undefined && otherOwnDevices(deps, transaction).length > 0
-}
-
-async function sendRejoinRequests(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  row: GroupRow,
-  resync: ResyncRow,
-  able: readonly LeafRow[],
-): Promise<void> {
-  const { engine, federationId, random, name, timeMs } = deps
-  const claim: RejoinClaim = {
-    id: random(messageIdBytes),
-    groupId: hexToBytes(row.key),
-    epoch: row.epoch,
-    epochAuthenticator: epochAuthenticator(await loadMlsState(deps, transaction, row.key)),
-    name,
-    deviceKey: engine.deviceKey,
-    sentAtMs: timeMs(),
-  }
-  const devices = deviceKeysByName(able)
-  if (!devices.has(name) && hasOtherOwnDevices(deps, transaction, row)) devices.set(name, [])
-  // A suspended member cannot answer, and the others would wait for its turn.
-  const reachable = [...devices.keys()].filter((one) => suspensionOf(deps, one) === undefined)
-  const names = namesToAsk(reachable.length > 0 ? reachable : [...devices.keys()], resync.attempts)
-  for (const [turn, recipient] of names.entries()) {
-    // The member may have changed its devices in the commits that we have missed.
-    const contact = row.upkeep && transaction.find('contacts', recipient)
-    const listed = contact && !hasKeyChanged(contact) ? contact.devices : []
-    const known = (devices.get(recipient) ?? []).filter((one) => !hasKey(listed, one))
-    await sealAndQueueEnvelopes(deps, transaction, {
-      conversation: row.conversation,
-      group: row.key,
-      message: encodeRejoinRequest(federationId, engine.signer, { ...claim, turn }),
-      messageKind: 'rejoin',
-      recipients: new Map([[recipient, [...listed, ...known]]]),
-      isExpendable: true,
-    })
-  }
-  transaction.put('doubts', {
-    ...resync,
-    asked: [claim.id, ...resync.asked].slice(0, membersAskedAtOnceMax),
-  })
-}
-
-/**
- * Returns the names to ask on this attempt, rotating through the list.
- * @param attempts The number of the attempt, starting at 1.
- */
-function namesToAsk(names: readonly string[], attempts: number): string[] {
-  const from = ((attempts - 1) * membersAskedAtOnceMax) % names.length
-  return [...names.slice(from), ...names.slice(0, from)].slice(0, membersAskedAtOnceMax)
 }
 
 /**
