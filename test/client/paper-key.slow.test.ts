@@ -53,10 +53,11 @@ for (const name of ['alone', 'served']) {
     let sheet = sheetIn((await desk.pipe(typingBack(), 'words', ...paper)).stdout)
     matches(t, await desk.run('words', '--print'), { exitCode: 4, stderr: /on paper only/ })
     const { code } = JSON.parse((await phone.run('devices', 'request', name, '--json')).stdout)
+    const { homes } = JSON.parse((await desk.run('home', '--json')).stdout)
     const changes = [
       ['devices', 'add', code],
       ['devices', 'remove', code],
-      ['home', 'remove', '1'],
+      ['home', 'remove', homes[0].node],
       ['home', 'add'],
       ['retire', name],
       ['register', name],
