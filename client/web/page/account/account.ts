@@ -2,6 +2,7 @@
  * Keeps this browser's home (the user's encrypted database) open. The account starts offline, so that the user can read
  * and write at once, and connects as soon as it can. It reconnects automatically until it is closed.
  */
+
 import { type Signal, signal } from '@preact/signals'
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import {
@@ -23,6 +24,7 @@ import {
 import { connectTimeoutMs } from '../limits.js'
 import { ConnectionMonitor, type ConnectionStatus } from './connection-status.js'
 import { secretScryptCost } from './home-secret.js'
+import { retryAfterHandover } from './retry-after-handover.js'
 import type { PageTraffic } from './traffic.js'
 
 export interface AccountOptions {
@@ -184,6 +186,11 @@ export class Account {
    */
   waitForSendableRookery(): Promise<Rookery> {
     return this.#isRestoredFromBackup(this.name.value) ? this.#listed.rookery : this.#current
+  }
+
+  /** Makes a change that is safe to repeat, even if another Rookery instance takes over meanwhile. */
+  change<Result>(work: (rookery: Rookery) => Promise<Result>): Promise<Result> {
+    return retryAfterHandover(() => this.waitForSendableRookery(), work)
   }
 
   /**

@@ -2,13 +2,10 @@
  * Full-text search over all messages and their file names. Message texts are read once, newest first, and cached until the page closes.
  * client/library/page/text-index.ts makes that reading fast.
  */
-import {
-  ClientError,
-  type Message,
-  type Rookery,
-  type RookeryEvent,
-} from '../../../library/browser.js'
+
+import type { Message, Rookery, RookeryEvent } from '../../../library/browser.js'
 import type { Account } from './account.js'
+import { retryAfterHandover } from './retry-after-handover.js'
 import { searchableTextOf, splitQueryIntoWords } from './search-matching.js'
 
 /** The interval at which partial results are reported during a search. */
@@ -67,15 +64,11 @@ export class MessageSearch {
    */
   async find(query: string, options: SearchOptions): Promise<readonly Message[]> {
     const words = splitQueryIntoWords(query)
-    for (;;) {
-      const rookery = await this.#account.rookery()
-      try {
-        return words.length === 0 ? [] : await this.#searchAllChats(rookery, words, options)
-      } catch (error) {
-        const isClosed = error instanceof ClientError && error.code === 'closed'
-        if (!isClosed || (await this.#account.rookery()) === rookery) throw error
-      }
-    }
+    if (words.length === 0) return []
+    return retryAfterHandover(
+      () => this.#account.rookery(),
+      (rookery) => this.#searchAllChats(rookery, words, options),
+    )
   }
 
   async #searchAllChats(

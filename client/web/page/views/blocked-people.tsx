@@ -28,9 +28,7 @@ export function BlockedContactsList({
               aria-label={labels.unblockOne(name)}
               disabled={task.isRunning}
               onClick={() =>
-                task.run(async () =>
-                  (await account.waitForSendableRookery()).contacts.unblock(name),
-                )
+                task.run(async () => account.change((rookery) => rookery.contacts.unblock(name)))
               }
             >
               {labels.unblock}

@@ -48,7 +48,7 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
     navigateToConversation(undefined)
   }
   const block = async () => {
-    await (await account.waitForSendableRookery()).contacts.block(initiator)
+    await account.change((rookery) => rookery.contacts.block(initiator))
     navigateToConversation(undefined)
   }
   if (!isGroup && chats.contacts.value.get(initiator)?.isBlocked) {
@@ -59,9 +59,7 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
           type="button"
           disabled={task.isRunning}
           onClick={() =>
-            task.run(async () =>
-              (await account.waitForSendableRookery()).contacts.unblock(initiator),
-            )
+            task.run(async () => account.change((rookery) => rookery.contacts.unblock(initiator)))
           }
         >
           {blocked.unblock}
@@ -90,7 +88,7 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
           disabled={task.isRunning}
           onClick={() =>
             runAndRefresh(async () =>
-              (await account.waitForSendableRookery()).contacts.accept(memberWithChangedKey),
+              account.change((rookery) => rookery.contacts.accept(memberWithChangedKey)),
             )
           }
         >

@@ -97,7 +97,7 @@ export function HistoryTransferProgress({ session: { account }, progress }: Prog
           disabled={task.isRunning}
           onClick={() =>
             task.run(async () =>
-              (await account.waitForSendableRookery()).devices.stopBringing(progress.device),
+              account.change((rookery) => rookery.devices.stopBringing(progress.device)),
             )
           }
         >

@@ -95,7 +95,7 @@ export function OwnJoinRequests({ session }: { readonly session: AccountSession 
   if (all.length === 0) return null
   const forget = (key: string) =>
     task.run(async () => {
-      await (await account.waitForSendableRookery()).groups.forgetJoining(key)
+      await account.change((rookery) => rookery.groups.forgetJoining(key))
       await read()
     })
   return (

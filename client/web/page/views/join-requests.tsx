@@ -44,7 +44,7 @@ function JoinRequestRow({ session, group, knocking: { name, isComing } }: JoinRe
     if (lookAlikes.confirmNames([name]))
       await (await account.waitForOnlineRookery()).groups.letIn(group, name)
   }
-  const ignore = async () => (await account.waitForSendableRookery()).groups.turnAway(group, name)
+  const ignore = async () => account.change((rookery) => rookery.groups.turnAway(group, name))
   if (isComing) {
     return (
       <p class="notice" role="status">

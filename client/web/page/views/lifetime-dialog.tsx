@@ -44,7 +44,7 @@ export function DisappearingMessagesDialog({
   const all = [...new Set([...choicesMs, info.lifetimeMs])].sort((a, b) => a - b)
   const save = async (chosen = '0') => {
     const isDone = await task.run(async () => {
-      await (await account.waitForSendableRookery()).setLifetime(key, Number(chosen))
+      await account.change((rookery) => rookery.setLifetime(key, Number(chosen)))
     })
     if (isDone) onClose()
   }

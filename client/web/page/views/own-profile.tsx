@@ -53,9 +53,10 @@ export function OwnProfileEditor({
     }
   }, [account, name])
   const change = (wanted: () => ProfileChange | Promise<ProfileChange>) =>
-    task.run(async () =>
-      show(await (await account.waitForSendableRookery()).profiles.set(await wanted())),
-    )
+    task.run(async () => {
+      const changes = await wanted()
+      show(await account.change(({ profiles }) => profiles.set(changes)))
+    })
   const displayNameChangeFor = (typed = ''): ProfileChange => {
     const displayName = normalizeDisplayName(typed)
     if (displayName === '' || displayName === name) return { displayName: '' }
