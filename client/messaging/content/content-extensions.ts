@@ -11,6 +11,7 @@ import {
   signatureBytes,
 } from '../../../proto/limits.js'
 import * as wire from '../../../proto/wire.js'
+import type { MessageLifetime } from './message-lifetime.js'
 import { malformedError } from './read-fields.js'
 
 /** The maximum number of ranges that a report lists for one stream. */
@@ -53,6 +54,8 @@ export interface TitleVersion {
   readonly setAtMs: number
   /** Whether the sender only passes on an existing title. */
   readonly isReported: boolean
+  /** True if the sender has the title only from its inviter. */
+  readonly isUnverified?: true
 }
 
 /** An admin's signature of a title or lifetime. */
@@ -68,14 +71,25 @@ export interface ContentExtensions {
   readonly settingSignature?: SettingSignature | undefined
 }
 
-const types = { position: 1, report: 3, titleVersion: 5, settingSignature: 7 }
+const types = {
+  position: 1,
+  report: 3,
+  titleVersion: 5,
+  settingSignature: 7,
+  unverifiedLifetime: 9,
+}
+
+interface WithLifetime {
+  readonly lifetime?: MessageLifetime | undefined
+}
 
 export function contentExtensionsToWire({
   position,
   report,
   titleVersion,
   settingSignature,
-}: ContentExtensions): Extension[] {
+  lifetime,
+}: ContentExtensions & WithLifetime): Extension[] {
   const streams = (report?.streams ?? []).map(({ device, received, unshown }) => ({
     device,
     received: [...received],
@@ -86,13 +100,15 @@ export function contentExtensionsToWire({
     [types.report, report && encode(wire.StreamReport, { head: report.head ?? null, streams })],
     [types.titleVersion, titleVersion && encode(wire.TitleVersion, titleVersion)],
     [types.settingSignature, settingSignature && encode(wire.SettingSignature, settingSignature)],
+    [types.unverifiedLifetime, lifetime?.isUnverified && new Uint8Array()],
   ])
 }
 
 /** @throws RefusedError `malformed` */
 export function contentExtensionsFromWire(
   list: wire.Content.$Properties['extensions'],
-): ContentExtensions {
+  lifetime: MessageLifetime | undefined,
+): ContentExtensions & { readonly lifetime?: MessageLifetime } {
   const values = readExtensions(list, Object.values(types), 'Content')
   const read = <Message>(type: number, codec: MessageType<Message>): Message | undefined => {
     const value = values.get(type)
@@ -103,6 +119,8 @@ export function contentExtensionsFromWire(
   const title = read(types.titleVersion, wire.TitleVersion)
   const signed = read(types.settingSignature, wire.SettingSignature)
   return {
+    ...(lifetime &&
+      values.has(types.unverifiedLifetime) && { lifetime: { ...lifetime, isUnverified: true } }),
     ...(signed && { settingSignature: signatureFromWire(signed) }),
     ...(position && { position: positionFromWire(position) }),
     ...(report && { report: reportFromWire(report) }),
@@ -110,6 +128,7 @@ export function contentExtensionsFromWire(
       titleVersion: {
         setAtMs: expectTimestampMs(title.setAtMs, 'Title set at'),
         isReported: !!title.isReported,
+        ...(title.isUnverified && { isUnverified: true }),
       },
     }),
   }

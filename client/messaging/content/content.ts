@@ -277,7 +277,19 @@ function toWire(content: Content): wire.Content.$Properties {
 export function decodeContent(bytes: Uint8Array): Content {
   const bytesMax = isGapAnswer(bytes) ? gapAnswerBytesMax : contentBytesMax
   const message = decodeCanonical(wire.Content, bytes, bytesMax, 'Content')
-  return { ...bodyFromWire(message), ...contentExtensionsFromWire(message.extensions) }
+  const body = bodyFromWire(message)
+  const lifetime = 'lifetime' in body ? body.lifetime : undefined
+  return { ...body, ...contentExtensionsFromWire(message.extensions, lifetime) }
+}
+
+/** Returns a content as a client without extensions can decode it. That is the same object if it has none. */
+export function withoutExtensions(content: Content): Content {
+  const { position, report, titleVersion, settingSignature, ...plain } = content
+  if ('lifetime' in plain && plain.lifetime?.isUnverified) {
+    const { seconds, setAtMs } = plain.lifetime
+    return { ...plain, lifetime: { seconds, setAtMs } }
+  }
+  return position || report || titleVersion || settingSignature ? plain : content
 }
 
 /** Returns the decoded content, or the reason why it is refused. */

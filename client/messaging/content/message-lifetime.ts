@@ -13,6 +13,8 @@ export interface MessageLifetime {
    * When the lifetime was set, in ms since 1970 by the clock of the member who set it. The later of two settings wins.
    */
   readonly setAtMs: number
+  /** True if the device that states it has it only from its inviter. It travels as an extension of the content. */
+  readonly isUnverified?: true
 }
 
 /** Announces a conversation's lifetime setting. It must be sent only to clients that support it. */

@@ -188,7 +188,7 @@ export async function setGroupTitle(
       text: title,
       titleVersion: { setAtMs, isReported: false },
     })
-    const after = { ...before, title, titleSetAtMs: setAtMs }
+    const after = { ...before, title, titleSetAtMs: setAtMs, isTitleUnverified: false }
     transaction.put('conversations', after)
     addSystemMessage(deps, transaction, {
       conversation: key,

@@ -30,7 +30,11 @@ export async function reportedTitleOf(
     kind: 'group-note',
     note: 'renamed',
     text: row.title,
-    titleVersion: { setAtMs, isReported: true },
+    titleVersion: {
+      setAtMs,
+      isReported: true,
+      ...(row.isTitleUnverified && { isUnverified: true }),
+    },
   }
 }
 
@@ -74,5 +78,10 @@ export async function handleTitle(
     })
   }
   if (isLater)
-    putConversationAndEmit(deps, transaction, { ...conversation, title, titleSetAtMs: setAtMs })
+    putConversationAndEmit(deps, transaction, {
+      ...conversation,
+      title,
+      titleSetAtMs: setAtMs,
+      isTitleUnverified: version?.isUnverified === true,
+    })
 }

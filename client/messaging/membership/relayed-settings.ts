@@ -21,24 +21,28 @@ interface Statement {
   readonly setAtMs: number
   /** Whether the sender only passes the setting on. */
   readonly isReported: boolean
+  readonly isUnverified?: true
 }
 
-/** The time of a setting that a device has only from its inviter. Any other setting replaces it. */
-export const unverifiedSetAtMs = 2
+/** The version of a setting that a device has only from its inviter. The stated time is dropped, so that any other replaces it. */
+const unverified = { setAtMs: 1, isUnverified: true } as const
 
 export function statementOf(content: Content): Statement | undefined {
   if (content.kind === 'lifetime') {
-    const { seconds, setAtMs } = content.lifetime
-    return { setting: 'timer', value: `${seconds}`, setAtMs, isReported: content.isKnown }
+    const { seconds, ...version } = content.lifetime
+    return { setting: 'timer', value: `${seconds}`, ...version, isReported: content.isKnown }
   }
   if (content.kind !== 'group-note' || content.note !== 'renamed') return undefined
   return content.titleVersion && { setting: 'rename', value: content.text, ...content.titleVersion }
 }
 
-function withSetAtMs(content: Content, setAtMs: number): Content {
+function withVersion(
+  content: Content,
+  version: Pick<Statement, 'setAtMs' | 'isUnverified'>,
+): Content {
   return content.kind === 'lifetime'
-    ? { ...content, lifetime: { ...content.lifetime, setAtMs } }
-    : { ...content, titleVersion: { setAtMs, isReported: true } }
+    ? { ...content, lifetime: { seconds: content.lifetime.seconds, ...version } }
+    : { ...content, titleVersion: { ...version, isReported: true } }
 }
 
 function signedBytesOf(deps: MessengerDeps, { key }: GroupRow, statement: Statement): Uint8Array {
@@ -60,7 +64,7 @@ export function signIfAdminSetting(
   const statement = statementOf(content)
   if (
     !statement ||
-    statement.setAtMs === unverifiedSetAtMs ||
+    statement.isUnverified ||
     content.settingSignature ||
     !isAdmin(group, deps.name)
   )
@@ -79,7 +83,7 @@ export function withStoredSignature(
   const statement = statementOf(content)
   const stored = statement && signedSettings.find(reading, key, statement.setting)
   if (stored === undefined || stored.value !== statement?.value) return content
-  return { ...withSetAtMs(content, stored.atMs), settingSignature: stored.signature }
+  return { ...withVersion(content, { setAtMs: stored.atMs }), settingSignature: stored.signature }
 }
 
 /** Returns the admin whose device in the group has signed a setting, if any. */
@@ -153,9 +157,10 @@ export function verifyRelayedSetting(
   const knownMs = (isTitle ? titleSetAtMs : lifetime?.setAtMs) ?? 0
   if (title === undefined || statement.setAtMs <= knownMs) return undefined
   const signer = signerOf(deps, reading, group, content)
-  if (signer && !deps.nameCache.hasDroppedDevice(signer.name, signer.deviceKey)) return content
+  if (signer && !deps.nameCache.hasDroppedDevice(signer.name, signer.deviceKey))
+    return withVersion(content, { setAtMs: statement.setAtMs })
   const believed = believedInviters.find(reading, group.key)
   const isInviter =
     believed?.inviter === sender.name && arrivedAtMs - believed.atMs < firstSettingsMs
-  return isInviter && knownMs === 0 ? withSetAtMs(content, unverifiedSetAtMs) : undefined
+  return isInviter && knownMs === 0 ? withVersion(content, unverified) : undefined
 }

@@ -172,3 +172,8 @@ export function removedAtMs(
 export function isDeliverableTo(reading: RowReader, group: GroupRow, name: string): boolean {
   return readerNamesOf(reading, group).includes(name) || isMemberWithoutDevice(group, name)
 }
+
+/** Whether a device was lost at an unknown time, so that even its early messages may be a thief's. */
+export function mayBeLost(reading: RowReader, { name, deviceKey }: Member): boolean {
+  return hasKey(reading.find('contacts', name)?.lostEarlier ?? [], deviceKey)
+}

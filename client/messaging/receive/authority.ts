@@ -11,7 +11,7 @@ import { settingAheadMsMax } from '../conversations/stored-marks.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { type Action, hasPermission, isAdmin, mayRecreateGroup } from '../membership/permissions.js'
 import { verifyRelayedSetting } from '../membership/relayed-settings.js'
-import { removedAtMs, unlistedAtMs } from '../membership/removed-senders.js'
+import { mayBeLost, removedAtMs, unlistedAtMs } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { removalGraceMs } from '../runtime/timings.js'
@@ -84,9 +84,7 @@ export function checkSenderMaySendContent(
     ? (unlistedAtMs(deps, reading, arrival.sender) ?? Number.POSITIVE_INFINITY)
     : authorityEndMs(deps, reading, arrival)
   const lateMs = arrival.arrivedAtMs - endMs
-  const { name, deviceKey } = arrival.sender
-  const mayBeLost = hasKey(reading.find('contacts', name)?.lostEarlier ?? [], deviceKey)
-  if (lateMs < 0 && !mayBeLost) return 'accepted'
+  if (lateMs < 0 && !mayBeLost(reading, arrival.sender)) return 'accepted'
   return arrival.content.kind === 'text' && lateMs <= removalGraceMs ? 'after-removal' : 'refused'
 }
 

@@ -62,7 +62,7 @@ import {
   ownTurnIndex,
   queueGroupChange,
 } from '../membership/pending-changes.js'
-import { recordRemovedDevices, removedAtMs } from '../membership/removed-senders.js'
+import { mayBeLost, recordRemovedDevices, removedAtMs } from '../membership/removed-senders.js'
 import {
   announcesMessageUpdates,
   isEarlyClient,
@@ -153,6 +153,8 @@ export async function handleApplicationMessage(
       atMs: arrivedAtMs,
     })
   }
+  if (position && outcome === 'refused' && mayBeLost(transaction, sender))
+    scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
   if (report && outcome === 'accepted') await handleReport(deps, transaction, group, sender, report)
   await reviewGaps(deps, transaction, key)
 }

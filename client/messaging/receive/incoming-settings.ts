@@ -8,7 +8,6 @@ import { hasPermission } from '../membership/permissions.js'
 import {
   statementOf,
   storeSettingSignature,
-  unverifiedSetAtMs,
   verifyRelayedSetting,
 } from '../membership/relayed-settings.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -22,9 +21,8 @@ export async function handleSetting(
   received: Content,
 ): Promise<void> {
   const { group, sender } = context
-  const isUnverified = statementOf(received)?.setAtMs === unverifiedSetAtMs
   const content =
-    !isUnverified &&
+    !statementOf(received)?.isUnverified &&
     hasPermission(group, sender.name, received.kind === 'lifetime' ? 'timer' : 'rename')
       ? received
       : verifyRelayedSetting(deps, transaction, context, received)

@@ -29,7 +29,6 @@ import {
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
 import { isBackAfterAbsence } from '../conversations/unconfirmed-lifetime.js'
 import { hasPermission } from '../membership/permissions.js'
-import { unverifiedSetAtMs } from '../membership/relayed-settings.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { nextCopyDueAtMs, releaseCopiesAfterReply } from '../send/own-copies.js'
 import { scheduleReceipt, scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
@@ -111,7 +110,7 @@ export async function handleText(
     !context.isAfterRemoval && !context.isBrought && !(contact && hasKeyChanged(contact))
   if (
     isTrusted &&
-    content.lifetime?.setAtMs !== unverifiedSetAtMs &&
+    !content.lifetime?.isUnverified &&
     hasPermission(context.group, sender.name, 'timer')
   ) {
     await handleStatedLifetime(deps, transaction, context, content.lifetime, 'reported')

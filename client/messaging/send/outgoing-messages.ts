@@ -7,7 +7,12 @@ import { textLengthMax } from '../../../proto/limits.js'
 import { explain } from '../../../proto/reasons.js'
 import { ClientError } from '../../core/errors.js'
 import { namesSupportingUpdates, supportsMessageUpdates } from '../contacts/update-support.js'
-import { type Content, encodeContent, type TextContent } from '../content/content.js'
+import {
+  type Content,
+  encodeContent,
+  type TextContent,
+  withoutExtensions,
+} from '../content/content.js'
 import type { StreamPosition, StreamReport } from '../content/content-extensions.js'
 import { toFallbackText, withoutPresentation } from '../content/fallback-content.js'
 import { adaptContentForOlderClients } from '../content/older-client-text.js'
@@ -76,14 +81,9 @@ export async function encryptAndQueueContent(
   addressing: ContentSendOptions = {},
 ): Promise<void> {
   const { names = memberNamesOf(group), devices } = addressing
-  const {
-    position = addressing.position,
-    report = addressing.report,
-    titleVersion,
-    settingSignature,
-    ...plain
-  } = content
-  if (!(position || report || titleVersion || settingSignature))
+  const { position = addressing.position, report = addressing.report } = content
+  const plain = withoutExtensions(content)
+  if (plain === content && !position && !report)
     return encryptAndQueue(deps, transaction, group, content, addressing)
   const state = await peekMlsState(deps, transaction, group.key)
   const isOlder = ({ leafIndex, deviceKey }: LeafRow): boolean =>

@@ -4,6 +4,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { devicesMax } from '../../../proto/limits.js'
 import type { NumberRange, StreamReport } from '../content/content-extensions.js'
 import { reportedRangesMax, streamsMax } from '../content/content-extensions.js'
+import { hasKey } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { Stream, StreamsRow } from '../store/rows/stream-rows.js'
@@ -136,6 +137,8 @@ export function reportFor(
   { hasAllStreams = false } = {},
 ): StreamReport {
   const { highest: number, received } = ownStreamOf(deps, row)
+  // The name's other devices can vouch for what we have refused from a lost one.
+  const { lostEarlier = [] } = deps.transactions.find('contacts', name) ?? {}
   const streams = row.streams.filter((one) => hasAllStreams || one.name === name)
   return {
     ...(number > 0 && {
@@ -144,7 +147,9 @@ export function reportFor(
     streams: streams.slice(hasAllStreams ? 0 : -devicesMax).map((stream) => ({
       device: stream.device,
       received: understated(
-        name === deps.name ? withoutWithheld(stream) : stream.received,
+        name === deps.name || hasKey(lostEarlier, stream.device)
+          ? withoutWithheld(stream)
+          : stream.received,
         reportedRangesMax,
       ),
       unshown: name === deps.name ? [] : stream.unshown,

@@ -116,3 +116,18 @@ t.test('a restored device rejoins through an own device that is newer than its c
   await clock.pass(hour)
   await expectAllRead('Two', tablet, bob)
 })
+
+t.test('a returning device does not wait for an answer from a member who has left', async (t) => {
+  const { clock, alice, bob, phone, laptop, key, addDevice, expectAllRead } = await createWalks(t)
+  await expectAllRead('Goodbye', bob, phone)
+  await bob.messenger.close()
+  await clock.pass(10 * day)
+  for (const { messenger } of [phone, laptop]) await messenger.close()
+  await alice.messenger.leave(key)
+  await clock.pass(3 * day)
+  const replacement = await addDevice('carol')
+  bob.world.office.silent.add('alice')
+  await bob.open()
+  await clock.pass(20 * hour)
+  await expectAllRead('Hello', bob, replacement)
+})

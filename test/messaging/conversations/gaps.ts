@@ -36,6 +36,23 @@ export async function whileLosing(device: Device, work: () => Promise<unknown>):
   await device.open()
 }
 
+/** Opens a device whose mailbox delivers nothing until the returned function is called. */
+export async function openBeforeFetching(device: Device): Promise<() => void> {
+  let release = () => {}
+  const released = new Promise<void>((resolve) => {
+    release = resolve
+  })
+  device.options = {
+    openMailbox: (options) =>
+      device.world.office.openMailbox({
+        ...options,
+        take: (arrived) => released.then(() => options.take(arrived)),
+      }),
+  }
+  await device.open()
+  return release
+}
+
 /** Copies the store of a device, and returns a function that restarts the device with the copy. */
 export async function backUp(device: Device): Promise<() => Promise<void>> {
   const copy = createInMemoryMessageStore()

@@ -1,8 +1,10 @@
 /** Tests the marks on messages of a removed device, for a contact who learns of the removal late. */
 import t, { type Test } from 'tap'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
+import { openBeforeFetching } from './gaps.js'
 import { closeAtEnd, takeOver } from './hostile.js'
 import { createWorld, type Device, openDevices, openUser, register } from './people.js'
+import { createWalks } from './walks.js'
 
 const hourMs = 3_600_000
 
@@ -82,3 +84,23 @@ t.test(
     t.strictSame(await marked(), ['Read at once', 'Fetched later'])
   },
 )
+
+t.test('a remaining device vouches for the deletion that a lost one has sent', async (t) => {
+  const { world, clock, bob, phone, laptop, key } = await createWalks(t)
+  const sent = await phone.messenger.sendGroup(key, 'Wrong chat')
+  await clock.pass(hourMs)
+  await bob.messenger.close()
+  await phone.messenger.deleteForAll(sent.key)
+  await clock.pass(hourMs)
+  await phone.messenger.close()
+  register(world, 'carol', [laptop], 3)
+  await clock.pass(24 * hourMs)
+  const release = await openBeforeFetching(bob)
+  await Promise.all([bob.messenger.checkContact('carol'), clock.pass(2_000)])
+  await bob.messenger.accept('carol')
+  release()
+  await clock.pass(10_000)
+  t.strictSame(await bob.texts(key), ['Wrong chat'])
+  await clock.pass(3 * hourMs)
+  t.strictSame(await bob.texts(key), [])
+})

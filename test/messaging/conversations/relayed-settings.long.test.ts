@@ -77,21 +77,29 @@ t.test('a relayed title counts only with a fitting signature of a present admin'
   t.equal(await titleAfter(signed(alice, 'Stolen')), 'Genuine', 'by a removed device')
 })
 
-t.test('a timer that a recovered admin has only from a member does not spread', async (t) => {
+t.test('settings that a recovered admin has only from a member do not spread', async (t) => {
   const { clock, alice, bob, phone, laptop, key, addDevice, restrict, expectAllRead } =
     await createWalks(t)
   await restrict()
   for (const { messenger } of [alice, bob, phone, laptop]) await messenger.close()
   const row = await bob.memory.get('conversations', key)
   const lifetime = { seconds: 7 * 86_400, setAtMs: clock.nowMs() }
-  if (row) await bob.memory.commit([{ table: 'conversations', put: { ...row, lifetime } }])
+  if (row)
+    await bob.memory.commit([
+      {
+        table: 'conversations',
+        put: { ...row, lifetime, title: 'False', titleSetAtMs: lifetime.setAtMs },
+      },
+    ])
   await bob.open()
   const replacement = await addDevice('alice')
   await clock.pass(8 * hour)
   t.equal(replacement.messenger.conversation(key)?.lifetimeMs, 7 * day)
+  t.equal(replacement.messenger.conversation(key)?.title, 'False')
   await clock.pass(13 * day)
   await phone.open()
   await expectAllRead('Hello', replacement, phone)
   await clock.pass(2 * hour)
   t.equal(phone.messenger.conversation(key)?.lifetimeMs, 0)
+  t.equal(phone.messenger.conversation(key)?.title, 'Walks')
 })

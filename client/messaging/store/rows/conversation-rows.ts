@@ -19,6 +19,8 @@ export interface ConversationRow extends Row {
   readonly title: string
   /** When the title was set. Absent for the first title, and for one that an earlier version has stored. */
   readonly titleSetAtMs?: number
+  /** Whether this device has the title only from its inviter. */
+  readonly isTitleUnverified?: boolean
   /** The name that created the conversation. */
   readonly creator: string
   readonly standing: Standing
