@@ -15,7 +15,7 @@ const emptyBatteryMs = -5 * 365 * dayMs
 /** Sets the clock of a running device or node wrong for an hour. Returns a description of the offset. */
 async function runWithWrongClock(
   simulation: Simulation,
-  one: { aheadMs: number },
+  one: { aheadMs: number; clockSetAtMs?: number },
 ): Promise<string> {
   const days = simulation.chance.pick(clockOffsetDays) ?? 0
   one.aheadMs = days * dayMs
@@ -24,6 +24,7 @@ async function runWithWrongClock(
     await simulation.town.time.pass(10_000)
   }
   one.aheadMs = 0
+  one.clockSetAtMs = simulation.town.time.elapsedMs
   simulation.stableSinceMs = simulation.town.time.elapsedMs
   return `${Math.abs(days)} days ${days < 0 ? 'behind' : 'ahead'}`
 }

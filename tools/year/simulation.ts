@@ -555,6 +555,8 @@ export class Simulation {
     await this.lifetimes.reportOverdueMessages()
     await this.ledger.changes.reportOverdueChanges((change) => this.#groupChangeProgressOf(change))
     await this.#logRowCounts()
+    // Old keys are deleted after a routine fetch at every home node, and none is made during a leap.
+    await time.pass(showMs)
     await this.#checkRowCounts(true)
     await this.updates.reportDifferencesOnDevices()
     await this.files.reportUnfinishedUploads()

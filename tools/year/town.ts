@@ -44,6 +44,8 @@ export interface SimulatedNode {
   readonly directory: string
   /** The offset of the node's clock in milliseconds, positive if the clock is ahead. */
   aheadMs: number
+  /** When a wrong clock was last corrected. */
+  clockSetAtMs?: number
   /** Whether the node is gone for good and will never be restarted. */
   isGone: boolean
   start(): Promise<void>

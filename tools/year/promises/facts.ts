@@ -111,9 +111,13 @@ export class Facts {
     return this.devicesOf(device.name).includes(device)
   }
 
-  /** Returns whether a reader lacks numbers of a device that was lost or removed. A thief's contents are not in the ledger. */
+  /** Returns whether a reader lacks numbers of a device that is lost or out of the group. Settings and a thief's contents are not in the ledger. */
   lacksNumbersOfFormerDevice(reader: Device, chat: string): boolean {
-    const former = [...this.#views.keys()].filter((one) => !this.isOwned(one)).map(keyOf)
+    const former = [...this.#views.keys()]
+      .filter(
+        (one) => !this.isOwned(one) || !(isDirect(chat) || this.membersOf(chat).includes(one.name)),
+      )
+      .map(keyOf)
     const streams = this.viewOf(reader).streams.get(this.chatOn(reader, chat)?.key ?? '') ?? []
     return streams.some((one) => former.includes(bytesToHex(one.device)) && hasExpectedGap(one))
   }

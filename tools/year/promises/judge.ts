@@ -90,7 +90,11 @@ export class Judge {
     const isNodeBack = nodes.some(
       ({ stoppedAtMs, startedAtMs }) => stoppedAtMs > 0 && facts.nowMs - startedAtMs < showMs,
     )
-    if (!isShown() && (isNodeBack || facts.isNodeOffSince(facts.nowMs - hourMs))) {
+    // A node whose clock jumps forward ends its sessions, like one that restarts.
+    const isClockSet = nodes.some(
+      ({ clockSetAtMs = -Infinity }) => facts.nowMs - clockSetAtMs < showMs,
+    )
+    if (!isShown() && (isClockSet || isNodeBack || facts.isNodeOffSince(facts.nowMs - hourMs))) {
       this.verdicts.excuse('node off', `own copy ${head}`)
       await time.pass(showMs)
     }

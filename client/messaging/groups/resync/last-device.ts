@@ -1,24 +1,18 @@
 /** Detects that no device is left in a group that could answer our resync. */
 
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
-import { hasLeftWithoutCommit } from '../../membership/removed-senders.js'
 import type { GroupRow, LeafRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { canMove } from '../commits/sequencer-moves.js'
 import { resyncStateOf } from './resync-state.js'
 
-/** Whether all other devices that we know in a group are unlisted or have left. New devices then probably wait for us to add them. */
+/** Whether all other devices that we know in a group are unlisted. Their replacements then probably wait for us to add them. */
 export function isLastListedDevice(transaction: Transaction, group: GroupRow): boolean {
   const isUnlisted = ({ name, deviceKey }: LeafRow): boolean =>
     transaction.find('contacts', name)?.earliestRemovalMs?.[bytesToHex(deviceKey)] !== undefined
   return (
     canMove(group) &&
-    group.members.every(
-      (leaf) =>
-        leaf.leafIndex === group.ownLeaf ||
-        isUnlisted(leaf) ||
-        hasLeftWithoutCommit(transaction, group, leaf.name),
-    )
+    group.members.every((leaf) => leaf.leafIndex === group.ownLeaf || isUnlisted(leaf))
   )
 }
 
