@@ -4,6 +4,7 @@
  */
 
 import type { MessageContext } from '../account/message-context.js'
+import type { Content } from '../content/content.js'
 import { putChangedMessage } from '../conversations/history.js'
 import { memberDevicesOf } from '../membership/group-states.js'
 import { removedAtMs } from '../membership/removed-senders.js'
@@ -82,6 +83,27 @@ export async function sendLeaveNoteToNewDevices(
     isLasting: true,
     names: [...new Set(added.map(({ name }) => name))],
     devices: added.map(({ deviceKey }) => deviceKey),
+  })
+}
+
+/** Answers a gap request of another of our devices in a group that we have left. That device may have been restored. */
+export async function tellOwnDeviceOfDeparture(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  { name, deviceKey }: Member,
+): Promise<void> {
+  const {
+    standing,
+    isDeleted,
+    deletedUntilMs: atMs = 0,
+  } = transaction.find('conversations', group.conversation) ?? {}
+  if (name !== deps.name || standing !== 'left') return
+  const content: Content =
+    isDeleted && atMs ? { kind: 'decision', decision: 'cleared', name: '', atMs } : leaveNote
+  await encryptAndQueueContent(deps, transaction, group, content, {
+    names: [name],
+    devices: [deviceKey],
   })
 }
 

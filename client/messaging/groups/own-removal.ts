@@ -14,12 +14,12 @@ import {
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { hasKey } from '../membership/group-states.js'
-import { hasPermission, isUnansweredAfterAbsence } from '../membership/permissions.js'
+import { hasPermission, isResyncUnanswered } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
 import { flushReceipts } from '../send/receipts.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { removeMlsGroupRows } from './group-removal.js'
 
 /**
@@ -109,9 +109,18 @@ export async function handleRemovalNotice(deps: MessengerDeps, message: Uint8Arr
     if (group === undefined || !isAnswer || member === undefined) return
     if (
       !hasPermission(group, member.name, 'manage') &&
-      !isUnansweredAfterAbsence(deps, transaction, group.key)
+      !mayHaveMissedTakeover(deps, transaction, group.key)
     )
       return
     await applyOwnRemoval(deps, transaction, group, member.name)
   })
+}
+
+/** Whether no admin has answered for a day after an absence, or after a restore, which can erase our own leave note. */
+function mayHaveMissedTakeover(deps: MessengerDeps, reading: RowReader, key: string): boolean {
+  const { sinceMs = 0, isAfterAbsence } = reading.find('doubts', key) ?? {}
+  const wasRestored = reading
+    .list('homes')
+    .some(({ resyncedAtMs = 0 }) => sinceMs - resyncedAtMs < deps.timings.awayMs)
+  return (isAfterAbsence || wasRestored) && isResyncUnanswered(deps, reading, key)
 }

@@ -43,7 +43,7 @@ import { handleUnprovenLeaveNote } from '../groups/departures.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
-import { correctRemovalNote } from '../groups/leave-notes.js'
+import { correctRemovalNote, tellOwnDeviceOfDeparture } from '../groups/leave-notes.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
 import { dropRequestedRenewal } from '../groups/resync/rejoin-requests.js'
 import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
@@ -226,7 +226,10 @@ async function applyContent(
 ): Promise<void> {
   const { group, sender, arrivedAtMs } = context
   const conversation = transaction.find('conversations', group.conversation)
-  if (content.kind === 'gap-request') return handleGapRequest(deps, transaction, context, content)
+  if (content.kind === 'gap-request') {
+    handleGapRequest(deps, transaction, context, content)
+    return tellOwnDeviceOfDeparture(deps, transaction, group, sender)
+  }
   if (content.kind === 'unread-list')
     return handleUnreadList(deps, transaction, content.conversation ?? group.conversation, content)
   if (content.kind === 'gap-answer') {

@@ -418,8 +418,8 @@ export const probeIntervalMs = 6 * 3_600_000
 /** How long another of our devices counts as in use after it has said so. It gets copies without the usual delay. */
 export const attendedMs = 15 * 60_000
 
-/** How long a returning device waits for a member's answer if all other devices that it knows in the group are unlisted. */
-export const lastDeviceDoubtMs = 6 * 3_600_000
+/** How long a returning device waits for a member's answer while another device waits to be added. */
+export const waitingDeviceDoubtMs = 6 * 3_600_000
 
 /** How long after its Welcome a device expects the inviter's copy of the group's settings. */
 export const firstSettingsMs = 3_600_000

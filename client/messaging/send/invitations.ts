@@ -19,10 +19,10 @@ import type { Member } from '../mls/group.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { addedDevices } from '../store/group-records.js'
-import type { GroupRow } from '../store/rows/group-rows.js'
+import { addedDevices, removedDevices } from '../store/group-records.js'
+import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { failAsUnreadable } from './resend.js'
 
 /**
@@ -126,9 +126,33 @@ export async function mayHaveMissedWelcome(
   ).slice(-1)
   const addedAtMs = (device: Uint8Array): number =>
     addedDevices.find(transaction, key, bytesToHex(device))?.atMs ?? oldest?.arrivedAtMs ?? 0
-  if (devices.some((device) => timeMs() - addedAtMs(device) < timings.awayMs)) return false
+  const lastAddedMs = Math.max(...devices.map(addedAtMs))
+  if (
+    timeMs() - lastAddedMs < timings.awayMs &&
+    !mayHaveLostInviter(transaction, group, lastAddedMs)
+  )
+    return false
   return (
     recipient !== group.creator && !(await hasHeardFrom(transaction, group.conversation, recipient))
+  )
+}
+
+/** Whether a device that was in the group at that time may be unlisted now, so that its Welcomes are refused. */
+function mayHaveLostInviter(
+  reading: RowReader,
+  { key, members }: GroupRow,
+  sinceMs: number,
+): boolean {
+  const isUnlisted = ({ name, deviceKey }: LeafRow): boolean => {
+    const contact = reading.find('contacts', name)
+    return (
+      contact !== undefined &&
+      (contact.retiredAtMs !== undefined || !hasKey(contact.devices, deviceKey))
+    )
+  }
+  return (
+    members.some(isUnlisted) ||
+    removedDevices.list(reading).some(({ group, atMs }) => group === key && atMs > sinceMs)
   )
 }
 

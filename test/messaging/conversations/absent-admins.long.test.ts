@@ -3,7 +3,7 @@ import t from 'tap'
 import { matches } from '../../support/matches.js'
 import { backUp, day, hour, minute } from './gaps.js'
 import { closeAtEnd, forgeCommit } from './hostile.js'
-import { Device, register } from './people.js'
+import { Device, openUser, register } from './people.js'
 import { createWalks } from './walks.js'
 
 t.test('a returning member reaches members who have all changed their devices', async (t) => {
@@ -117,7 +117,7 @@ t.test('a restored device rejoins through an own device that is newer than its c
   await expectAllRead('Two', tablet, bob)
 })
 
-t.test('a returning device does not wait for an answer from a member who has left', async (t) => {
+t.test('a returning device adds a waiting one within a day, although nobody answers', async (t) => {
   const { clock, alice, bob, phone, laptop, key, addDevice, expectAllRead } = await createWalks(t)
   await expectAllRead('Goodbye', bob, phone)
   await bob.messenger.close()
@@ -130,4 +130,34 @@ t.test('a returning device does not wait for an answer from a member who has lef
   await bob.open()
   await clock.pass(20 * hour)
   await expectAllRead('Hello', bob, replacement)
+})
+
+t.test('a newcomer who cannot verify her inviter is invited again within hours', async (t) => {
+  const { world, clock, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+  const dave = await openUser(world, 'dave')
+  await dave.messenger.close()
+  await phone.messenger.invite(key, ['dave'])
+  await clock.pass(hour)
+  for (const { messenger } of [alice, phone, laptop]) await messenger.close()
+  register(world, 'carol', [laptop], 2, phone.signer.publicKey)
+  await clock.pass(hour)
+  await dave.open()
+  closeAtEnd(t, dave)
+  await bob.messenger.sendGroup(key, 'One')
+  await clock.pass(4 * hour)
+  await expectAllRead('Two', bob, dave)
+})
+
+t.test('a returning device learns of the admins that a retired creator has named', async (t) => {
+  const { clock, office, alice, bob } = await createWalks(t)
+  const key = await alice.messenger.createGroup('Choir', ['bob', 'carol'])
+  await clock.pass(3 * hour)
+  await bob.messenger.close()
+  await alice.messenger.changeRoles(key, { promote: ['bob'] })
+  await clock.pass(15 * day)
+  await alice.messenger.close()
+  office.retire('alice')
+  await bob.open()
+  await clock.pass(hour)
+  t.ok(bob.messenger.conversation(key)?.roles?.admins.includes('bob'))
 })

@@ -1,5 +1,6 @@
 /** Lets a test lose envelopes, and put back an earlier copy of a device's store. */
 import { tables } from '../../../client/library/page/message-store.js'
+import type { MailboxOptions } from '../../../client/messaging/mail/mail.js'
 import type { RowChange } from '../../../client/messaging/store/message-store.js'
 import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 import { createWorld, type Device, openDevices, openUser } from './people.js'
@@ -62,6 +63,23 @@ export async function backUp(device: Device): Promise<() => Promise<void>> {
     await device.messenger.close()
     device.memory = copy
     await device.open()
+  }
+}
+
+/** Like `backUp`. After the restore, the home node reports the device's position, which usually reveals a gap. */
+export async function backUpWithPositions(device: Device) {
+  const restore = await backUp(device)
+  return async ({ hasGap } = { hasGap: true }): Promise<void> => {
+    let mailbox: MailboxOptions | undefined
+    device.options = {
+      openMailbox(options) {
+        mailbox = options
+        return device.world.office.openMailbox(options)
+      },
+    }
+    await restore()
+    await device.world.clock.pass(minute)
+    await mailbox?.positions?.save(new Uint8Array(32), 10, { hasGap })
   }
 }
 

@@ -1,6 +1,6 @@
 /** Tests how a restored device finds a chat that began after its copy, with somebody whom it knows from no other chat. */
 import t from 'tap'
-import { backUp, day, hour, minute } from './gaps.js'
+import { backUpWithPositions, day, hour, minute } from './gaps.js'
 import { createWorld, openUser } from './people.js'
 
 async function createBackedUpUser(seed: number) {
@@ -8,20 +8,8 @@ async function createBackedUpUser(seed: number) {
   const { office, clock } = world
   const [alice, bob] = [await openUser(world, 'alice'), await openUser(world, 'bob')]
   await clock.pass(hour)
-  const putBack = await backUp(bob)
-  let mailbox: Parameters<typeof office.openMailbox>[0] | undefined
-  bob.options = {
-    openMailbox: (options) => {
-      mailbox = options
-      return office.openMailbox(options)
-    },
-  }
-  const restore = async ({ hasGap }: { hasGap: boolean }) => {
-    await clock.pass(day)
-    await putBack()
-    await clock.pass(minute)
-    await mailbox?.positions?.save(new Uint8Array(32), 10, { hasGap })
-  }
+  const putBack = await backUpWithPositions(bob)
+  const restore = (state: { hasGap: boolean }) => clock.pass(day).then(() => putBack(state))
   return { office, clock, alice, bob, restore }
 }
 

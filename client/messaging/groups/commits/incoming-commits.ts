@@ -18,7 +18,7 @@ import {
 } from '../../membership/group-states.js'
 import { founderOf } from '../../membership/membership.js'
 import { giveUpChange, syncGroupsWithRegistration } from '../../membership/pending-changes.js'
-import { hasPermission } from '../../membership/permissions.js'
+import { hasPermission, recordNewAdmins } from '../../membership/permissions.js'
 import { recordRemovedDevices } from '../../membership/removed-senders.js'
 import type { MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
@@ -36,6 +36,7 @@ import { removeMlsGroupRows } from '../group-removal.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
 import { applyOwnRemoval } from '../own-removal.js'
 import { markStateStale, postponeResync, resyncIfRestored } from '../resync/stale-groups.js'
+import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
 import { sendMissedRoles } from '../roles/role-effects.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
 import { closeEpoch, retryWaitingMessages, runStepsAfterCommit } from './after-commit.js'
@@ -90,9 +91,11 @@ export async function applyCommit(
   )
   const unchecked = [...(before.unchecked ?? []), ...unlisted.map(({ deviceKey }) => deviceKey)]
   await closeEpoch(deps, transaction, before.key, received.group, arrivedAtMs)
+  // The log has no times. A commit from our absence has probably preceded the unlisting of its device.
+  const isUndated = isFromLog && isUnconfirmedAfterAbsence(transaction, before.key)
   const after = saveMlsStateAndRow(
     transaction,
-    withVerifiedRoles(deps, transaction, before, received, arrivedAtMs),
+    withVerifiedRoles(deps, transaction, before, received, isUndated ? 0 : arrivedAtMs),
     {
       ...before,
       isConfirmed,
@@ -112,6 +115,13 @@ export async function applyCommit(
     })
     return
   }
+  if (
+    isUndated &&
+    !before.roles &&
+    after.roles &&
+    !deps.nameCache.isDeviceListed(received.committer.name, received.committer.deviceKey)
+  )
+    recordNewAdmins(transaction, before, after, arrivedAtMs)
   postponeResync(deps, transaction, after.key)
   dropObsoleteWelcomes(transaction, before.key, received.added)
   await runStepsAfterCommit(deps, transaction, {

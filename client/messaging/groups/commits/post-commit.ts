@@ -46,6 +46,7 @@ import { nextLeafUpdate } from './leaf-updates.js'
 import {
   isOrderedByReplacement,
   isSequencerGone,
+  logSilentSinceMs,
   needsCommitsFromMembers,
   replaceSequencerIfGone,
   silentSinceMs,
@@ -68,7 +69,7 @@ export async function postPendingCommit(
     ordered = await claimSlot(deps, row, pending)
   } catch (error) {
     if (deps.signal.aborted) return
-    const sinceMs = silentSinceMs(deps, error, pending.silentSinceMs)
+    const sinceMs = silentSinceMs(deps, error, pending.silentSinceMs ?? logSilentSinceMs(deps, row))
     if ((await replaceSequencerIfGone(deps, row, error, sinceMs)) || deps.signal.aborted) return
     if (isSlotForgotten(error) || needsCommitsFromMembers(deps, row, error, sinceMs))
       return deps.transactions.step(markStale)

@@ -10,6 +10,7 @@ import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
 import { sequencerGoneReason } from '../../legacy/successors.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
+import { dayMs } from '../../mail/timings.js'
 import { hasKey, loadMlsState } from '../../membership/group-states.js'
 import { ownTurnIndex } from '../../membership/pending-changes.js'
 import { hasPermission } from '../../membership/permissions.js'
@@ -23,6 +24,7 @@ import { lookUpIfRegistered, stepWithLookups } from '../../runtime/step-with-loo
 import { goneForDevicesMs, moveTurns, recreateTurnMs } from '../../runtime/timings.js'
 import { standbyNodesOf } from '../../send/log-copies.js'
 import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
+import { logReads } from '../../store/group-records.js'
 import type {
   GroupChangeRow,
   GroupRow,
@@ -55,6 +57,15 @@ export function silentSinceMs(
   return isNodeUnresponsive(error) && isAnyHomeNodeOnline(deps)
     ? (beforeMs ?? deps.timeMs())
     : undefined
+}
+
+/** Returns since when the sequencer has not answered our reads of its log, if the last one was recent. */
+export function logSilentSinceMs(
+  { transactions, clock }: MessengerDeps,
+  { key, epoch }: GroupRow,
+): number | undefined {
+  const read = logReads.find(transactions, key)
+  return read?.epoch === epoch && clock.nowMs() - read.atMs < dayMs ? read.silentSinceMs : undefined
 }
 
 /**

@@ -7,7 +7,7 @@ import { canMove } from '../commits/sequencer-moves.js'
 import { resyncStateOf } from './resync-state.js'
 
 /** Whether all other devices that we know in a group are unlisted. Their replacements then probably wait for us to add them. */
-export function isLastListedDevice(transaction: Transaction, group: GroupRow): boolean {
+function isLastListedDevice(transaction: Transaction, group: GroupRow): boolean {
   const isUnlisted = ({ name, deviceKey }: LeafRow): boolean =>
     transaction.find('contacts', name)?.earliestRemovalMs?.[bytesToHex(deviceKey)] !== undefined
   return (

@@ -27,7 +27,7 @@ import {
   falseAlarmPauseMs,
   forkCheckIntervalMs,
   jitteredBackoffMs,
-  lastDeviceDoubtMs,
+  waitingDeviceDoubtMs,
 } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import { recordMissedMembers } from '../../send/missed-members.js'
@@ -45,7 +45,7 @@ import { continueInNewMlsGroup } from '../recreate-group.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
 import { askMembersIfStateIsCurrent, leavesSupportingRejoin } from './ask-members.js'
 import { dueAfterFetch } from './fetch-progress.js'
-import { isLastListedDevice, isLaterStateLost } from './last-device.js'
+import { isLaterStateLost } from './last-device.js'
 import { isMissingCommits, lastSkippedCommitAtMs, recordFalseAlarm } from './missed-commits.js'
 import { dropRequestedRenewal } from './rejoin-requests.js'
 import { isStateCurrent, logVerdictOf, resyncStateOf } from './resync-state.js'
@@ -352,9 +352,13 @@ async function awaitMemberAnswer(
   // re-adds this device.
   if (attempts <= decryptTriesMax && transaction.list('waiting').some((row) => row.group === key))
     return transaction.put('doubts', { ...resync, dueAtMs: retryAtMs(deps, attempts) })
-  const timeoutMs = isLastListedDevice(transaction, group)
-    ? Math.min(lastDeviceDoubtMs, deps.timings.doubtMs)
-    : deps.timings.doubtMs
+  const isDeviceWaiting = transaction
+    .list('wishes')
+    .some((one) => one.group === key && one.want === 'add' && one.deviceKey)
+  const timeoutMs =
+    isDeviceWaiting && canMove(group)
+      ? Math.min(waitingDeviceDoubtMs, deps.timings.doubtMs)
+      : deps.timings.doubtMs
   if (deps.timeMs() - sinceMs <= timeoutMs)
     return askMembersIfStateIsCurrent(deps, transaction, group, resync)
   // No member has answered and nothing shows that commits are missing, so our changes wait no longer.
