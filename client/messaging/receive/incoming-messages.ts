@@ -84,12 +84,12 @@ import {
 } from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
 import { hasRejoinedSince, updateReaders } from '../streams/readers.js'
-import { handleReport } from '../sync/reports.js'
+import { handleReport, informLaterDevices } from '../sync/reports.js'
 import type { Verdict } from './authority.js'
 import { checkSenderMaySendContent, checkSenderOfUnreadable } from './authority.js'
 import { handleDeletion, handleReaction } from './incoming-message-updates.js'
 import { handleReceipt, handleTextState } from './incoming-receipts.js'
-import { handleSetting } from './incoming-settings.js'
+import { handleSetting, isSettingChange } from './incoming-settings.js'
 import { awaitsTrustedKey, handleGapAnswer, handleGapRequest, wasShown } from './incoming-sync.js'
 import { handleText } from './incoming-texts.js'
 import { dropIfSenderSuspended } from './suspended-senders.js'
@@ -130,6 +130,8 @@ export async function handleApplicationMessage(
   const isIgnored = outcome === 'accepted' && awaitsTrustedKey(transaction, sender, content)
   if (isIgnored) scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
   if (isIgnored && content.kind === 'lifetime') doubtLifetime(transaction, group)
+  if (outcome === 'accepted' && received.epoch < group.epoch && isSettingChange(content))
+    informLaterDevices(deps, transaction, group, received.epoch)
   const { position, report } = content
   if (!(position || report || content.kind === 'gap-answer')) return
   if (outcome === 'ignored' || checkSenderOfUnreadable(deps, transaction, context) !== 'accepted') {

@@ -31,3 +31,11 @@ export async function handleSetting(
     await handleTitle(deps, transaction, context, content.text, content.titleVersion)
   storeSettingSignature(deps, transaction, group, received)
 }
+
+/** Whether a content sets a new title or lifetime, and does not just pass one on. */
+export function isSettingChange(content: Content): boolean {
+  if (content.kind === 'lifetime') return !content.isKnown
+  return (
+    content.kind === 'group-note' && content.note === 'renamed' && !content.titleVersion?.isReported
+  )
+}

@@ -15,6 +15,7 @@ import type { Transaction } from '../store/transactions.js'
 import { probeAfterSignOfLoss, recordHead, syncDelayMs } from '../streams/gaps.js'
 import { readJournal } from '../streams/journal.js'
 import { containsRange, doTagsAgree, missingRanges } from '../streams/number-ranges.js'
+import { hasRejoinedSince } from '../streams/readers.js'
 import {
   findByDevice,
   ownStreamOf,
@@ -108,4 +109,21 @@ export function scheduleAnswer(
   updateStreamsRow(transaction, key, {
     answers: [...withoutDevice(answers, device), { device, dueAtMs, streams, askedIn }],
   })
+}
+
+/** Sends a snapshot to the devices that have joined since an epoch, because a setting of that epoch was not encrypted for them. */
+export function informLaterDevices(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  epoch: number,
+): void {
+  const { answers } = streamsRowOf(transaction, group.conversation)
+  for (const member of group.members) {
+    if (
+      hasRejoinedSince(transaction, group, member, epoch) &&
+      !findByDevice(answers, member.deviceKey)?.streams
+    )
+      scheduleAnswer(deps, transaction, group, member, [])
+  }
 }

@@ -3,8 +3,8 @@ import t from 'tap'
 import { signIfAdminSetting } from '../../../client/messaging/membership/relayed-settings.js'
 import { matches } from '../../support/matches.js'
 import { backUp, day, hour, minute } from './gaps.js'
-import { takeOver } from './hostile.js'
-import { type Device, federationId } from './people.js'
+import { closeAtEnd, takeOver } from './hostile.js'
+import { type Device, federationId, openUser } from './people.js'
 import { createWalks, settings } from './walks.js'
 
 for (const author of ['the admin', 'a member']) {
@@ -102,4 +102,16 @@ t.test('settings that a recovered admin has only from a member do not spread', a
   await clock.pass(2 * hour)
   t.equal(phone.messenger.conversation(key)?.lifetimeMs, 0)
   t.equal(phone.messenger.conversation(key)?.title, 'Walks')
+})
+
+t.test('a newcomer gets a title whose author went offline before learning of her', async (t) => {
+  const { world, clock, alice, bob, phone, key } = await createWalks(t)
+  const dave = await openUser(world, 'dave')
+  closeAtEnd(t, dave)
+  const asBob = await takeOver(bob, key)
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(hour)
+  await asBob(phone, { kind: 'group-note', note: 'renamed', text: 'Hikes' })
+  await clock.pass(hour)
+  t.equal(dave.messenger.conversation(key)?.title, 'Hikes')
 })
