@@ -54,3 +54,27 @@ t.test('members who have all been away fill their gaps without the sequencer', a
   await clock.pass(2 * hour)
   t.strictSame(await bob.texts(key), ['Expired'])
 })
+
+t.test('each commit costs one read after the creator has left the sequencer', async (t) => {
+  const { world, clock, alice, bob, key } = await afterAbsence(t)
+  const { office } = world
+  const creator = office.registered('alice')
+  office.register({ ...creator, sequence: 3, homeNodes: creator.homeNodes.slice(1) })
+  for (let i = 0; i < 20; i++) {
+    await alice.messenger.changeRoles(
+      key,
+      i % 2 === 0 ? { restrict: ['timer'] } : { allow: ['timer'] },
+    )
+    await clock.pass(minute)
+  }
+  await clock.pass(16 * day)
+  await alice.messenger.sendGroup(key, 'Waiting')
+  await clock.pass(minute)
+  await alice.messenger.close()
+  const before = office.slotReads
+  await bob.open()
+  await clock.pass(minute)
+  t.strictSame(await bob.texts(key), ['Waiting'])
+  const reads = office.slotReads - before
+  t.ok(reads >= 22 && reads <= 28, `${reads} reads for 22 commits`)
+})

@@ -35,8 +35,8 @@ import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
 import { dropRequestedRenewal, markRejoinRequestsDone } from '../resync/rejoin-requests.js'
 import { applyRoleEffects } from '../roles/role-effects.js'
 import { hasChangedRecently, sendSharedSettings } from '../shared-settings.js'
+import { isOrderedByReplacement } from './ask-sequencer.js'
 import { retainDroppedEpochs } from './retained-epochs.js'
-import { isOrderedByReplacement } from './sequencer-failover.js'
 
 /** Keeps the keys and the slot that the group's stored state has and `next` lacks. Call it before saving `next`. */
 export async function closeEpoch(

@@ -16,8 +16,8 @@ import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
+import { postToSequencer } from './ask-sequencer.js'
 import { commitSlotOf, openWinningCommit } from './commit-order.js'
-import { postToSequencer } from './sequencer-failover.js'
 
 const slotDomain = new TextEncoder().encode('rookery next slot\n')
 

@@ -33,6 +33,7 @@ import { askAboutAbsence, markStateStale } from '../resync/stale-groups.js'
 import { isUnconfirmedAfterAbsence, removeAbsenceRecord } from '../resync/unconfirmed-absence.js'
 import { isRoleChange, isRoleChangeDone } from '../roles/role-changes.js'
 import { closeEpoch, runStepsAfterCommit } from './after-commit.js'
+import { isOrderedByReplacement } from './ask-sequencer.js'
 import {
   appendUnconfirmedCommit,
   commitSlotOf,
@@ -44,7 +45,6 @@ import { matchesDevice } from './create-commit.js'
 import { handleCommitConflict } from './incoming-commits.js'
 import { nextLeafUpdate } from './leaf-updates.js'
 import {
-  isOrderedByReplacement,
   isSequencerGone,
   logSilentSinceMs,
   needsCommitsFromMembers,

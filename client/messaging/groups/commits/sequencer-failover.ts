@@ -9,12 +9,10 @@ import { sleep } from '../../../core/deadlines.js'
 import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
 import { sequencerGoneReason } from '../../legacy/successors.js'
-import type { OrderedPostResult } from '../../mail/mail.js'
 import { dayMs } from '../../mail/timings.js'
-import { hasKey, loadMlsState } from '../../membership/group-states.js'
+import { hasKey } from '../../membership/group-states.js'
 import { ownTurnIndex } from '../../membership/pending-changes.js'
 import { hasPermission } from '../../membership/permissions.js'
-import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
 import {
   isAnyHomeNodeOnline,
   type MessengerDeps,
@@ -22,25 +20,14 @@ import {
 } from '../../runtime/messenger-deps.js'
 import { lookUpIfRegistered, stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { goneForDevicesMs, moveTurns, recreateTurnMs } from '../../runtime/timings.js'
-import { standbyNodesOf } from '../../send/log-copies.js'
-import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import { logReads } from '../../store/group-records.js'
-import type {
-  GroupChangeRow,
-  GroupRow,
-  PendingCommitRow,
-  UnprovenCommitRow,
-} from '../../store/rows/group-rows.js'
+import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
-import {
-  commitSlotOf,
-  dropPendingChangesAndCommits,
-  hasHeldCommit,
-  mustDeferNextCommit,
-} from './commit-order.js'
+import { isNotHome } from './ask-sequencer.js'
+import { dropPendingChangesAndCommits, hasHeldCommit, mustDeferNextCommit } from './commit-order.js'
 import { canMove, moveSequencer } from './sequencer-moves.js'
 import { bypassSequencer, mayBypassSequencer } from './unordered-commits.js'
 
@@ -66,70 +53,6 @@ export function logSilentSinceMs(
 ): number | undefined {
   const read = logReads.find(transactions, key)
   return read?.epoch === epoch && clock.nowMs() - read.atMs < dayMs ? read.silentSinceMs : undefined
-}
-
-/**
- * Posts a commit to the sequencer, which either gives it the slot or returns the commit that holds it. The group's
- * original sequencer is always asked first, even if it is no longer a home node of the creator, because it still knows
- * the slots that it has given out.
- */
-export async function postToSequencer(
-  deps: MessengerDeps,
-  group: GroupRow,
-  commit: PendingCommitRow | UnprovenCommitRow,
-): Promise<OrderedPostResult> {
-  const envelope = outgoingEnvelopeOf(group.creator, commit)
-  return askSequencer(deps, group, (sequencer) =>
-    deps.mail.postInOrder(envelope, commitSlotOf(commit), sequencer, newRequestDeadline(deps)),
-  )
-}
-
-/** Sends a request to the group's original sequencer, and then to its replacement if it has one. */
-export async function askSequencer<Answer>(
-  deps: MessengerDeps,
-  group: GroupRow,
-  ask: (sequencer: Uint8Array) => Promise<Answer>,
-): Promise<Answer> {
-  try {
-    return await ask(group.sequencer)
-  } catch (error) {
-    const next = await replacementSequencerAfterError(deps, group, error)
-    if (next === undefined) throw error
-    return ask(next)
-  }
-}
-
-/** Returns the node that replaces the group's original sequencer after this error, or undefined if none does. */
-async function replacementSequencerAfterError(
-  deps: MessengerDeps,
-  { key, creator, sequencer, members }: GroupRow,
-  error: unknown,
-): Promise<Uint8Array | undefined> {
-  const isRefused = isNotHome(error)
-  const { transactions } = deps
-  if (!(isRefused || isNodeUnresponsive(error))) return undefined
-  const { homeNodes } = await deps.nameCache.lookUpAndNotify(creator, newRequestDeadline(deps), {
-    isFresh: isRefused,
-  })
-  if (hasKey(homeNodes, sequencer)) return undefined
-  // Older clients know only the original sequencer, so switching would split the group.
-  const allSupportFailover = await transactions.step(async (transaction) => {
-    const group = await loadMlsState(deps, transaction, key)
-    return members.every(({ leafIndex }) => supportsMessageStates(group, leafIndex))
-  })
-  return allSupportFailover ? standbyNodesOf(homeNodes, key, sequencer)[0] : undefined
-}
-
-/** Whether a replacement orders a group whose members read logs. It changes whenever the creator leaves it. */
-export function isOrderedByReplacement({ mail }: MessengerDeps, group: GroupRow): boolean {
-  const homeNodes = mail.remembered(group.creator)?.addressee?.homeNodes
-  return (
-    group.upkeep !== undefined && homeNodes !== undefined && !hasKey(homeNodes, group.sequencer)
-  )
-}
-
-function isNotHome(error: unknown): boolean {
-  return error instanceof ClientError && error.details.refusal?.code === 'not-home'
 }
 
 /**

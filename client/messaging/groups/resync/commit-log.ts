@@ -26,10 +26,11 @@ import { type LogVerdict, lastSlots, logCopyReads, logReads } from '../../store/
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
+import { askSequencer } from '../commits/ask-sequencer.js'
 import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order.js'
 import { nextSlot } from '../commits/commit-slots.js'
 import { applyCommit } from '../commits/incoming-commits.js'
-import { askSequencer, isLogLost, silentSinceMs } from '../commits/sequencer-failover.js'
+import { isLogLost, silentSinceMs } from '../commits/sequencer-failover.js'
 import { dueAfterFetch, isAboutToBeRead } from './fetch-progress.js'
 import { isMissingCommits } from './missed-commits.js'
 import { resyncStateOf } from './resync-state.js'
@@ -145,10 +146,15 @@ async function readNextCommit(
   const first = await firstSlotOf(deps, group)
   if (first === undefined) return undefined
   for (let slot = first, count = 0; count < commitSlotsMax; slot = nextSlot(slot), count++) {
-    const { node, content } = await askSequencer(deps, group, async (asked) => ({
-      node: asked,
-      content: await read(slot, asked),
-    }))
+    const { node, content } = await askSequencer(
+      deps,
+      group,
+      async (asked) => ({
+        node: asked,
+        content: await read(slot, asked),
+      }),
+      (answer) => typeof answer.content !== 'string',
+    )
     if (content === 'unsupported') return content
     if (content === 'evicted') return 'incomplete'
     if (content === 'free') {
