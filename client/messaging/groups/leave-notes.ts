@@ -19,6 +19,12 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 
 const leaveNote = { kind: 'group-note', note: 'left', text: '' } as const
 
+/** A declined invitation leaves an MLS group without a conversation. */
+function hasLeftOrDeclined(reading: RowReader, { conversation }: GroupRow): boolean {
+  const row = reading.find('conversations', conversation)
+  return row ? row.standing === 'left' : !conversation.startsWith('@')
+}
+
 function recordLeaveNoteSent(
   { timeMs }: MessengerDeps,
   transaction: Transaction,
@@ -58,7 +64,7 @@ export async function repeatLeaveNote(
   arrivedAtMs: number,
 ): Promise<void> {
   const group = transaction.find('groups', key)
-  if (!group || transaction.find('conversations', group.conversation)?.standing !== 'left') return
+  if (!group || !hasLeftOrDeclined(transaction, group)) return
   const lastSent = sentLeaveNotes.find(transaction, key)
   // Another of our devices has sent the leave note.
   if (lastSent === undefined) return recordLeaveNoteSent(deps, transaction, group)
@@ -77,8 +83,7 @@ export async function sendLeaveNoteToNewDevices(
   added: readonly Member[],
 ): Promise<void> {
   const group = transaction.find('groups', key)
-  if (!group?.roles || transaction.find('conversations', group.conversation)?.standing !== 'left')
-    return
+  if (!group?.roles || !hasLeftOrDeclined(transaction, group)) return
   await encryptAndQueueContent(deps, transaction, group, leaveNote, {
     isLasting: true,
     names: [...new Set(added.map(({ name }) => name))],

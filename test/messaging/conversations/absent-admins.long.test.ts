@@ -161,3 +161,18 @@ t.test('a returning device learns of the admins that a retired creator has named
   await clock.pass(hour)
   t.ok(bob.messenger.conversation(key)?.roles?.admins.includes('bob'))
 })
+
+t.test('a new device does not write to a name that has declined its invitation', async (t) => {
+  const { world, clock, alice, bob, key, addDevice } = await createWalks(t)
+  const dave = await openUser(world, 'dave')
+  closeAtEnd(t, dave)
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(minute)
+  await alice.messenger.close()
+  await dave.messenger.dismissRequest(key)
+  await clock.pass(hour)
+  const tablet = await addDevice('bob', bob)
+  await clock.pass(8 * hour)
+  const { deliveries = {} } = await tablet.messenger.sendGroup(key, 'Hello')
+  t.strictSame(Object.keys(deliveries), ['alice', 'carol'])
+})
