@@ -21,9 +21,7 @@ import {
   type DecisionContent,
   type DeletionContent,
   type EditContent,
-  type GroupNoteContent,
   type HistoryContent,
-  type HistoryNoteContent,
   type LifetimeContent,
   type ProfileContent,
   type ReactionContent,
@@ -35,7 +33,6 @@ import type { OwnDeviceContent } from '../content/own-device-content.js'
 import type { SyncContent } from '../content/sync-content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { reviewGaps } from '../conversations/gap-notes.js'
-import { addSystemMessage } from '../conversations/history.js'
 import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
@@ -43,7 +40,7 @@ import { handleUnprovenLeaveNote } from '../groups/departures.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
-import { correctRemovalNote, tellOwnDeviceOfDeparture } from '../groups/leave-notes.js'
+import { tellOwnDeviceOfDeparture } from '../groups/leave-notes.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
 import { dropRequestedRenewal } from '../groups/resync/rejoin-requests.js'
 import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
@@ -55,14 +52,8 @@ import {
   memberDevicesOf,
   memberNamesOf,
   saveGroupAfterMessage,
-  stopAwaiting,
 } from '../membership/group-states.js'
-import {
-  dropPendingAdditions,
-  ownTurnIndex,
-  queueGroupChange,
-} from '../membership/pending-changes.js'
-import { mayBeLost, recordRemovedDevices, removedAtMs } from '../membership/removed-senders.js'
+import { mayBeLost } from '../membership/removed-senders.js'
 import {
   announcesMessageUpdates,
   isEarlyClient,
@@ -70,9 +61,7 @@ import {
 } from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { stopTrackingDeviceWelcome } from '../send/invitations.js'
 import { scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
-import { failMessagesToLeaver } from '../send/resend.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -85,16 +74,17 @@ import {
 import { targetOf } from '../streams/journal.js'
 import { hasRejoinedSince, updateReaders } from '../streams/readers.js'
 import { handleReport, informLaterDevices } from '../sync/reports.js'
+import { recordMemberActive } from './active-members.js'
 import type { Verdict } from './authority.js'
 import { checkSenderMaySendContent, checkSenderOfUnreadable } from './authority.js'
 import { handleDeletion, handleReaction } from './incoming-message-updates.js'
+import { handleGroupNote, putMemberNote } from './incoming-notes.js'
 import { handleReceipt, handleTextState } from './incoming-receipts.js'
 import { handleSetting, isSettingChange } from './incoming-settings.js'
 import { awaitsTrustedKey, handleGapAnswer, handleGapRequest, wasShown } from './incoming-sync.js'
 import { handleText } from './incoming-texts.js'
 import { dropIfSenderSuspended } from './suspended-senders.js'
 
-type MembershipNote = Exclude<GroupNoteContent, { note: 'renamed' }>
 type Application = Extract<ReceiveResult, { kind: 'application' }>
 
 /**
@@ -204,19 +194,6 @@ async function checkAndApplyContent(
   else if (conversation !== undefined && content.kind === 'text')
     await handleText(deps, transaction, { ...context, conversation, isAfterRemoval: true }, content)
   return verdict
-}
-
-/** Records that a device has joined the group and writes in it, and returns the group's row. */
-function recordMemberActive(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  { group, sender }: Pick<MessageContext, 'group' | 'sender'>,
-): GroupRow {
-  stopTrackingDeviceWelcome(transaction, group.key, sender)
-  if (group.isConfirmed || sender.name === deps.name) return group
-  const { inviter: _, ...confirmed } = { ...group, isConfirmed: true }
-  transaction.put('groups', confirmed)
-  return confirmed
 }
 
 async function applyContent(
@@ -434,68 +411,4 @@ async function handleDirectAddress(
   if (address === '') delete addresses[device]
   else addresses[device] = { address, untilMs: expiresAtMs }
   transaction.put('contacts', { ...contact, addresses })
-}
-
-/** Adds the note that a member has sent about itself or about the group to the history. */
-function putMemberNote(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  { conversation, sender, arrivedAtMs }: MessageContext,
-  { note, text }: GroupNoteContent | HistoryNoteContent,
-): void {
-  addSystemMessage(deps, transaction, {
-    conversation: conversation.key,
-    note,
-    text,
-    atMs: arrivedAtMs,
-    sender: sender.name,
-    names: [sender.name],
-  })
-}
-
-async function handleGroupNote(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  context: MessageContext,
-  content: MembershipNote,
-): Promise<void> {
-  const { group, conversation, sender } = context
-  if (content.note !== 'left') putMemberNote(deps, transaction, context, content)
-  // A former member may repeat this note until a commit removes it. Its text would be shown as the cause of the departure.
-  else if (removedAtMs(transaction, group, sender) === undefined)
-    putMemberNote(deps, transaction, context, { ...content, text: '' })
-  else await correctRemovalNote(transaction, context)
-  const changed = conversationAfterGroupNote(deps, conversation, sender.name, content)
-  transaction.put('conversations', changed)
-  transaction.emitAfterCommit({
-    kind: 'group-changed',
-    conversation: conversationOf(transaction, changed, deps.name),
-  })
-  if (content.note !== 'left' || sender.name === deps.name) return
-  await failMessagesToLeaver(transaction, group.key, sender.name)
-  // In MLS a member cannot commit its own removal, so the remaining devices take turns until one has done it.
-  const gone = memberDevicesOf(group, sender.name)
-  const devices = gone.map((deviceKey) => ({ deviceKey }))
-  recordRemovedDevices(transaction, group.key, devices, context.arrivedAtMs)
-  const delayMs = ownTurnIndex(group, '', gone) * deps.timings.turnMs
-  dropPendingAdditions(transaction, group.key, sender.name)
-  stopAwaiting(transaction, group.key, sender.name)
-  queueGroupChange(deps, transaction, group.key, { want: 'remove', name: sender.name, delayMs })
-}
-
-function conversationAfterGroupNote(
-  deps: MessengerDeps,
-  conversation: ConversationRow,
-  sender: string,
-  content: MembershipNote,
-): ConversationRow {
-  switch (content.note) {
-    case 'recreated':
-      return { ...conversation, successor: bytesToHex(content.groupId) }
-    case 'removed':
-      return conversation
-    case 'left':
-      // If another of our devices has left, that applies to all of them.
-      return sender === deps.name ? { ...conversation, standing: 'left' } : conversation
-  }
 }

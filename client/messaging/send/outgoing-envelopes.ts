@@ -95,7 +95,7 @@ export interface OutgoingMessage {
    * mailbox.
    */
   readonly isAside?: boolean
-  /** True for a commit or a Welcome that also goes to a second home node. See `queueRedundantCopy`. */
+  /** True for a commit, Welcome or leave note that also goes to a second home node. See `queueRedundantCopy`. */
   readonly needsSpare?: boolean
   /** True for a Welcome, whose delivery to the recipients is tracked. */
   readonly isInvitation?: boolean

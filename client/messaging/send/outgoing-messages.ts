@@ -146,6 +146,8 @@ async function encryptAndQueue(
     ...(isCopy && { isCopy }),
     ...(isAside && { isAside }),
     ...(addressing.isLasting && { isLasting: true }),
+    // A commit can depend on a leave note, so both have to survive the outage of one home node.
+    ...(content.kind === 'group-note' && content.note === 'left' && { needsSpare: true }),
     ...(timesAgain && { timesAgain }),
     ...(delayMs && { delayMs }),
   }

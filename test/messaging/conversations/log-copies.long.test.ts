@@ -1,5 +1,6 @@
 /** Tests that members return to a group while its sequencer is away. */
 import t, { type Test } from 'tap'
+import type { OutgoingEnvelope } from '../../../client/messaging/mail/mail.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { createSettledGroup, day, hour, minute } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
@@ -77,4 +78,31 @@ t.test('each commit costs one read after the creator has left the sequencer', as
   t.strictSame(await bob.texts(key), ['Waiting'])
   const reads = office.slotReads - before
   t.ok(reads >= 22 && reads <= 28, `${reads} reads for 22 commits`)
+})
+
+t.test('a leave note goes to a second home node, like the commit that needs it', async (t) => {
+  const { world, clock, alice, bob, key } = await afterAbsence(t)
+  await bob.open()
+  await clock.pass(3 * hour)
+  await alice.messenger.close()
+  await bob.messenger.close()
+  const posts: OutgoingEnvelope[] = []
+  const mail = world.office.mail(bob.address, () => true)
+  bob.options = {
+    mail: {
+      ...mail,
+      post(letter, deadline) {
+        posts.push(letter)
+        return mail.post(letter, deadline)
+      },
+    },
+  }
+  await bob.open()
+  await bob.messenger.leave(key)
+  await clock.pass(hour)
+  const toAlice = posts.filter(({ recipient }) => recipient === 'alice')
+  t.strictSame(
+    toAlice.map(({ alreadyAt }) => alreadyAt !== undefined),
+    [false, true],
+  )
 })

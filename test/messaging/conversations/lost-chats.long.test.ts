@@ -2,6 +2,7 @@
 import t from 'tap'
 import { backUpWithPositions, day, hour, minute } from './gaps.js'
 import { createWorld, openUser } from './people.js'
+import { createWalks } from './walks.js'
 
 async function createBackedUpUser(seed: number) {
   const world = createWorld(seed)
@@ -56,3 +57,20 @@ for (const isBlocked of [true, false]) {
     },
   )
 }
+
+t.test(
+  'a second device supplies its expired message in a chat that had no reply yet',
+  async (t) => {
+    const { clock, bob, phone, laptop } = await createWalks(t)
+    await bob.messenger.close()
+    await phone.messenger.send('bob', 'One')
+    await clock.pass(hour)
+    await phone.messenger.close()
+    const sent = await laptop.messenger.send('bob', 'Two')
+    await clock.pass(16 * day)
+    await bob.open()
+    await clock.pass(4 * hour)
+    t.strictSame(await bob.texts('@carol'), ['One', 'Two'])
+    t.equal((await laptop.messenger.message(sent.key))?.deliveries?.bob?.isConfirmed, true)
+  },
+)

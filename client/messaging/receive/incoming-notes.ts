@@ -1,0 +1,84 @@
+/** Handles the notes that members send about themselves or the group, after their authority has been checked. */
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import type { MessageContext } from '../account/message-context.js'
+import type { GroupNoteContent, HistoryNoteContent } from '../content/content.js'
+import { conversationOf } from '../conversations/conversation-view.js'
+import { addSystemMessage } from '../conversations/history.js'
+import { correctRemovalNote } from '../groups/leave-notes.js'
+import { memberDevicesOf, stopAwaiting } from '../membership/group-states.js'
+import {
+  dropPendingAdditions,
+  ownTurnIndex,
+  queueGroupChange,
+} from '../membership/pending-changes.js'
+import { recordRemovedDevices, removedAtMs } from '../membership/removed-senders.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { failMessagesToLeaver } from '../send/resend.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
+import type { Transaction } from '../store/transactions.js'
+
+type MembershipNote = Exclude<GroupNoteContent, { note: 'renamed' }>
+
+/** Adds the note that a member has sent about itself or about the group to the history. */
+export function putMemberNote(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { conversation, sender, arrivedAtMs }: MessageContext,
+  { note, text }: GroupNoteContent | HistoryNoteContent,
+): void {
+  addSystemMessage(deps, transaction, {
+    conversation: conversation.key,
+    note,
+    text,
+    atMs: arrivedAtMs,
+    sender: sender.name,
+    names: [sender.name],
+  })
+}
+
+export async function handleGroupNote(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  context: MessageContext,
+  content: MembershipNote,
+): Promise<void> {
+  const { group, conversation, sender } = context
+  if (content.note !== 'left') putMemberNote(deps, transaction, context, content)
+  // A former member may repeat this note until a commit removes it. Its text would be shown as the cause of the departure.
+  else if (removedAtMs(transaction, group, sender) === undefined)
+    putMemberNote(deps, transaction, context, { ...content, text: '' })
+  else await correctRemovalNote(transaction, context)
+  const changed = conversationAfterGroupNote(deps, conversation, sender.name, content)
+  transaction.put('conversations', changed)
+  transaction.emitAfterCommit({
+    kind: 'group-changed',
+    conversation: conversationOf(transaction, changed, deps.name),
+  })
+  if (content.note !== 'left' || sender.name === deps.name) return
+  await failMessagesToLeaver(transaction, group.key, sender.name)
+  // In MLS a member cannot commit its own removal, so the remaining devices take turns until one has done it.
+  const gone = memberDevicesOf(group, sender.name)
+  const devices = gone.map((deviceKey) => ({ deviceKey }))
+  recordRemovedDevices(transaction, group.key, devices, context.arrivedAtMs)
+  const delayMs = ownTurnIndex(group, '', gone) * deps.timings.turnMs
+  dropPendingAdditions(transaction, group.key, sender.name)
+  stopAwaiting(transaction, group.key, sender.name)
+  queueGroupChange(deps, transaction, group.key, { want: 'remove', name: sender.name, delayMs })
+}
+
+function conversationAfterGroupNote(
+  deps: MessengerDeps,
+  conversation: ConversationRow,
+  sender: string,
+  content: MembershipNote,
+): ConversationRow {
+  switch (content.note) {
+    case 'recreated':
+      return { ...conversation, successor: bytesToHex(content.groupId) }
+    case 'removed':
+      return conversation
+    case 'left':
+      // If another of our devices has left, that applies to all of them.
+      return sender === deps.name ? { ...conversation, standing: 'left' } : conversation
+  }
+}
