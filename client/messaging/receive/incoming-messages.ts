@@ -65,12 +65,7 @@ import { scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import {
-  probeAfterSignOfLoss,
-  recordArrival,
-  recordHead,
-  scheduleRequest,
-} from '../streams/gaps.js'
+import { recordArrival, recordHead, scheduleRequest } from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
 import { hasRejoinedSince, updateReaders } from '../streams/readers.js'
 import { handleReport, informLaterDevices } from '../sync/reports.js'
@@ -127,7 +122,8 @@ export async function handleApplicationMessage(
   if (outcome === 'ignored' || checkSenderOfUnreadable(deps, transaction, context) !== 'accepted') {
     // The device may have come and gone while we were away. Those who were there can vouch for what it has written.
     const hasWaited = deps.timeMs() - arrivedAtMs > deps.timings.catchUpMs
-    if (position && hasWaited) probeAfterSignOfLoss(deps, transaction, key)
+    for (const name of position && hasWaited ? [deps.name, sender.name] : [])
+      scheduleRequest(deps, transaction, key, name, { isProbe: true })
     return
   }
   if (position && isIgnored && content.kind === 'deletion') {

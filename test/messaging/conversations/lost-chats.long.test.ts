@@ -1,7 +1,7 @@
 /** Tests how a restored device finds a chat that began after its copy, with somebody whom it knows from no other chat. */
 import t from 'tap'
 import { backUpWithPositions, day, hour, minute } from './gaps.js'
-import { createWorld, openUser } from './people.js'
+import { createWorld, openUser, register } from './people.js'
 import { createWalks } from './walks.js'
 
 async function createBackedUpUser(seed: number) {
@@ -74,3 +74,30 @@ t.test(
     t.equal((await laptop.messenger.message(sent.key))?.deliveries?.bob?.isConfirmed, true)
   },
 )
+
+t.test('each name vouches for a device that has come and gone during an absence', async (t) => {
+  const { world, clock, alice, bob, phone, laptop, key, addDevice } = await createWalks(t)
+  for (const { messenger } of [bob, phone, laptop]) await messenger.close()
+  const dave = await openUser(world, 'dave')
+  for (const [owner, text] of [
+    [alice, 'One'],
+    [dave, 'Two'],
+  ] as const) {
+    const tablet = await addDevice(owner.name, owner)
+    if (owner === dave) await alice.messenger.invite(key, ['dave'])
+    await clock.pass(7 * hour)
+    if (owner === dave) await tablet.messenger.acceptRequest(key)
+    await tablet.messenger.sendGroup(key, text)
+    await clock.pass(hour)
+    await tablet.messenger.close()
+    // With another owner key, the remaining device does not resend the message by itself.
+    register(world, owner.name, [owner], 3, tablet.signer.publicKey)
+    await clock.pass(7 * hour)
+  }
+  await bob.open()
+  await clock.pass(minute)
+  await bob.messenger.accept('alice')
+  await clock.pass(3 * hour)
+  t.strictSame(await bob.texts(key), ['One', 'Two'])
+  await dave.messenger.close()
+})
