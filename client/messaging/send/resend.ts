@@ -51,7 +51,9 @@ export async function resendMessage(
   const timesAgain = (row.timesAgain ?? 0) + 1
   if (conversation.kind === 'pair') {
     // If the peer has never written, or this is the second resend, it may be unable to decrypt messages of this group.
-    const mayBeUnreadable = group?.key === row.group && (!group.isConfirmed || timesAgain > 1)
+    // A current client that has not fetched it is merely away, and catches up by itself.
+    const isIgnored = timesAgain > 1 && (!group?.upkeep || (await wasFetched(transaction, row)))
+    const mayBeUnreadable = group?.key === row.group && (!group.isConfirmed || isIgnored)
     if (mayBeUnreadable) await restartDirectConversation(deps, transaction, group)
     return queueForLaterEncryption(deps, transaction, text, timesAgain)
   }

@@ -101,3 +101,20 @@ t.test('each name vouches for a device that has come and gone during an absence'
   t.strictSame(await bob.texts(key), ['One', 'Two'])
   await dave.messenger.close()
 })
+
+t.test('a direct chat keeps its MLS group if only the nodes have lost a message', async (t) => {
+  const { clock, office, alice, bob } = await createWalks(t)
+  await alice.messenger.send('bob', 'One')
+  await clock.pass(3 * hour)
+  for (const { messenger } of [alice, bob]) await messenger.close()
+  alice.options = {
+    mail: { ...office.mail(alice.address, () => true), stateOf: async () => 'unknown' },
+  }
+  await alice.open()
+  await alice.messenger.send('bob', 'Two')
+  await clock.pass(2 * day)
+  t.equal((await alice.memory.get('conversations', '@bob'))?.groups.length, 1)
+  await bob.open()
+  await clock.pass(minute)
+  t.strictSame(await bob.texts('@alice'), ['One', 'Two'])
+})
