@@ -4,7 +4,6 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
-import { isSenderSuspended } from '../contacts/suspended-names.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage, clampedArrivalTimeMs } from '../conversations/history.js'
 import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
@@ -22,12 +21,7 @@ import { clearRemovalsOfMembers } from '../membership/removed-senders.js'
 import { describeGroup, type GroupDescription, type Member } from '../mls/group.js'
 import { type JoinResult, joinGroup } from '../mls/joining.js'
 import { isOnLaterBranch } from '../mls/sequencer-move.js'
-import {
-  conversationsMax,
-  historyPageMax,
-  pairGroupsMax,
-  requestsPerInviterMax,
-} from '../runtime/limits.js'
+import { conversationsMax, historyPageMax, pairGroupsMax } from '../runtime/limits.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { declineInvitation } from '../send/decline-invitation.js'
 import { requestResendOfWithheld } from '../send/receipts.js'
@@ -36,7 +30,7 @@ import { retryDraftsNow } from '../send/retry-now.js'
 import { believedInviters } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { KeyPackageRow } from '../store/rows/group-rows.js'
-import type { RowReader, Transaction } from '../store/transactions.js'
+import type { Transaction } from '../store/transactions.js'
 import { probeAllMembers } from '../streams/gaps.js'
 import { refreshReaders } from '../streams/readers.js'
 import { retryWaitingMessages } from './commits/after-commit.js'
@@ -57,6 +51,11 @@ import { resyncStateOf } from './resync/resync-state.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
 import { isUnconfirmedAfterAbsence } from './resync/unconfirmed-absence.js'
 import { requestSecondSnapshot } from './shared-settings.js'
+import {
+  isUnwantedWelcome,
+  responseToUnwantedWelcome,
+  sharesOpenConversation,
+} from './unwanted-invitations.js'
 import { isInviterVerified, trustInWelcome } from './welcome-trust.js'
 
 /**
@@ -88,7 +87,14 @@ export async function handleWelcome(
     return false
   if (typeof joined !== 'string' && waitForRemoval(deps, transaction, joined, { hasWaited }))
     return false
+  const inviter = typeof joined === 'string' ? '' : joined.inviter.name
+  const response =
+    description &&
+    isUnwantedWelcome(deps, transaction, description, inviter, before) &&
+    responseToUnwantedWelcome(deps, transaction, description, { inviter, arrivedAtMs, hasWaited })
+  if (response === 'wait') return false
   consumeKeyPackage(transaction, own)
+  if (response === 'ignore') return true
   if (typeof joined === 'string' || description === undefined)
     warnNotJoined(transaction, String(joined))
   else await acceptWelcome(deps, transaction, joined, description, arrivedAtMs)
@@ -147,7 +153,7 @@ async function acceptWelcome(
   const { unchecked } = joined
   const checked = description.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
   for (const { name } of checked) pinOwnerKeyIfNewContact(deps, transaction, name)
-  const isSuspended = isSenderSuspended(deps, inviter)
+  const isUnwanted = isUnwantedWelcome(deps, transaction, description, inviter, before)
   const fresh = {
     isConfirmed: false,
     isSuperseded: false,
@@ -156,11 +162,7 @@ async function acceptWelcome(
     leafUpdate: firstLeafUpdate(deps, description.members.length),
     ...(trust === 'full' && { inviter }),
   }
-  if (
-    before === undefined &&
-    !wasRequested &&
-    (isSuspended || isUnwantedInvitation(transaction, description, inviter, isTrustedInvitation))
-  ) {
+  if (before === undefined && isUnwanted) {
     const conversation = conversationKey(deps, description)
     if (description.kind === 'pair' && known === undefined) {
       const groups = mlsGroupRowKeysOf(transaction, conversation)
@@ -183,9 +185,7 @@ async function acceptWelcome(
     })
     return queueLeaveNote(deps, transaction, group)
   }
-  const isOut = before?.standing === 'left' || (before?.standing === 'removed' && !before.isAwaited)
-  const isBlocked = isSuspended || transaction.find('contacts', inviter)?.isBlocked
-  if (isOut && isBlocked && description.kind === 'group' && !wasRequested) {
+  if (isUnwanted) {
     // The group is kept apart from its former conversation, so that nothing of it is shown there.
     removeMlsGroupRows(transaction, key)
     saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation: `declined-${key}` })
@@ -384,37 +384,6 @@ function findGroupFault(
     return 'A direct conversation cannot have admins.'
   const isIn = description.members.some(({ deviceKey }) => equalBytes(deviceKey, engine.deviceKey))
   return isIn ? undefined : 'This device is not in the group.'
-}
-
-/**
- * Whether an invitation is unwanted: the user has blocked the inviter, deleted its message request, or left too many of
- * its invitations unanswered.
- */
-function isUnwantedInvitation(
-  reading: RowReader,
-  { kind }: GroupDescription,
-  inviter: string,
-  isTrustedInvitation: boolean,
-): boolean {
-  if (reading.find('contacts', inviter)?.isBlocked) return true
-  if (isTrustedInvitation) return false
-  // The inviter may have recreated the conversation only to resend messages that the user has deleted.
-  if (kind === 'pair') return mlsGroupRowKeysOf(reading, directConversationKey(inviter)).length > 0
-  const open = reading.list('conversations').filter((row) => {
-    return row.standing === 'request' && row.inviter === inviter
-  })
-  return open.length >= requestsPerInviterMax
-}
-
-/** Whether the user shares an open conversation with the name, either a direct one or a group. */
-function sharesOpenConversation(transaction: Transaction, name: string): boolean {
-  const pair = transaction.find('conversations', directConversationKey(name))
-  if (pair?.standing === 'open') return true
-  return transaction.list('conversations').some(({ kind, standing, groups }) => {
-    if (kind !== 'group' || standing !== 'open') return false
-    const members = groups.flatMap((key) => transaction.find('groups', key)?.members ?? [])
-    return members.some((member) => member.name === name)
-  })
 }
 
 function conversationRowAfterJoin(

@@ -35,6 +35,7 @@ import { conversationOf } from '../conversations/conversation-view.js'
 import { reviewGaps } from '../conversations/gap-notes.js'
 import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
+import { retryWaitingMessages } from '../groups/commits/after-commit.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
 import { handleUnprovenLeaveNote } from '../groups/departures.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
@@ -226,6 +227,9 @@ async function applyContent(
   if (contactWord) storeContactToken(deps, transaction, sender.name, contactWord)
   const answersRejoinRequests = supportsMessageStates(received.group, sender.leafIndex)
   if (content.kind === 'decision') {
+    // An invitation may wait for this decision. Welcomes wait under no group.
+    if (content.decision === 'unblocked' || content.decision === 'accepted')
+      retryWaitingMessages(transaction, '')
     const handle =
       content.decision === 'cleared' ? handleConversationCleared : applyOwnDeviceDecision
     return handle(deps, transaction, group.conversation, content)

@@ -1,0 +1,83 @@
+/** Decides which invitations are not shown, and whether this device may decline one for the user's other devices too. */
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { isSenderSuspended } from '../contacts/suspended-names.js'
+import { hasKey, mlsGroupRowKeysOf } from '../membership/group-states.js'
+import type { GroupDescription } from '../mls/group.js'
+import { requestsPerInviterMax } from '../runtime/limits.js'
+import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { hasRequestedToJoin } from './join-links/outgoing-join-requests.js'
+
+/** How long an unwanted invitation waits for a decision from our other devices, whose copies take up to 40 minutes. */
+const decisionWaitMs = 3_600_000
+
+/** Whether a Welcome to this conversation is not to be shown. */
+export function isUnwantedWelcome(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  description: GroupDescription,
+  inviter: string,
+  before: ConversationRow | undefined,
+): boolean {
+  const isGroup = description.kind === 'group'
+  if (isGroup && hasRequestedToJoin(transaction, bytesToHex(description.groupId))) return false
+  const isBlocked =
+    isSenderSuspended(deps, inviter) || transaction.find('contacts', inviter)?.isBlocked === true
+  if (before !== undefined) {
+    const isOut = before.standing === 'left' || (before.standing === 'removed' && !before.isAwaited)
+    return isGroup && isOut && isBlocked
+  }
+  if (isBlocked) return true
+  if (inviter === deps.name || sharesOpenConversation(transaction, inviter)) return false
+  // The inviter may have recreated the conversation only to resend messages that the user has deleted.
+  if (!isGroup) return mlsGroupRowKeysOf(transaction, directConversationKey(inviter)).length > 0
+  const unanswered = transaction
+    .list('conversations')
+    .filter((row) => row.standing === 'request' && row.inviter === inviter)
+  return unanswered.length >= requestsPerInviterMax
+}
+
+/**
+ * Decides what becomes of an unwanted Welcome. Declining takes the whole name out of the group, although another of our devices
+ * may know better. If that device has accepted the group, it adds this one again after an ignored Welcome.
+ */
+export function responseToUnwantedWelcome(
+  { name, engine, timeMs, timings }: MessengerDeps,
+  reading: RowReader,
+  { kind, members, epoch, creatorName, upkeep }: GroupDescription,
+  {
+    inviter,
+    arrivedAtMs,
+    hasWaited,
+  }: { readonly inviter: string; readonly arrivedAtMs: number; readonly hasWaited: boolean },
+): 'decline' | 'wait' | 'ignore' {
+  const others = members.filter(
+    (leaf) => leaf.name === name && !equalBytes(leaf.deviceKey, engine.deviceKey),
+  )
+  if (kind === 'pair' || others.length === 0) return 'decline'
+  if (!hasWaited || timeMs() - arrivedAtMs < decisionWaitMs) return 'wait'
+  const isNewMember =
+    epoch === 1 ||
+    (creatorName !== name &&
+      others.every(({ deviceKey }) => hasKey(upkeep?.neverUpdated ?? [], deviceKey)))
+  const { isBlocked, blockedAtMs = 0 } = reading.find('contacts', inviter) ?? {}
+  const wasUnwantedOnArrival = isBlocked
+    ? blockedAtMs <= arrivedAtMs
+    : timeMs() - arrivedAtMs < 3 * decisionWaitMs
+  const mayHaveMissedDecision =
+    timeMs() - arrivedAtMs > timings.awayMs ||
+    reading.list('homes').some(({ returnedAtMs = 0 }) => timeMs() - returnedAtMs < timings.awayMs)
+  return isNewMember && wasUnwantedOnArrival && !mayHaveMissedDecision ? 'decline' : 'ignore'
+}
+
+/** Whether the user shares an open conversation with the name, either a direct one or a group. */
+export function sharesOpenConversation(transaction: Transaction, name: string): boolean {
+  const pair = transaction.find('conversations', directConversationKey(name))
+  if (pair?.standing === 'open') return true
+  return transaction.list('conversations').some(({ kind, standing, groups }) => {
+    if (kind !== 'group' || standing !== 'open') return false
+    const members = groups.flatMap((key) => transaction.find('groups', key)?.members ?? [])
+    return members.some((member) => member.name === name)
+  })
+}

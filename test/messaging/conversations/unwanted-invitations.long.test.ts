@@ -1,0 +1,71 @@
+/** Tests that a device with an outdated view of blocks does not take its user out of a group. */
+import t, { type Test } from 'tap'
+import { day, hour, minute } from './gaps.js'
+import type { Device } from './people.js'
+import { createWalks } from './walks.js'
+
+async function createScene(t: Test) {
+  const scene = await createWalks(t)
+  const { clock, alice, bob, phone } = scene
+  const invite = async () => {
+    const key = await alice.messenger.createGroup('Choir', ['bob', 'carol'])
+    await clock.pass(minute)
+    return key
+  }
+  const block = async () => {
+    await phone.messenger.block('alice')
+    await clock.pass(hour)
+  }
+  const expectMember = async (key: string, ...devices: Device[]) => {
+    await bob.messenger.sendGroup(key, 'One')
+    await clock.pass(3 * hour)
+    await bob.messenger.sendGroup(key, 'Two')
+    await clock.pass(hour)
+    t.strictSame(bob.messenger.conversation(key)?.members, ['alice', 'carol'])
+    for (const device of devices) t.strictSame(await device.texts(key), ['One', 'Two'])
+  }
+  return { ...scene, invite, block, expectMember }
+}
+
+t.test('an invitation overtakes the unblocking of its sender', async (t) => {
+  const { phone, laptop, invite, block, expectMember } = await createScene(t)
+  await block()
+  await phone.messenger.unblock('alice')
+  await expectMember(await invite(), phone, laptop)
+})
+
+t.test('the unblocking has expired while the laptop was closed', async (t) => {
+  const { clock, phone, laptop, invite, block, expectMember } = await createScene(t)
+  await block()
+  await laptop.messenger.close()
+  await phone.messenger.unblock('alice')
+  await clock.pass(15 * day)
+  const key = await invite()
+  await phone.messenger.close()
+  await laptop.open()
+  await clock.pass(3 * hour)
+  await phone.open()
+  await expectMember(key, phone, laptop)
+})
+
+t.test('the laptop reads a later block before the invitation', async (t) => {
+  const { clock, office, phone, laptop, invite, block, expectMember } = await createScene(t)
+  await phone.messenger.send('alice', 'Hello')
+  await clock.pass(3 * hour)
+  await laptop.messenger.close()
+  const key = await invite()
+  await block()
+  office.reverseQueue('carol', laptop.signer.publicKey)
+  await laptop.open()
+  await expectMember(key, phone, laptop)
+})
+
+t.test('two devices still decline the invitation of a blocked name', async (t) => {
+  const { clock, bob, phone, laptop, invite, block } = await createScene(t)
+  await block()
+  const key = await invite()
+  await bob.messenger.sendGroup(key, 'One')
+  await clock.pass(3 * hour)
+  t.strictSame(bob.messenger.conversation(key)?.members, ['alice'])
+  for (const { messenger } of [phone, laptop]) t.equal(messenger.conversation(key), undefined)
+})
