@@ -17,6 +17,7 @@ import {
   recordAnnouncedRemoval,
 } from '../groups/announced-removals.js'
 import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
+import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import {
   hasUncommittedRemoval,
   latestSuccessorKeyOf,
@@ -31,6 +32,8 @@ import { type ContentSendOptions, encryptAndQueueContent } from '../send/outgoin
 import type { SuccessorOffer } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { refreshReaders } from '../streams/readers.js'
+import { streamsRowOf, supportingDevicesOf } from '../streams/streams.js'
 
 /** The text of a `RECREATED` note that no user asked for. It is part of the protocol, and older clients show it as the reason. */
 export const sequencerGoneReason = 'its changes could no longer be confirmed'
@@ -139,6 +142,7 @@ async function switchToSuccessorGroup(
   const row = transaction.find('conversations', old.key)
   if (row === undefined || row.continuedIn !== undefined) return
   await moveChangesToSuccessor(deps, transaction, old, next)
+  await noteMessagesMissedByNewDevices(deps, transaction, old, next)
   const note = { note: 'recreated', sender: next.creator, text: sequencerGoneReason } as const
   addSystemMessage(deps, transaction, { ...note, conversation: old.key })
   putConversationAndEmit(deps, transaction, { ...row, successor: next.key, continuedIn: next.key })
@@ -184,4 +188,34 @@ async function moveChangesToSuccessor(
       syncGroupsWithRegistration(deps, transaction, contact)
   }
   dropPendingChangesAndCommits(transaction, old.key)
+}
+
+/** Tells the devices that have waited in vain to join the old group that they lack messages of ours, which they cannot request. */
+async function noteMessagesMissedByNewDevices(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  old: GroupRow,
+  next: GroupRow,
+): Promise<void> {
+  await refreshReaders(deps, transaction, next)
+  const { lastSentAtMs = 0 } = streamsRowOf(transaction, old.conversation)
+  const members = next.members.filter(({ name, deviceKey }) => {
+    const had = memberDevicesOf(old, name)
+    const { devicesSinceMs = Infinity } = transaction.find('contacts', name) ?? {}
+    const isSupported = hasKey(
+      supportingDevicesOf(streamsRowOf(transaction, next.key), name),
+      deviceKey,
+    )
+    return (
+      isSupported && had.length > 0 && !hasKey(had, deviceKey) && devicesSinceMs <= lastSentAtMs
+    )
+  })
+  if (members.length === 0) return
+  await encryptAndQueueContent(
+    deps,
+    transaction,
+    transaction.find('groups', next.key) ?? next,
+    { kind: 'history-note', note: 'messages-lost', text: '' },
+    { names: memberNamesOf({ members }), devices: members.map(({ deviceKey }) => deviceKey) },
+  )
 }

@@ -302,3 +302,23 @@ t.test('a successor is the same chat, with its history, marks and join link', as
   await carol.messenger.deleteConversation(next)
   t.strictSame([carol.messenger.conversations(), await carol.texts(key)], [[], []])
 })
+
+t.test(
+  'a device that could join only the successor is told of the messages before it',
+  async (t) => {
+    const { place, clock, office, bob, carol, key, current } = await walks(t, 5041)
+    office.silent.add('alice')
+    const tablet = new Device(place, 'carol')
+    register(place, 'carol', [carol, tablet], 2)
+    await tablet.open()
+    await clock.pass(hourMs)
+    await bob.messenger.sendGroup(key, 'Meanwhile')
+    await clock.pass(2 * dayMs)
+    const notes = await notesOf(tablet, current(bob))
+    t.strictSame(
+      notes.filter((note) => note.includes('messages-lost')),
+      ['bob messages-lost bob'],
+    )
+    await tablet.messenger.close()
+  },
+)
