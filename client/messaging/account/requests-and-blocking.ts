@@ -126,6 +126,7 @@ async function discardMessageRequest(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
+  clearedUntilMs = deps.timeMs(),
 ): Promise<void> {
   const row = transaction.find('conversations', key)
   if (row?.standing !== 'request') return
@@ -135,7 +136,7 @@ async function discardMessageRequest(
       kind: 'decision',
       decision: 'cleared',
       name: '',
-      atMs: deps.timeMs(),
+      atMs: Math.floor(clearedUntilMs),
     } as const
     await sendDecisionToOwnDevices(deps, transaction, key, content, { isUrgent: true })
   }
@@ -206,7 +207,14 @@ export function blockName(deps: MessengerDeps, name: string): Promise<Contact> {
     const requests = transaction.list('conversations').filter(({ key, inviter }) => {
       return key === directConversationKey(name) || inviter === name
     })
-    for (const { key } of requests) await discardMessageRequest(deps, transaction, key)
+    for (const { key } of requests) {
+      // A device on which the user has accepted the group keeps the messages after the invitation.
+      const [first] =
+        transaction.find('conversations', key)?.standing === 'request'
+          ? await readHistoryRows(transaction, key)
+          : []
+      await discardMessageRequest(deps, transaction, key, first?.arrivedAtMs)
+    }
     return contact
   })
 }

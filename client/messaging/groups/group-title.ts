@@ -59,7 +59,9 @@ export async function handleTitle(
   title: string,
   version: TitleVersion | undefined,
 ): Promise<void> {
-  const knownMs = await titleSetAtMs(deps, transaction, group, conversation)
+  const knownMs = conversation.isTitleUnverified
+    ? 0
+    : await titleSetAtMs(deps, transaction, group, conversation)
   const setAtMs = Math.floor(
     Math.min(version?.setAtMs ?? Math.max(arrivedAtMs, knownMs + 1), arrivedAtMs + titleAheadMsMax),
   )

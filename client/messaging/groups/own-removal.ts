@@ -121,6 +121,7 @@ function mayHaveMissedTakeover(deps: MessengerDeps, reading: RowReader, key: str
   const { sinceMs = 0, isAfterAbsence } = reading.find('doubts', key) ?? {}
   const wasRestored = reading
     .list('homes')
-    .some(({ resyncedAtMs = 0 }) => sinceMs - resyncedAtMs < deps.timings.awayMs)
-  return (isAfterAbsence || wasRestored) && isResyncUnanswered(deps, reading, key)
+    .some(({ resyncedAtMs = 0 }) => Math.abs(sinceMs - resyncedAtMs) < deps.timings.awayMs)
+  const isOnlyAdmin = reading.find('groups', key)?.roles?.admins.join() === deps.name
+  return (isAfterAbsence || (wasRestored && isOnlyAdmin)) && isResyncUnanswered(deps, reading, key)
 }

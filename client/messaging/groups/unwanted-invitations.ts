@@ -5,6 +5,7 @@ import { hasKey, mlsGroupRowKeysOf } from '../membership/group-states.js'
 import type { GroupDescription } from '../mls/group.js'
 import { requestsPerInviterMax } from '../runtime/limits.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { longestDelayMs } from '../runtime/timings.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasRequestedToJoin } from './join-links/outgoing-join-requests.js'
@@ -23,7 +24,9 @@ export function isUnwantedWelcome(
   const isGroup = description.kind === 'group'
   if (isGroup && hasRequestedToJoin(transaction, bytesToHex(description.groupId))) return false
   const isBlocked =
-    isSenderSuspended(deps, inviter) || transaction.find('contacts', inviter)?.isBlocked === true
+    (inviter !== deps.name && isGroupOfBlockedName(transaction, bytesToHex(description.groupId))) ||
+    isSenderSuspended(deps, inviter) ||
+    transaction.find('contacts', inviter)?.isBlocked === true
   if (before !== undefined) {
     const isOut = before.standing === 'left' || (before.standing === 'removed' && !before.isAwaited)
     return isGroup && isOut && isBlocked
@@ -56,19 +59,53 @@ export function responseToUnwantedWelcome(
     (leaf) => leaf.name === name && !equalBytes(leaf.deviceKey, engine.deviceKey),
   )
   if (kind === 'pair' || others.length === 0) return 'decline'
-  if (!hasWaited || timeMs() - arrivedAtMs < decisionWaitMs) return 'wait'
   const isNewMember =
     epoch === 1 ||
     (creatorName !== name &&
       others.every(({ deviceKey }) => hasKey(upkeep?.neverUpdated ?? [], deviceKey)))
   const { isBlocked, blockedAtMs = 0 } = reading.find('contacts', inviter) ?? {}
-  const wasUnwantedOnArrival = isBlocked
-    ? blockedAtMs <= arrivedAtMs
-    : timeMs() - arrivedAtMs < 3 * decisionWaitMs
   const mayHaveMissedDecision =
     timeMs() - arrivedAtMs > timings.awayMs ||
-    reading.list('homes').some(({ returnedAtMs = 0 }) => timeMs() - returnedAtMs < timings.awayMs)
-  return isNewMember && wasUnwantedOnArrival && !mayHaveMissedDecision ? 'decline' : 'ignore'
+    reading
+      .list('homes')
+      .some(
+        ({ returnedAtMs = 0, resyncedAtMs = 0 }) =>
+          timeMs() - Math.max(returnedAtMs, resyncedAtMs) < timings.awayMs,
+      )
+  const mayDecline =
+    isNewMember && isBlocked && blockedAtMs <= arrivedAtMs && !mayHaveMissedDecision
+  // Our other devices may not know of so new a block, and would join.
+  if (mayDecline && timeMs() - blockedAtMs <= longestDelayMs(timings.receiptDelayMs))
+    return 'decline'
+  if (!hasWaited || timeMs() - arrivedAtMs < decisionWaitMs) return 'wait'
+  return mayDecline ? 'decline' : 'ignore'
+}
+
+/** Remembers a group until we decline it, because its other members will try to add this device again. */
+export function recordUnwantedGroup(
+  transaction: Transaction,
+  inviter: string,
+  key: string,
+  { isDeclined }: { readonly isDeclined: boolean },
+): void {
+  const contact = transaction.find('contacts', inviter)
+  if (!contact?.isBlocked || (isDeclined && !contact.unwantedGroups)) return
+  const others = (contact.unwantedGroups ?? []).filter((one) => one !== key)
+  const unwantedGroups = isDeclined ? others : [...others, key].slice(-requestsPerInviterMax)
+  transaction.put('contacts', { ...contact, unwantedGroups })
+}
+
+/** Whether a blocked name's Welcome to a group may still be declined. Until then, our other devices are not asked for the group. */
+export function isAwaitingDecision(reading: RowReader, key: string): boolean {
+  return (
+    isGroupOfBlockedName(reading, key) && reading.list('waiting').some(({ group }) => group === '')
+  )
+}
+
+function isGroupOfBlockedName(reading: RowReader, key: string): boolean {
+  return reading
+    .list('contacts')
+    .some(({ isBlocked, unwantedGroups }) => isBlocked && unwantedGroups?.includes(key))
 }
 
 /** Whether the user shares an open conversation with the name, either a direct one or a group. */

@@ -53,6 +53,7 @@ import { isUnconfirmedAfterAbsence } from './resync/unconfirmed-absence.js'
 import { requestSecondSnapshot } from './shared-settings.js'
 import {
   isUnwantedWelcome,
+  recordUnwantedGroup,
   responseToUnwantedWelcome,
   sharesOpenConversation,
 } from './unwanted-invitations.js'
@@ -92,6 +93,10 @@ export async function handleWelcome(
     description &&
     isUnwantedWelcome(deps, transaction, description, inviter, before) &&
     responseToUnwantedWelcome(deps, transaction, description, { inviter, arrivedAtMs, hasWaited })
+  if (response)
+    recordUnwantedGroup(transaction, inviter, bytesToHex(description.groupId), {
+      isDeclined: response === 'decline',
+    })
   if (response === 'wait') return false
   consumeKeyPackage(transaction, own)
   if (response === 'ignore') return true
@@ -175,7 +180,9 @@ async function acceptWelcome(
       ? retryWaitingMessages(transaction, key)
       : declineInvitation(deps, transaction, key)
   }
-  if (before?.standing === 'left' && isResyncing && !wasRequested) {
+  // A Welcome from before our resync is a new invitation, which another of our devices may have accepted.
+  const isAnswer = (transaction.find('doubts', key)?.sinceMs ?? Infinity) <= storedAtMs
+  if (before?.standing === 'left' && isAnswer && !wasRequested) {
     // This Welcome answers our rejoin request. The members have not read our leave note, so it is sent again.
     dropUnsettledCommitRows(transaction, key)
     finishResync(deps, transaction, key)

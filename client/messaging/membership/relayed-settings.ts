@@ -152,10 +152,12 @@ export function verifyRelayedSetting(
   const statement = statementOf(content)
   // A setting from a wrong clock could be replayed against all later ones.
   if (!statement?.isReported || statement.setAtMs > deps.timeMs()) return undefined
-  const { title, lifetime, titleSetAtMs } = reading.find('conversations', group.conversation) ?? {}
+  const { title, lifetime, titleSetAtMs, isTitleUnverified } =
+    reading.find('conversations', group.conversation) ?? {}
   const isTitle = statement.setting === 'rename'
   const knownMs = (isTitle ? titleSetAtMs : lifetime?.setAtMs) ?? 0
-  if (title === undefined || statement.setAtMs <= knownMs) return undefined
+  if (title === undefined || (statement.setAtMs <= knownMs && !(isTitle && isTitleUnverified)))
+    return undefined
   const signer = signerOf(deps, reading, group, content)
   if (signer && !deps.nameCache.hasDroppedDevice(signer.name, signer.deviceKey))
     return withVersion(content, { setAtMs: statement.setAtMs })

@@ -228,7 +228,7 @@ async function applyContent(
   const answersRejoinRequests = supportsMessageStates(received.group, sender.leafIndex)
   if (content.kind === 'decision') {
     // An invitation may wait for this decision. Welcomes wait under no group.
-    if (content.decision === 'unblocked' || content.decision === 'accepted')
+    if (content.decision === 'unblocked' && transaction.find('contacts', content.name)?.isBlocked)
       retryWaitingMessages(transaction, '')
     const handle =
       content.decision === 'cleared' ? handleConversationCleared : applyOwnDeviceDecision

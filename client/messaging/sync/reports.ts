@@ -20,6 +20,7 @@ import {
   findByDevice,
   ownStreamOf,
   putStream,
+  reportFor,
   streamsRowOf,
   updateStreamsRow,
   withoutDevice,
@@ -118,12 +119,14 @@ export function informLaterDevices(
   group: GroupRow,
   epoch: number,
 ): void {
-  const { answers } = streamsRowOf(transaction, group.conversation)
+  const row = streamsRowOf(transaction, group.conversation)
   for (const member of group.members) {
-    if (
-      hasRejoinedSince(transaction, group, member, epoch) &&
-      !findByDevice(answers, member.deviceKey)?.streams
-    )
-      scheduleAnswer(deps, transaction, group, member, [])
+    const pending = findByDevice(row.answers, member.deviceKey)
+    if (!hasRejoinedSince(transaction, group, member, epoch) || pending?.streams) continue
+    // With our own progress the answer has no contents. A device that has just joined still needs them.
+    const { streams } = reportFor(deps, row, deps.name, {
+      hasAllStreams: member.name === deps.name,
+    })
+    scheduleAnswer(deps, transaction, group, member, pending ? [] : streams)
   }
 }

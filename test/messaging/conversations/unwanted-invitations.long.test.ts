@@ -1,7 +1,7 @@
 /** Tests that a device with an outdated view of blocks does not take its user out of a group. */
 import t, { type Test } from 'tap'
-import { day, hour, minute } from './gaps.js'
-import type { Device } from './people.js'
+import { day, hour, minute, whileLosing } from './gaps.js'
+import { type Device, openUser } from './people.js'
 import { createWalks } from './walks.js'
 
 async function createScene(t: Test) {
@@ -68,4 +68,56 @@ t.test('two devices still decline the invitation of a blocked name', async (t) =
   await clock.pass(3 * hour)
   t.strictSame(bob.messenger.conversation(key)?.members, ['alice'])
   for (const { messenger } of [phone, laptop]) t.equal(messenger.conversation(key), undefined)
+})
+
+t.test('a block that only one device knows declines an invitation', async (t) => {
+  const { clock, bob, phone, invite } = await createScene(t)
+  await phone.messenger.block('alice')
+  const key = await invite()
+  await bob.messenger.sendGroup(key, 'One')
+  await clock.pass(3 * hour)
+  t.strictSame(bob.messenger.conversation(key)?.members, ['alice'])
+})
+
+t.test('another member does not bring back a group that both devices have ignored', async (t) => {
+  const { clock, bob, phone, laptop, invite, block } = await createScene(t)
+  await block()
+  for (const { messenger } of [phone, laptop]) await messenger.close()
+  const key = await invite()
+  await clock.pass(13 * day)
+  for (const device of [phone, laptop]) await device.open()
+  await bob.messenger.sendGroup(key, 'One')
+  await clock.pass(2 * day)
+  for (const { messenger } of [phone, laptop]) t.equal(messenger.conversation(key), undefined)
+})
+
+t.test('a block erases no group that the user has accepted on another device', async (t) => {
+  const { world, clock, phone, laptop } = await createScene(t)
+  const dave = await openUser(world, 'dave')
+  const key = await dave.messenger.createGroup('Choir', ['carol'])
+  await clock.pass(hour)
+  await whileLosing(laptop, () => phone.messenger.acceptRequest(key))
+  await dave.messenger.sendGroup(key, 'One')
+  await clock.pass(minute)
+  await dave.messenger.close()
+  t.equal(laptop.messenger.conversation(key)?.standing, 'request')
+  await laptop.messenger.block('dave')
+  await clock.pass(hour)
+  t.strictSame(await phone.texts(key), ['One'])
+})
+
+t.test('a device that has missed its removal does not refuse the next invitation', async (t) => {
+  const { clock, office, alice, phone, laptop, key, expectMember } = await createScene(t)
+  await alice.messenger.close()
+  await phone.messenger.leave(key)
+  await clock.pass(hour)
+  await whileLosing(laptop, () => alice.open())
+  await laptop.messenger.close()
+  await alice.messenger.invite(key, ['carol'])
+  await clock.pass(hour)
+  await phone.messenger.acceptRequest(key)
+  office.servesCommitLog = false
+  await laptop.open()
+  await clock.pass(hour)
+  await expectMember(key, phone)
 })

@@ -20,7 +20,7 @@ import { founderOf } from '../../membership/membership.js'
 import { giveUpChange, syncGroupsWithRegistration } from '../../membership/pending-changes.js'
 import { hasPermission, recordNewAdmins } from '../../membership/permissions.js'
 import { recordRemovedDevices } from '../../membership/removed-senders.js'
-import type { MlsGroupHandle } from '../../mls/group.js'
+import type { Member, MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import { type MessengerDeps, retryAtMs } from '../../runtime/messenger-deps.js'
@@ -31,6 +31,7 @@ import { behindSinceMs, resendOutdatedMessages } from '../../send/outdated-messa
 import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { scheduleRequest } from '../../streams/gaps.js'
+import { streamsRowOf } from '../../streams/streams.js'
 import { deviceRemovalReasonOf } from '../departures.js'
 import { removeMlsGroupRows } from '../group-removal.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
@@ -91,8 +92,10 @@ export async function applyCommit(
   )
   const unchecked = [...(before.unchecked ?? []), ...unlisted.map(({ deviceKey }) => deviceKey)]
   await closeEpoch(deps, transaction, before.key, received.group, arrivedAtMs)
+  if (isFromLog && before.roles === undefined && received.group.mls.roles)
+    deps.nameCache.requireRecentLookup(received.committer.name)
   // The log has no times. A commit from our absence has probably preceded the unlisting of its device.
-  const isUndated = isFromLog && isUnconfirmedAfterAbsence(transaction, before.key)
+  const isUndated = isFromLog && wasUnlistedDuringAbsence(transaction, before, received.committer)
   const after = saveMlsStateAndRow(
     transaction,
     withVerifiedRoles(deps, transaction, before, received, isUndated ? 0 : arrivedAtMs),
@@ -115,13 +118,7 @@ export async function applyCommit(
     })
     return
   }
-  if (
-    isUndated &&
-    !before.roles &&
-    after.roles &&
-    !deps.nameCache.isDeviceListed(received.committer.name, received.committer.deviceKey)
-  )
-    recordNewAdmins(transaction, before, after, arrivedAtMs)
+  if (isUndated && !before.roles) recordNewAdmins(transaction, before, after, arrivedAtMs)
   postponeResync(deps, transaction, after.key)
   dropObsoleteWelcomes(transaction, before.key, received.added)
   await runStepsAfterCommit(deps, transaction, {
@@ -171,6 +168,19 @@ function isDisplaced(
 ): boolean {
   if (!isSelfRemoved || hasPermission(before, committer.name, 'manage')) return false
   return !nameCache.hasDroppedDevice(name, engine.deviceKey)
+}
+
+function wasUnlistedDuringAbsence(
+  reading: RowReader,
+  { key, conversation }: GroupRow,
+  { name, deviceKey }: Member,
+): boolean {
+  const { unlistedAtMs, retiredAtMs = 0 } = reading.find('contacts', name) ?? {}
+  const { sinceMs = Infinity } = streamsRowOf(reading, conversation).absence ?? {}
+  return (
+    isUnconfirmedAfterAbsence(reading, key) &&
+    (unlistedAtMs?.[bytesToHex(deviceKey)] ?? retiredAtMs) > sinceMs
+  )
 }
 
 /**

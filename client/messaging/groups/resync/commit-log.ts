@@ -26,6 +26,7 @@ import { type LogVerdict, lastSlots, logCopyReads, logReads } from '../../store/
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
+import { retryWaitingMessages } from '../commits/after-commit.js'
 import { askSequencer } from '../commits/ask-sequencer.js'
 import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order.js'
 import { nextSlot } from '../commits/commit-slots.js'
@@ -132,6 +133,9 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
       silentSinceMs: sinceMs,
       atMs,
     })
+    // A new invitation may wait for this read. It must be handled before a member answers our rejoin request.
+    if (transaction.find('conversations', group.conversation)?.standing === 'left')
+      retryWaitingMessages(transaction, '')
     if (isMissingCommits(deps, transaction, key)) seekCommitsWithoutLog(deps, transaction, key)
   })
 }

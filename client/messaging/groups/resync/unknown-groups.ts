@@ -13,6 +13,7 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { Transaction } from '../../store/transactions.js'
+import { isAwaitingDecision } from '../unwanted-invitations.js'
 
 /**
  * The attempts to decrypt the group's oldest message after which our other devices are asked: a minute after its
@@ -28,6 +29,7 @@ export async function requestRejoinFromOwnDevices(
   group: string,
   tried: readonly WaitingRow[],
 ): Promise<void> {
+  if (isAwaitingDecision(transaction, group)) return
   const { engine, name } = deps
   const waiting = transaction.list('waiting').filter((row) => row.group === group)
   const [oldest] = waiting.sort((a, b) => (a.place ?? 0) - (b.place ?? 0))

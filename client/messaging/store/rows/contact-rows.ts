@@ -45,6 +45,8 @@ export interface ContactRow extends Row {
   readonly isBlocked?: boolean
   /** When the user last blocked or unblocked the contact, on any device, by the nodes' clocks. */
   readonly blockedAtMs?: number
+  /** The last groups to which this name has invited us while blocked, and which this device has not declined. */
+  readonly unwantedGroups?: readonly string[]
   /** The name's suspension, as last seen by this messenger (`../../groups/sync-suspensions.ts`). */
   readonly suspension?: Suspension
   /** The time of the order that has lifted the name's last suspension. */
