@@ -144,7 +144,10 @@ export async function handleApplicationMessage(
   }
   if (position && outcome === 'refused' && mayBeLost(transaction, sender))
     scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
-  if (report && outcome === 'accepted') await handleReport(deps, transaction, group, sender, report)
+  if (report && outcome === 'accepted')
+    await handleReport(deps, transaction, group, sender, report, {
+      isAnswer: content.kind === 'gap-answer',
+    })
   await reviewGaps(deps, transaction, key)
 }
 

@@ -3,6 +3,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { devicesMax } from '../../../proto/limits.js'
 import type { NumberRange, StreamProgress, StreamReport } from '../content/content-extensions.js'
+import { answerEntriesMax } from '../content/sync-content.js'
 import { noteOwnContentsLost } from '../conversations/gap-notes.js'
 import type { Member } from '../mls/group.js'
 import { journalRowsMax } from '../runtime/limits.js'
@@ -14,7 +15,12 @@ import type { Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { probeAfterSignOfLoss, recordHead, syncDelayMs } from '../streams/gaps.js'
 import { readJournal } from '../streams/journal.js'
-import { containsRange, doTagsAgree, missingRanges } from '../streams/number-ranges.js'
+import {
+  containsRange,
+  doTagsAgree,
+  missingRanges,
+  withoutRanges,
+} from '../streams/number-ranges.js'
 import { hasRejoinedSince } from '../streams/readers.js'
 import {
   findByDevice,
@@ -33,6 +39,7 @@ export async function handleReport(
   group: GroupRow,
   sender: Member,
   { head, streams }: StreamReport,
+  { isAnswer }: { readonly isAnswer: boolean },
 ): Promise<void> {
   const key = group.conversation
   if (head) recordHead(deps, transaction, key, sender, head, false)
@@ -44,6 +51,17 @@ export async function handleReport(
     const unknown = await findUnknownRange(transaction, key, stream, progress)
     if (unknown === undefined) {
       await acknowledge(deps, transaction, key, sender, stream, progress)
+      // The ranges beyond a gap would be read again with every receipt, so only an answer confirms them.
+      const later = isAnswer ? progress.received.filter(({ first }) => first > 1) : []
+      await confirmRanges(
+        deps,
+        transaction,
+        key,
+        sender,
+        stream,
+        withoutRanges(later, progress.unshown),
+        answerEntriesMax,
+      )
     } else if (stream === own) {
       // The sender has contents that we do not remember, so this device was restored from an older copy.
       scheduleAnswer(deps, transaction, group, sender, streams)
@@ -84,11 +102,34 @@ async function acknowledge(
     ...stream,
     acknowledged: { ...stream.acknowledged, [device]: start.last },
   })
-  if (sender.name === deps.name) return
-  for (const range of missingRanges(unshown, first, start.last)) {
-    for (const { id } of await readJournal(transaction, key, stream.device, range, journalRowsMax))
-      if (id)
-        await confirmDelivery(deps, transaction, messageKeyOf(key, deps.name, id), sender.name)
+  await confirmRanges(
+    deps,
+    transaction,
+    key,
+    sender,
+    stream,
+    missingRanges(unshown, first, start.last),
+    journalRowsMax,
+  )
+}
+
+/** Confirms the latest `limit` contents in some ranges of a stream. */
+async function confirmRanges(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  { name }: Member,
+  { device }: Stream,
+  ranges: readonly NumberRange[],
+  limit: number,
+): Promise<void> {
+  let remaining = limit
+  for (const range of [...ranges].reverse()) {
+    if (name === deps.name || remaining === 0) return
+    const rows = await readJournal(transaction, key, device, range, remaining)
+    remaining -= rows.length
+    for (const { id } of rows)
+      if (id) await confirmDelivery(deps, transaction, messageKeyOf(key, deps.name, id), name)
   }
 }
 

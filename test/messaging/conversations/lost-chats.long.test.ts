@@ -1,6 +1,7 @@
 /** Tests how a restored device finds a chat that began after its copy, with somebody whom it knows from no other chat. */
 import t from 'tap'
 import { backUpWithPositions, day, hour, minute } from './gaps.js'
+import { takeOver } from './hostile.js'
 import { createWorld, openUser, register } from './people.js'
 import { createWalks } from './walks.js'
 
@@ -117,4 +118,30 @@ t.test('a direct chat keeps its MLS group if only the nodes have lost a message'
   await bob.open()
   await clock.pass(minute)
   t.strictSame(await bob.texts('@alice'), ['One', 'Two'])
+})
+
+t.test('an answer confirms the messages beyond a gap, unless they were not shown', async (t) => {
+  const { clock, alice, bob, key } = await createWalks(t)
+  const asBob = await takeOver(bob, key)
+  for (const text of ['One', 'Two', 'Three']) await alice.messenger.sendGroup(key, text)
+  await clock.pass(hour)
+  const progress = {
+    device: alice.signer.publicKey,
+    received: [{ first: 2, last: 3, tag: 0 }],
+    unshown: [{ first: 3, last: 3, tag: 0 }],
+  }
+  await asBob(alice, {
+    kind: 'gap-answer',
+    parts: [],
+    snapshot: [],
+    hasMore: false,
+    report: { streams: [progress] },
+  })
+  const confirmed = (await alice.messenger.history(key)).filter(
+    ({ deliveries }) => deliveries?.bob?.isConfirmed,
+  )
+  t.strictSame(
+    confirmed.map(({ text }) => text),
+    ['Two'],
+  )
 })
