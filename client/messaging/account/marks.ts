@@ -17,6 +17,7 @@ import { marksContentOf } from '../send/send-marks.js'
 import { sendToOwnDevices } from '../send/sync-own-devices.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { streamsRowOf } from '../streams/streams.js'
 
 /**
  * Archives or unarchives a conversation.
@@ -98,7 +99,12 @@ export async function mergeMarks(
     const later = last.filter(
       (row) => row.kind === 'text' && !row.isBrought && messageTimeMs(row) > atMs,
     )
-    if (later.length > 0 && after.archived === 'until-text') {
+    // Our own message may have disappeared since.
+    const { lastSentAtMs = 0 } = streamsRowOf(transaction, after.key)
+    if (
+      (later.length > 0 || lastSentAtMs > Math.max(atMs, changes.archived.setAtMs)) &&
+      after.archived === 'until-text'
+    ) {
       after = withMarks(after, { archived: { ...changes.archived, value: 0 } })
       // That device never gets a message that was deleted before it left.
       if (later.every(({ isDeleted }) => isDeleted))

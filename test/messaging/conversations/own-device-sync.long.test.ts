@@ -10,6 +10,7 @@ import { timeMsMax } from '../../../proto/limits.js'
 import { closeAtEnd, takeOver } from './hostile.js'
 import { createWorld, Device, openDevices, openUser, register } from './people.js'
 import { loadReleasedMessenger, upgradeClient } from './released-messenger.js'
+import { createWalks } from './walks.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -325,3 +326,20 @@ t.test('the limits of the contents', async (t) => {
   ])
     t.throws(() => encodeContent(content), { name: 'RefusedError' })
 })
+
+t.test(
+  'a message ends the archiving, although it has disappeared before the mark arrives',
+  async (t) => {
+    const { clock, alice, phone, laptop, key } = await createWalks(t)
+    await alice.messenger.setLifetime(key, 60_000)
+    await clock.pass(3_600_000)
+    await phone.messenger.archive(key, 'until-text')
+    phone.kill()
+    await clock.pass(60_000)
+    await laptop.messenger.sendGroup(key, 'Brief')
+    await clock.pass(3_600_000)
+    await phone.open()
+    await clock.pass(2 * 3_600_000)
+    for (const { messenger } of [phone, laptop]) t.notOk(messenger.conversation(key)?.isArchived)
+  },
+)
