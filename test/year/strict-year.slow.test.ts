@@ -6,7 +6,7 @@ import { year } from './year-program.js'
 t.test('three ordinary days keep the six promises', async (t) => {
   const events = ['group', 'title', 'device', 'visits', 'both-devices', 'reading', 'mark']
   const { status, said } = await year(
-    `--days 3 --seed 3 --often 15 --people 4 --texts 4 --only ${events.join(' ')}`,
+    `--days 3 --seed 3 --often 15 --people 4 --texts 4 --no-buffer --only ${events.join(' ')}`,
     '--released',
     await installRelease('cc07c4f'),
   )

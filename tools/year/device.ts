@@ -18,8 +18,9 @@ import {
 import type { MemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { TransportEvents } from '../../client/mixnet/transport.js'
 import { openHome } from '../../client/store/home.js'
-import { equalBytes } from '../../proto/basics/bytes.js'
+import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import { type BufferedStore, bufferStore } from './buffered-store.js'
 import type { SimulatedTime } from './simulated-time.js'
 
 /** The storage backends of a device: that of the command line (`sqlite`), and that of the chat page (`page`). */
@@ -65,6 +66,8 @@ export class Device {
    * opened.
    */
   fetchesPictures = false
+  /** Whether the messenger's rows reach the real store only when the device closes. */
+  buffersRows = false
   /**
    * The state of the device's disk. If it is `full`, writes fail with an error which guarantees that nothing was saved.
    * If it is `broken`, writes fail and the client cannot tell what was saved.
@@ -261,10 +264,19 @@ export class Device {
             passphrase: async () => passphrase,
             scryptCost,
           })
+    const buffers = new Map<string, BufferedStore>()
     return {
       ...storage,
+      close: async () => {
+        for (const buffer of buffers.values()) await buffer.flush()
+        await storage.close()
+      },
       messages: async (name, deviceKey) => {
-        const messageStore = await storage.messages(name, deviceKey)
+        const real = await storage.messages(name, deviceKey)
+        const account = `${name} ${bytesToHex(deviceKey)}`
+        if (this.buffersRows && !buffers.has(account))
+          buffers.set(account, bufferStore(real, { yields: this.store === 'page' }))
+        const messageStore = buffers.get(account) ?? real
         const signer = await storage.keys.signer(deviceKey)
         // The library also opens the stores of a name's other keys, but only to read them. Keep the store that the
         // messenger writes to.

@@ -36,6 +36,12 @@ export function defineYearOptions<T>(y: Argv<T>) {
         'How devices store their data: like the command line (sqlite), like the chat page (page), or some of both (mixed); a ' +
         'scenario runs with each',
     })
+    .option('buffer', {
+      type: 'boolean',
+      default: true,
+      describe:
+        "Write a device's messages to its store when it closes; --no-buffer writes every transaction",
+    })
     .option('people', {
       type: 'number',
       default: 5,

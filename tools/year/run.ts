@@ -46,6 +46,7 @@ export async function runYear(
     seed,
     store,
     often,
+    buffersRows: options.buffer,
     follow: options.follow,
     journal: options.journal === undefined ? undefined : openRowChangeJournal(options.journal),
     mailboxes,
@@ -93,6 +94,7 @@ function printResults(simulation: Simulation, options: YearOptions, seconds: num
   if (faults.length === 0) return
   const more =
     ` --delay ${delay} --promises ${promises}` +
+    (options.buffer ? '' : ' --no-buffer') +
     (released === undefined ? '' : ` --released ${released}`) +
     (without.length > 0 ? ` --without ${without.join(' ')}` : '') +
     (only ? ` --only ${only.join(' ')}` : '')

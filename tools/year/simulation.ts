@@ -53,6 +53,7 @@ export interface SimulationOptions {
   readonly days: number
   readonly seed: number
   readonly store: StoreKind | 'mixed'
+  readonly buffersRows?: boolean
   readonly people: number
   readonly messagesPerDay: number
   /** The factor by which events are more frequent than usual. */
@@ -173,6 +174,7 @@ export class Simulation {
     const { store } = this.options
     const device = this.town.device(name, store === 'mixed' ? this.#nextStoreKind() : store)
     device.build = this.#releasedBuildOf(name) ?? device.build
+    device.buffersRows = this.options.buffersRows === true
     const { id } = device
     listenToDevice(device, {
       removed: (event) => this.lifetimes.checkRemovalIsNotEarly(device, event),

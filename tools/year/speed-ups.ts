@@ -2,6 +2,7 @@
 import { p256 } from '@noble/curves/nist.js'
 import { IDBCursor, IDBKeyRange } from 'fake-indexeddb'
 import { hpkeCipherSuite } from '../../client/core/hpke-suite.js'
+import { PageScrubber } from '../../client/platform/sqlite/page-scrubber.js'
 import { portableCipher } from '../../client/store/portable-sealing.js'
 import { speedUpClientCrypto } from './fast-crypto.js'
 import { cacheSignatureChecks } from './known-signatures.js'
@@ -16,6 +17,8 @@ const intervalMsMin = 20_000
 export function installSpeedUps(): void {
   cacheSignatureChecks()
   narrowDescendingCursors()
+  // No check of the year reads the unused bytes of a database.
+  Object.defineProperty(PageScrubber.prototype, 'hasWork', { value: false })
   speedUpClientCrypto({ p256, hpkeCipherSuite, portableCipher })
   const { setInterval: repeat } = globalThis
   Object.assign(globalThis, {
