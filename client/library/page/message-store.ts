@@ -35,8 +35,8 @@ import type { PageVault } from './vault.js'
 interface PreparedChange {
   readonly table: Table
   readonly changed: readonly ChangedRows[]
-  /** Applies this change within a transaction, and then calls `next`. */
-  apply(store: WritableStore, next: () => void): void
+  /** Applies this change within a transaction. After `pending`, later changes must wait until it calls `next`. */
+  apply(store: WritableStore, next: () => void): 'done' | 'pending'
 }
 
 /**
@@ -83,16 +83,16 @@ export function createPageMessageStore(
       return {
         table,
         changed: [{ key }],
-        apply(store, next) {
+        apply(store) {
           store.delete(key)
-          next()
+          return 'done'
         },
       }
     }
     if ('removeBelow' in change) {
       const { removeBelow: before } = change
       // Positions begin at 0, so there is nothing to remove.
-      if (!(before > 0)) return { table, changed: [], apply: (_, next) => next() }
+      if (!(before > 0)) return { table, changed: [], apply: () => 'done' }
       const shelf = partitionOf(table, change.shelf)
       return {
         table,
@@ -105,6 +105,7 @@ export function createPageMessageStore(
             cursor.delete()
             cursor.continue()
           }
+          return 'pending'
         },
       }
     }
@@ -122,9 +123,9 @@ export function createPageMessageStore(
     return {
       table,
       changed: [{ key: [space, key] }, ...newPosition],
-      apply(store, next) {
+      apply(store) {
         store.put(row)
-        next()
+        return 'done'
       },
     }
   }
@@ -166,7 +167,10 @@ export function createPageMessageStore(
       const save = () =>
         runWriteTransaction(database, ['messages', 'texts'], (store, transaction) => {
           // Apply the changes one after another, because a later one may put a row that an earlier one removes.
-          const from = (at: number): void => all[at]?.apply(store, () => from(at + 1))
+          const from = (start: number): void => {
+            for (let at = start; at < all.length; at++)
+              if (all[at]?.apply(store, () => from(at + 1)) === 'pending') return
+          }
           invalidateTextBlocks(transaction, changed)
           from(0)
         })

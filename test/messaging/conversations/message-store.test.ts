@@ -100,6 +100,18 @@ function conformance(name: string, make: (t: Test) => Promise<MessageStore>): vo
     t.strictSame(await memory.page('history', '@carol', 100, 10), [other])
   })
 
+  t.test(`${name}: one commit can have 12,000 changes`, async (t) => {
+    const memory = await make(t)
+    await memory.commit([{ table: 'history', put: said('11999', 1) }])
+    await memory.commit(
+      Array.from({ length: 12_000 }, (_, i) => ({ table: 'news', remove: `${i}` })).concat({
+        table: 'history',
+        remove: '11999',
+      }),
+    )
+    t.strictSame(await memory.all('history'), [])
+  })
+
   t.test(`${name}: commits are atomic`, async (t) => {
     const memory = await make(t)
     await memory.commit([{ table: 'history', put: said('kept', 1) }])
