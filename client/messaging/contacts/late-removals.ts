@@ -58,6 +58,7 @@ export function recordIfBackdated(
   const contact = transaction.find('contacts', sender)
   if (contact === undefined || place >= lowestUsualPosition(arrivedAtMs)) return
   const { backdated: earlier, listedAtMs = 0 } = contact
+  if (earlier && earlier.atMs >= arrivedAtMs && earlier.place <= place) return
   const backdated =
     earlier && earlier.atMs >= listedAtMs
       ? { place: Math.min(place, earlier.place), atMs: Math.max(arrivedAtMs, earlier.atMs) }

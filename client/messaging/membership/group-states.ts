@@ -12,6 +12,7 @@ import {
   type MlsGroupHandle,
   newHandleSharingState,
 } from '../mls/group.js'
+import { largeGroupNames } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
@@ -230,6 +231,10 @@ export function groupForSendingReceipts(
 /** Returns the sorted names of a group's members, including our own. */
 export function memberNamesOf(group: Pick<GroupRow, 'members'>): string[] {
   return [...new Set(group.members.map(({ name }) => name))].sort()
+}
+
+export function isLargeGroup(group: GroupRow | undefined): boolean {
+  return group !== undefined && memberNamesOf(group).length >= largeGroupNames
 }
 
 /** Returns the members of a group with admins who have a device that may not enforce roles. */

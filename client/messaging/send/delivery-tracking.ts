@@ -3,10 +3,12 @@
  * expired unfetched. `resend.ts` handles the case in which neither happens.
  */
 
+import { equalBytes } from '../../../proto/basics/bytes.js'
 import { explain } from '../../../proto/reasons.js'
 import type { DeliveryState as MailState } from '../../../proto/requests/messages.js'
 import { suspensionOf } from '../contacts/suspended-names.js'
 import { recordDeliveryReport } from '../conversations/history.js'
+import { isLargeGroup } from '../membership/group-states.js'
 import { outboxQueuedChecksMax } from '../runtime/limits.js'
 import {
   hasOutboxExpired,
@@ -15,10 +17,15 @@ import {
   rethrowIfFault,
 } from '../runtime/messenger-deps.js'
 import { lookUpIfRegistered } from '../runtime/step-with-lookups.js'
-import { firstReceiptTimeoutMs, jitteredBackoffMs, keptWelcomeCheckMs } from '../runtime/timings.js'
+import {
+  firstReceiptTimeoutMs,
+  jitteredBackoffMs,
+  keptWelcomeCheckMs,
+  longestDelayMs,
+} from '../runtime/timings.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasHeardFrom, mayHaveMissedWelcome, reinviteSilentMember } from './invitations.js'
 import {
   giveUpEnvelope,
@@ -42,11 +49,45 @@ import {
 } from './resend.js'
 
 /**
- * Returns the time of the first status check in a direct conversation. It is so soon that the Nym client that posted
- * the envelope is still open and can be reused.
+ * Returns the time of the first status check of a stored envelope. In a direct conversation it is so soon that the Nym client
+ * that posted the envelope is still open and can be reused. In a large group, the receipts make most checks needless.
  */
-export function firstCheckAtMs({ clock, timings, random }: MessengerDeps): number {
-  return clock.nowMs() + jitteredBackoffMs(0, timings.firstCheckMs, timings.firstCheckMs, random)
+export function firstCheckAtMs(deps: MessengerDeps, reading: RowReader, row: OutboxRow): number {
+  const { clock, timings, random } = deps
+  if (isInDirectConversation(reading, row))
+    return clock.nowMs() + jitteredBackoffMs(0, timings.firstCheckMs, timings.firstCheckMs, random)
+  const awaitsReceipt = row.text !== undefined && isLargeGroup(reading.find('groups', row.group))
+  return checkAtMs(deps, row, 0) + (awaitsReceipt ? longestDelayMs(timings.receiptDelayMs) : 0)
+}
+
+/** A mailbox is fetched in order. So of the messages that a check has found waiting in one, only the oldest is checked again. */
+export function withoutRedundantChecks(
+  { timeMs }: MessengerDeps,
+  rows: readonly OutboxRow[],
+): OutboxRow[] {
+  const nowMs = timeMs()
+  const others: OutboxRow[] = []
+  /** The oldest message of each queue at each home node. */
+  const oldest = new Map<string, OutboxRow[]>()
+  for (const row of rows) {
+    const { stage, text, envelope, attempts, lane, takenBy, untilMs = 0, place = 0 } = row
+    if (
+      stage !== 'taken' ||
+      !text ||
+      !takenBy ||
+      envelope.length > 0 ||
+      attempts === 0 ||
+      untilMs <= nowMs
+    ) {
+      others.push(row)
+      continue
+    }
+    const known = oldest.get(lane) ?? []
+    const index = known.findIndex((one) => one.takenBy && equalBytes(one.takenBy, takenBy))
+    if (index === -1) oldest.set(lane, [...known, row])
+    else if (place < (known[index]?.place ?? 0)) known[index] = row
+  }
+  return others.concat(...oldest.values())
 }
 
 export function longestCheckIntervalMs(deps: MessengerDeps, row: OutboxRow): number {

@@ -28,6 +28,7 @@ import {
   longestCheckIntervalMs,
   queryEnvelopeStatus,
   resendUnconfirmed,
+  withoutRedundantChecks,
 } from './delivery-tracking.js'
 import { directAddressOf } from './direct-mode.js'
 import { reinviteAfterExpiredWelcome } from './invitations.js'
@@ -35,7 +36,6 @@ import { postLogCopy } from './log-copies.js'
 import {
   giveUpEnvelope,
   isDeliveryTracked,
-  isInDirectConversation,
   recordDelivery,
   withCurrentRowIfPresent,
 } from './outbox-rows.js'
@@ -67,7 +67,7 @@ export function outboxDueTimes(deps: MessengerDeps): WorkQueue[] {
   }
   const heads = new Map<string, OutboxRow>()
   const queues: WorkQueue[] = []
-  for (const row of deps.transactions.list('outbox')) {
+  for (const row of withoutRedundantChecks(deps, deps.transactions.list('outbox'))) {
     if (row.stage !== 'waiting') {
       const longestMs =
         row.stage === 'taken' ? longestCheckIntervalMs(deps, row) : delayMsMax[row.stage]
@@ -184,10 +184,7 @@ async function handleSendResult(
     // The bytes of an envelope that a mailbox has stored are dropped, because it need not be posted again.
     envelope: isStored ? new Uint8Array() : row.envelope,
     ...(isStored && row.invited && !row.needsSpare && { spare: row.envelope }),
-    dueAtMs:
-      isStored && isInDirectConversation(transaction, row)
-        ? firstCheckAtMs(deps)
-        : checkAtMs(deps, row, 0),
+    dueAtMs: isStored ? firstCheckAtMs(deps, transaction, row) : checkAtMs(deps, row, 0),
   })
 }
 

@@ -13,13 +13,19 @@ import { isClosed } from '../conversations/read-receipts.js'
 import {
   groupForSendingReceipts,
   hasKey,
+  isLargeGroup,
   loadMlsState,
   memberDevicesOf,
 } from '../membership/group-states.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { heldIdsMax, resendRequestsMax } from '../runtime/limits.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
-import { jitteredBackoffMs, longestDelayMs, randomDelayMs } from '../runtime/timings.js'
+import {
+  jitteredBackoffMs,
+  longestDelayMs,
+  randomBelow,
+  randomDelayMs,
+} from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
@@ -55,7 +61,12 @@ export function scheduleReceipt(
   const averageMs = isUrgent
     ? Math.min(timings.soonReceiptDelayMs, timings.receiptDelayMs)
     : timings.receiptDelayMs
-  const randomDueAtMs = clock.nowMs() + randomDelayMs(averageMs, random)
+  // In a large group, the sender waits for the slowest member anyway. So no receipt is early, and each covers more messages.
+  const delayMs =
+    !isUrgent && isLargeGroup(transaction.find('groups', conversation))
+      ? averageMs + randomBelow(longestDelayMs(averageMs) - averageMs, random)
+      : randomDelayMs(averageMs, random)
+  const randomDueAtMs = clock.nowMs() + delayMs
   const before = transaction.find('owed', `${conversation}/${sender}`)
   // The id joins a pending receipt and keeps its due time, unless the sender needs a quick answer.
   const earlierAtMs = before?.dueAtMs ?? randomDueAtMs

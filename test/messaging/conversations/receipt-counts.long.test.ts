@@ -1,6 +1,6 @@
 /** Holds the number of receipts that messages to a group bring back, which docs/performance.md states. */
 import t from 'tap'
-import { hour, minute } from './gaps.js'
+import { day, hour, minute } from './gaps.js'
 import { createWorld, type Device, openDevices, openUser } from './people.js'
 
 t.test('one receipt of each device covers many messages of a group', async (t) => {
@@ -33,4 +33,48 @@ t.test('one receipt of each device covers many messages of a group', async (t) =
     Object.values(one.deliveries ?? {}),
   )
   t.equal(deliveries.filter(({ isConfirmed }) => isConfirmed).length, 22 * names.length)
+})
+
+t.test('a large group sends fewer receipts, and causes no status checks', async (t) => {
+  const world = createWorld(2)
+  const { clock, office } = world
+  const alice = await openUser(world, 'alice')
+  const names = ['bob', 'carol', 'dave', 'erin', 'fred', 'gina', 'hugo', 'ivy', 'jon', 'kim']
+  const devices: Device[] = []
+  for (const name of names) devices.push(await openUser(world, name))
+  const key = await alice.messenger.createGroup('Walks', names)
+  await clock.pass(minute)
+  for (const { messenger } of devices) await messenger.acceptRequest(key)
+  await alice.messenger.sendGroup(key, 'Welcome')
+  await clock.pass(6 * hour)
+
+  const before = office.accepted.length
+  office.statusChecks = 0
+  for (let i = 0; i < 30; i++) {
+    await alice.messenger.sendGroup(key, `message ${i}`)
+    await clock.pass(2 * minute)
+  }
+  await clock.pass(41 * minute)
+  const { length } = office.accepted.slice(before).filter(({ recipient }) => recipient === 'alice')
+  t.ok(length <= 35, `${length} receipts for 300 deliveries`)
+  t.equal(office.statusChecks, 0, `${office.statusChecks} status checks`)
+  const deliveries = (await alice.messenger.history(key)).flatMap((one) =>
+    Object.values(one.deliveries ?? {}),
+  )
+  t.equal(deliveries.filter(({ isConfirmed }) => isConfirmed).length, 31 * names.length)
+})
+
+t.test('only the oldest message to an absent user is checked again', async (t) => {
+  const world = createWorld(3)
+  const { clock, office } = world
+  const [alice, bob] = [await openUser(world, 'alice'), await openUser(world, 'bob')]
+  await bob.messenger.send('alice', 'Goodbye')
+  await clock.pass(hour)
+  await bob.messenger.close()
+  office.statusChecks = 0
+  for (let i = 0; i < 30; i++) await alice.messenger.send('bob', `message ${i}`)
+  await clock.pass(15 * day)
+  t.ok(office.statusChecks < 200, `${office.statusChecks} status checks`)
+  const expired = (await alice.messenger.history('@bob')).filter(({ state }) => state === 'expired')
+  t.equal(expired.length, 30)
 })
