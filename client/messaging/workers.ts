@@ -16,6 +16,7 @@ import { joinRequestDueTimes, runJoinRequest } from './groups/join-links/incomin
 import { joinTimeoutDueTimes, runJoinTimeout } from './groups/join-links/outgoing-join-requests.js'
 import { draftDueTimes, ensureGroupAndEncryptDrafts } from './groups/new-direct-conversation.js'
 import { commitLogDueTimes, runCommitLogRead } from './groups/resync/commit-log.js'
+import { dueAfterCatchingUp } from './groups/resync/fetch-progress.js'
 import { resyncDueTimes, runResync } from './groups/resync/stale-groups.js'
 import { adminSuccessionDueTimes, runAdminSuccession } from './groups/roles/role-changes.js'
 import { acceptJoinedSuccessors, successorOfferDueTimes } from './legacy/successors.js'
@@ -54,8 +55,6 @@ const workKinds: readonly WorkKind[] = [
   { runningMax: 1, due: moveRecordDueTimes, run: recordMoveAtOldSequencer },
   { runningMax: 1, due: leafUpdateDueTimes, run: runLeafUpdate },
   { runningMax: 1, due: resyncDueTimes, run: runResync },
-  { runningMax: 1, due: syncDueTimes, run: runSync },
-  { runningMax: 1, due: receiptDueTimes, run: sendDueReceipt },
   { runningMax: 1, due: addressAnnouncementDueTimes, run: runAddressAnnouncement },
   { runningMax: 1, due: expiryDueTimes, run: runDueMessageExpiry },
   { runningMax: 1, due: joinTimeoutDueTimes, run: runJoinTimeout },
@@ -99,7 +98,22 @@ export function createBackgroundWorkers(
     due: adminSuccessionDueTimes,
     run: runAdminSuccession,
   })
-  const queues = [waiting, proofs, log, joinRequests, successions, ...workKinds.map(queuesOf)]
+  const openedAtMs = clock.elapsedMs()
+  const reports = [
+    { due: syncDueTimes, run: runSync },
+    { due: receiptDueTimes, run: sendDueReceipt },
+  ].map(({ due, run }) =>
+    queuesOf({ runningMax: 1, due: () => dueAfterCatchingUp(deps, due(deps), openedAtMs), run }),
+  )
+  const queues = [
+    waiting,
+    proofs,
+    log,
+    joinRequests,
+    successions,
+    ...reports,
+    ...workKinds.map(queuesOf),
+  ]
   // Finding that an admin's name is retired changes no row, so nothing else would wake that queue.
   const checks = createContactChecks(deps, () => successions.startDueQueues())
   queues.push(new WorkQueues({ ...common, runningMax: 2, ...checks }))

@@ -18,7 +18,7 @@ import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage, nextSendTimeMs } from '../conversations/history.js'
 import { applyLifetimeSince } from '../conversations/message-expiry.js'
 import { putMessageUpdate } from '../conversations/message-updates.js'
-import { confirmLifetime } from '../conversations/unconfirmed-lifetime.js'
+import { confirmLifetime, doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { activeGroupOf } from '../membership/group-states.js'
 import { assertPermission, hasPermission } from '../membership/permissions.js'
 import { isFromFuture, type MessengerDeps } from '../runtime/messenger-deps.js'
@@ -121,7 +121,7 @@ export async function handleLifetime(
   const { sender } = scene
   const contact = transaction.find('contacts', sender.name)
   // After a key change the sender may be a different person. No receipt is sent, so the sender repeats the setting.
-  if (contact && hasKeyChanged(contact)) return
+  if (contact && hasKeyChanged(contact)) return doubtLifetime(transaction, scene.group)
   if (!acceptOrWithholdUpdate(deps, transaction, scene, id, '')) return
   // A setting from a wrong clock counts from its arrival.
   const isMisdated = !isKnown && isFromFuture(deps, lifetime.setAtMs)

@@ -33,7 +33,6 @@ import type { OwnDeviceContent } from '../content/own-device-content.js'
 import type { SyncContent } from '../content/sync-content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { reviewGaps } from '../conversations/gap-notes.js'
-import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { retryWaitingMessages } from '../groups/commits/after-commit.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
@@ -112,10 +111,6 @@ export async function handleApplicationMessage(
     !hasRejoinedSince(transaction, group, sender, received.epoch)
   )
     handleUnprovenLeaveNote(transaction, group, sender, arrivedAtMs)
-  // The request waits until the key is accepted. Its snapshot has the lifetime, so only a deletion has to stay missing.
-  const isIgnored = outcome === 'accepted' && awaitsTrustedKey(transaction, sender, content)
-  if (isIgnored) scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
-  if (isIgnored && content.kind === 'lifetime') doubtLifetime(transaction, group)
   if (outcome === 'accepted' && received.epoch < group.epoch && isSettingChange(content))
     informLaterDevices(deps, transaction, group, received.epoch)
   const { position, report } = content
@@ -127,7 +122,13 @@ export async function handleApplicationMessage(
       scheduleRequest(deps, transaction, key, name, { isProbe: true })
     return
   }
-  if (position && isIgnored && content.kind === 'deletion') {
+  // The number stays missing, so that it is requested once the key is accepted.
+  if (
+    position &&
+    outcome === 'accepted' &&
+    content.kind === 'deletion' &&
+    awaitsTrustedKey(transaction, sender, content)
+  ) {
     recordHead(deps, transaction, key, sender, position, false)
   } else if (position) {
     const { number, tag, previousTag } = position

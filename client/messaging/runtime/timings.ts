@@ -426,3 +426,6 @@ export const firstSettingsMs = 3_600_000
 
 /** The minimum time between two resyncs for undecryptable messages. Each can lead to commits that cause further ones. */
 export const forkCheckIntervalMs = 3_600_000
+
+/** The time after its start within which a program logs in, unless it only sends. */
+export const loginAfterOpeningMs = 4_000

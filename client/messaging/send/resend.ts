@@ -18,6 +18,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Delivery } from '../store/rows/history-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { scheduleRequest } from '../streams/gaps.js'
 import { queueForLaterEncryption } from './drafts.js'
 import { encryptAndQueueMessage, queueHistoryRow } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
@@ -306,5 +307,8 @@ export async function resumeAfterKeyChange(
     const group = transaction.find('groups', key)
     if (group && !group.isSuperseded) await restartDirectConversation(deps, transaction, group)
   }
+  // Its lifetimes and deletions were ignored meanwhile.
+  for (const { key } of transaction.list('streams'))
+    scheduleRequest(deps, transaction, key, name, { isProbe: true })
   makePostponedWorkDueNow(deps, transaction)
 }

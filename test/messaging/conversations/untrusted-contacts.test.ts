@@ -50,3 +50,22 @@ t.test('the profile of a blocked contact is not stored', async (t) => {
   await clock.pass(hourMs)
   t.strictSame(await stored(), ['Unwanted words'], 'it comes again with a later message')
 })
+
+t.test('a lifetime in a snapshot counts once the new key of its sender is accepted', async (t) => {
+  const { place, clock, alice, bob } = await contacts(t, 904)
+  await alice.messenger.close()
+  await bob.messenger.setLifetime('@alice', 7 * dayMs)
+  await clock.pass(20 * dayMs)
+  await bob.messenger.close()
+  await alice.open()
+  await clock.pass(hourMs)
+  register(place, 'bob', [bob], 2, place.random(33).fill(2, 0, 1))
+  await alice.messenger.checkContact('bob')
+  await bob.open()
+  await clock.pass(2 * hourMs)
+  t.equal(alice.messenger.conversation('@bob')?.lifetimeMs, 0)
+
+  await alice.messenger.accept('bob')
+  await clock.pass(2 * hourMs)
+  t.equal(alice.messenger.conversation('@bob')?.lifetimeMs, 7 * dayMs)
+})

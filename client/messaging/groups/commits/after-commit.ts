@@ -3,6 +3,7 @@
 import { bytesToHex, equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { syncNewOwnDevices } from '../../account/own-devices.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
+import { reviewGaps } from '../../conversations/gap-notes.js'
 import { addSystemMessage } from '../../conversations/history.js'
 import { keepLeafUpdate } from '../../legacy/missed-leaf-updates.js'
 import { resendToNewDevices } from '../../legacy/resend-to-new-devices.js'
@@ -102,6 +103,8 @@ export async function runStepsAfterCommit(
   })
   if (isOwn) await announceAdmissions(deps, transaction, key, admissions)
   await refreshReaders(deps, transaction, after)
+  // A note may have waited for the answer of a removed device.
+  await reviewGaps(deps, transaction, after.conversation)
   // New devices accept a setting only from a member who may change it, so admins step in for other committers.
   const mustSend = (setting: Setting): boolean =>
     isOwn ||

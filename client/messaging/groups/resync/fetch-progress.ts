@@ -1,18 +1,28 @@
 /** Tells whether the mailboxes may still bring a commit or a Welcome, so that other work on a group should wait. */
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import { logReadIntervalMs } from '../../runtime/timings.js'
+import { loginAfterOpeningMs, logReadIntervalMs } from '../../runtime/timings.js'
+import type { WorkQueue } from '../../runtime/work-queues.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
+import { resyncStateOf } from './resync-state.js'
 
 /**
  * Whether our group states are as current as they can be, because the mailbox was read in this run. If no home node
  * answers, it is enough that the last read was recent.
  */
-export function isUpToDate({ homes, transactions, timeMs, timings }: MessengerDeps): boolean {
-  const present = homes()
-  if (present.some(({ readAtMs }) => readAtMs !== undefined)) return true
-  if (present.some(({ state }) => state === 'live' || state === 'connecting')) return false
+export function isUpToDate(deps: MessengerDeps): boolean {
+  const { homes, transactions, timeMs, timings } = deps
+  if (isBeforeFirstRead(deps)) return false
+  if (homes().some(({ readAtMs }) => readAtMs !== undefined)) return true
   const readAtMs = transactions.list('homes').map((home) => home.readAtMs)
   return timeMs() - Math.max(...readAtMs, 0) <= timings.awayMs
+}
+
+function isBeforeFirstRead({ homes }: MessengerDeps): boolean {
+  const present = homes()
+  return (
+    present.every(({ readAtMs }) => readAtMs === undefined) &&
+    present.some(({ state }) => state === 'live' || state === 'connecting')
+  )
 }
 
 /** Postpones a search for a commit or Welcome until the mailboxes are read and their Welcomes handled, within limits. */
@@ -27,6 +37,38 @@ export function dueAfterFetch(deps: MessengerDeps, dueAtMs: number): number {
   const mustWait =
     !isUpToDate(deps) || hasWelcome || (isFetching && soonMs < dueAtMs + logReadIntervalMs)
   return mustWait ? Math.max(dueAtMs, soonMs) : dueAtMs
+}
+
+/**
+ * Postpones receipts, gap requests and answers while a group's commits are being fetched. The members could not decrypt what
+ * we encrypt for an old epoch, and would note a lost message.
+ * @param queues Their names begin with the key of a conversation.
+ * @param openedAtMs When the messenger was opened, by the monotonic clock.
+ */
+export function dueAfterCatchingUp(
+  deps: MessengerDeps,
+  queues: readonly WorkQueue[],
+  openedAtMs: number,
+): WorkQueue[] {
+  const { transactions, clock, timings } = deps
+  const nowMs = clock.nowMs()
+  const mayLogIn = clock.elapsedMs() - openedAtMs < loginAfterOpeningMs
+  const isAboutToBeConfirmed = ({ group, why }: WaitingRow): boolean =>
+    why === 'unproven' && transactions.find('unproven', group)?.attempts === 0
+  const isCatchingUp = (key: string): boolean =>
+    transactions.find('groups', key) !== undefined &&
+    ((mayLogIn ? !isUpToDate(deps) : isBeforeFirstRead(deps)) ||
+      resyncStateOf(transactions, key) === 'reading-log' ||
+      transactions
+        .list('waiting')
+        .some((row) => row.group === key && (isAboutToBeRead(row) || isAboutToBeConfirmed(row))))
+  return queues.map(({ queue, dueAtMs }) => ({
+    queue,
+    dueAtMs:
+      dueAtMs <= nowMs && isCatchingUp(queue.split('/')[0] ?? '')
+        ? nowMs + timings.repeatFromMs
+        : dueAtMs,
+  }))
 }
 
 /** Whether a message waits only for its turn, or for its first lookup. */

@@ -1,0 +1,44 @@
+/** Tests that a chat shows no note about lost messages if none is lost. */
+import t from 'tap'
+import { countGapNotes, day, hour, minute, openBeforeFetching } from './gaps.js'
+import { register } from './people.js'
+import { createWalks } from './walks.js'
+
+/** Closes bob while he owes alice a receipt, until the group has left his epoch far behind. Carol's laptop stays closed. */
+async function leaveBobBehind(t) {
+  const walks = await createWalks(t)
+  const { clock, alice, bob, laptop, key } = walks
+  await alice.messenger.sendGroup(key, 'Goodbye')
+  await clock.pass(15_000)
+  t.equal((await bob.memory.all('owed')).length, 1)
+  for (const one of [bob, laptop]) await one.messenger.close()
+  for (let i = 0; i < 8; i++) {
+    await alice.messenger.changeRoles(key, i % 2 ? { allow: ['rename'] } : { restrict: ['rename'] })
+    await clock.pass(hour)
+  }
+  await clock.pass(day)
+  return walks
+}
+
+t.test('a returning device sends its overdue receipt in the current epoch', async (t) => {
+  const { clock, alice, bob, key } = await leaveBobBehind(t)
+  await bob.open()
+  await clock.pass(5 * minute)
+  t.equal(await countGapNotes(alice, key), 0)
+  const message = (await alice.messenger.history(key)).find(({ text }) => text === 'Goodbye')
+  t.equal(message?.deliveries?.bob?.isConfirmed, true)
+})
+
+t.test('a note goes with the removal of the last device that has not answered', async (t) => {
+  const { world, clock, alice, bob, phone, key } = await leaveBobBehind(t)
+  const fetch = await openBeforeFetching(bob)
+  await bob.messenger.sendGroup(key, 'I am back')
+  await clock.pass(minute)
+  fetch()
+  await clock.pass(5 * day)
+  t.equal(await countGapNotes(alice, key), 1)
+  register(world, 'carol', [phone], 2)
+  await alice.messenger.checkContact('carol')
+  await clock.pass(hour)
+  t.equal(await countGapNotes(alice, key), 0)
+})
