@@ -70,7 +70,9 @@ export const chatEvents: readonly SimulationEvent[] = [
       }
       await device.acceptChangedContactKeys()
       forget()
-      simulation.ledger.recordOwnDeletion(person.name, (await device.texts(key)).map(firstLineOf))
+      const older = (await device.memory?.page('history', key, Infinity, 1_000_000)) ?? []
+      const texts = [...(await device.texts(key)), ...older.map(({ text }) => text)]
+      simulation.ledger.recordOwnDeletion(person.name, texts.map(firstLineOf))
       await device.runInSimulatedTime((rookery) => rookery.deleteConversation(key))
       forget()
       // Nobody deletes on one device and writes on another in the same millisecond.

@@ -106,9 +106,7 @@ export async function mergeMarks(
       after.archived === 'until-text'
     ) {
       after = withMarks(after, { archived: { ...changes.archived, value: 0 } })
-      // That device never gets a message that was deleted before it left.
-      if (later.every(({ isDeleted }) => isDeleted))
-        await sendToOwnDevices(deps, transaction, await marksContentOf(deps, transaction, after))
+      await sendToOwnDevices(deps, transaction, await marksContentOf(deps, transaction, after))
     }
   }
   if (after.isDeleted) transaction.put('conversations', after)

@@ -93,6 +93,7 @@ export async function sendDecisionToOwnDevices(
       names: [name],
       devices,
       isCopy: !isUrgent,
+      isLasting: isUrgent,
     })
     others = others.filter((key) => !hasKey(devices, key))
   }

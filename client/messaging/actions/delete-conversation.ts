@@ -19,13 +19,22 @@ import {
   recentStartPosition,
   rowsPossiblyArrivedAfter,
 } from '../conversations/message-times.js'
+import { marksOf } from '../conversations/stored-marks.js'
 import { leaveGroupAndPredecessors } from '../groups/change-group.js'
 import { predecessorsOf } from '../membership/membership.js'
-import { deletedMessageIdsMax, historyPageMax } from '../runtime/limits.js'
+import {
+  deletedMessageIdsMax,
+  historyPageMax,
+  snapshotDeletedGroupsMax,
+} from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { isFromFuture } from '../runtime/messenger-deps.js'
+import { deletionFetchDelayMs } from '../runtime/timings.js'
+import { otherOwnDevices } from '../send/sync-own-devices.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { endStreams } from '../streams/streams.js'
+import { informOwnDevices } from '../sync/reports.js'
 
 /**
  * Deletes a conversation on this device and tells our other devices to do the same. A group is left first.
@@ -44,6 +53,8 @@ export async function deleteConversationOnOwnDevices(
     const name = isPair ? key.slice(1) : ''
     const content = { kind: 'decision', decision: 'cleared', name, atMs } as const
     await sendDecisionToOwnDevices(deps, transaction, key, content, { isUrgent: !isPair })
+    // A group that we are out of cannot carry the decision.
+    if (!isPair && row.standing !== 'open') informOwnDevices(deps, transaction)
     if (!isPair) await leaveGroupAndPredecessors(deps, transaction, row)
     await clearHistoryAndDeleteIfEmpty(deps, transaction, key, Number.POSITIVE_INFINITY, atMs)
   })
@@ -71,6 +82,36 @@ export async function handleConversationCleared(
     transaction.put('conversations', { ...row, standing: 'left' })
   }
   await clearHistoryAndDeleteIfEmpty(deps, transaction, key, atMs, atMs)
+}
+
+/** Handles the deletion of a group that a snapshot reports. It never makes us leave, because the user may be a member again. */
+export async function handleGroupDeleted(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  untilMs: number,
+): Promise<void> {
+  const row = transaction.find('conversations', key)
+  if (row?.kind !== 'group' || untilMs <= (row.deletedUntilMs ?? 0) || isFromFuture(deps, untilMs))
+    return
+  await clearHistoryAndDeleteIfEmpty(deps, transaction, key, untilMs, untilMs, {
+    staysListed: row.standing === 'open' || row.standing === 'request',
+  })
+}
+
+function rememberDeletedGroup(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  conversation: string,
+  untilMs: number,
+): void {
+  const own = transaction.find('contacts', deps.name)
+  if (own === undefined || otherOwnDevices(deps, transaction).length === 0 || untilMs < 1) return
+  const others = (own.deletedGroups ?? []).filter((one) => one.conversation !== conversation)
+  const deletedGroups = [...others, { conversation, clearedUntilMs: Math.floor(untilMs) }].slice(
+    -snapshotDeletedGroupsMax,
+  )
+  transaction.put('contacts', { ...own, deletedGroups })
 }
 
 /**
@@ -102,11 +143,13 @@ async function clearHistoryAndDeleteIfEmpty(
   key: string,
   untilMs: number,
   deletedUntilMs: number,
+  { staysListed = false } = {},
 ): Promise<void> {
   for (const earlier of predecessorsOf(transaction, key))
     await clearHistoryAndDeleteIfEmpty(deps, transaction, earlier.key, untilMs, deletedUntilMs)
   const rows = await rowsPossiblyArrivedAfter(deps, transaction, key, untilMs)
-  const clearsAll = !rows.some((row) => row.kind === 'text' && messageTimeMs(row) > untilMs)
+  const clearsAll =
+    !staysListed && !rows.some((row) => row.kind === 'text' && messageTimeMs(row) > untilMs)
   const gone = clearsAll ? rows : rows.filter((row) => messageTimeMs(row) <= untilMs)
   const staying = clearsAll ? [] : rows.filter((row) => messageTimeMs(row) > untilMs)
   const below = recentStartPosition(deps, untilMs)
@@ -117,8 +160,16 @@ async function clearHistoryAndDeleteIfEmpty(
   await clearHistory(transaction, key, { gone, staying, below, untilMs })
   const row = transaction.find('conversations', key)
   if (row === undefined) return
-  const { archived: _, heldBy: __, ...others } = row
-  const after = { ...others, deletedUntilMs: Math.max(deletedUntilMs, row.deletedUntilMs ?? 0) }
+  if (row.kind === 'group') rememberDeletedGroup(deps, transaction, key, deletedUntilMs)
+  const { archived, heldBy: _, ...others } = row
+  // A snapshot can bring a deletion after a later archiving.
+  const staysArchived =
+    archived && !clearsAll && marksOf(row).archived.setAtMs > untilMs + deletionFetchDelayMs
+  const after = {
+    ...others,
+    ...(staysArchived && { archived }),
+    deletedUntilMs: Math.max(deletedUntilMs, row.deletedUntilMs ?? 0),
+  }
   if (!clearsAll) transaction.put('conversations', after)
   // Without an MLS group, no message can ever reopen the conversation.
   else if (row.kind === 'group' && row.groups.length === 0) transaction.remove('conversations', key)

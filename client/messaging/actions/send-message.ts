@@ -25,6 +25,7 @@ import {
 import { countUnsentMessages, mustQueueAsDraft, queueForLaterEncryption } from '../send/drafts.js'
 import { encryptAndQueueMessage, requireWritableGroup } from '../send/outgoing-messages.js'
 import { makePostponedWorkDueNow } from '../send/retry-now.js'
+import { shareUnarchiving } from '../send/send-marks.js'
 import { queueProfileIfNeeded } from '../send/send-profile.js'
 import { lastEdit } from '../store/message-versions.js'
 import type { Delivery, HistoryRow, Upload } from '../store/rows/history-rows.js'
@@ -55,7 +56,8 @@ async function putOwnMessage(
     throw new ClientError('refused', { code: 'too-many-unsent', limit: String(unsentMax) })
   }
   const waiting: Delivery = { state: 'waiting' }
-  return addMessageToHistory(deps, transaction, {
+  const before = transaction.find('conversations', conversation)
+  const row = await addMessageToHistory(deps, transaction, {
     conversation,
     sender: deps.name,
     id,
@@ -64,12 +66,14 @@ async function putOwnMessage(
     file,
     upload,
     ...presentationOf(input),
-    lifetime: transaction.find('conversations', conversation)?.lifetime,
+    lifetime: before?.lifetime,
     sentAtMs: await nextSendTimeMs(deps, transaction, conversation),
     arrivedAtMs: deps.timeMs(),
     isWrittenHere: true,
     deliveries: Object.fromEntries(names.map((name) => [name, waiting])),
   })
+  if (before) await shareUnarchiving(deps, transaction, before)
+  return row
 }
 
 /**

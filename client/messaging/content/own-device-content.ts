@@ -23,6 +23,8 @@ export interface LocalDeletionContent {
   readonly kind: 'local-deletion'
   readonly conversation: string
   readonly messages: readonly DeletedMessage[]
+  /** Set instead of `messages` if the user has deleted a whole group. Older clients refuse it, so only snapshots have it. */
+  readonly clearedUntilMs?: number
 }
 
 /** The settings of a conversation that follow to the user's other devices. */
@@ -56,8 +58,12 @@ export type OwnDeviceContent = LocalDeletionContent | MarksContent | ContactProf
 export function localDeletionFromWire(
   content: wire.LocalDeletionContent.$Properties,
 ): LocalDeletionContent {
-  const messages = readMessageList(content.messages, 'Local deletion')
-  return { kind: 'local-deletion', conversation: expectConversation(content), messages }
+  const common = { kind: 'local-deletion', conversation: expectConversation(content) } as const
+  const clearedUntilMs = expectTimestampMs(content.clearedUntilMs, 'Cleared until')
+  if (!clearedUntilMs)
+    return { ...common, messages: readMessageList(content.messages, 'Local deletion') }
+  if (content.messages?.length) throw malformedError('Local deletion: both messages and a time.')
+  return { ...common, messages: [], clearedUntilMs }
 }
 
 export function readMessageList(

@@ -63,7 +63,10 @@ export function winningMarks(row: StoredMarks, theirs: Marks, nowMs: number): Pa
   const ours = marksOf(row)
   const winners = markNames.filter((name) => {
     const { value, setAtMs } = theirs[name]
-    const order = setAtMs - ours[name].setAtMs || ours[name].value - value
+    // The other device has ended the archiving before it knew of our mute.
+    const isProtected =
+      name === 'archived' && ours.muted.value > 0 && ours.muted.setAtMs > theirs.muted.setAtMs
+    const order = setAtMs - ours[name].setAtMs || (isProtected ? 0 : ours[name].value - value)
     return order > 0 && setAtMs <= nowMs + settingAheadMsMax
   })
   // A message may have undone the archiving here before the mute arrived that has prevented this on the other device.

@@ -278,8 +278,8 @@ async function acceptWelcome(
   }
   await refreshReaders(deps, transaction, group)
   resyncIfWelcomeIsOld(deps, transaction, group, storedAtMs)
-  // This device may have been unable to read the state that the Welcome replaces.
-  if (before?.groups.length) probeAllMembers(deps, transaction, conversation.key)
+  // This device may have missed contents of its earlier time in the conversation.
+  if (before && !isBrought) probeAllMembers(deps, transaction, conversation.key)
   else if (conversation.kind === 'group' && group.epoch > 1)
     requestSecondSnapshot(deps, transaction, group, inviter)
   if (known === undefined && conversation.kind === 'pair') {

@@ -47,7 +47,8 @@ const rules: Readonly<Record<Content['kind'], ContentSenderRule>> = {
   'group-note': { from: 'member', in: 'group' },
   'group-link': { from: 'member', in: 'group' },
   knock: { from: 'member', in: 'group' },
-  'gap-request': { from: 'unblocked', in: 'any' },
+  // The answer to a blocked name waits until it is unblocked.
+  'gap-request': { from: 'member', in: 'any' },
   // Each content inside an answer is checked by its own rule.
   'gap-answer': { from: 'member', in: 'any' },
   'unread-list': { from: 'own-device', in: 'any' },

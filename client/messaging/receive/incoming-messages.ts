@@ -13,7 +13,7 @@ import { announceUpdateSupport } from '../account/own-devices.js'
 import { handleUnreadList } from '../account/read-state.js'
 import { handleProfile } from '../account/receive-profile.js'
 import { applyOwnDeviceDecision } from '../account/requests-and-blocking.js'
-import { handleConversationCleared } from '../actions/delete-conversation.js'
+import { handleConversationCleared, handleGroupDeleted } from '../actions/delete-conversation.js'
 import { storeContactToken } from '../contacts/contact-tokens.js'
 import { recordUpdateSupport } from '../contacts/update-support.js'
 import {
@@ -241,7 +241,11 @@ async function applyContent(
   if (content.kind === 'history') {
     return handleTransferMessage(deps, transaction, group, sender.deviceKey, content)
   }
-  if (content.kind === 'local-deletion') return handleLocalDeletion(deps, transaction, content)
+  if (content.kind === 'local-deletion') {
+    return content.clearedUntilMs
+      ? handleGroupDeleted(deps, transaction, content.conversation, content.clearedUntilMs)
+      : handleLocalDeletion(deps, transaction, content)
+  }
   if (content.kind === 'marks') return mergeMarks(deps, transaction, content)
   if (content.kind === 'contact-profile')
     return handleContactProfile(deps, transaction, group, content)

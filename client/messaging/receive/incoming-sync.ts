@@ -16,6 +16,7 @@ import type {
 } from '../content/sync-content.js'
 import { recordCompleteAnswer, reviewOwnLoss } from '../conversations/gap-notes.js'
 import { confirmLifetime } from '../conversations/unconfirmed-lifetime.js'
+import { hasKey } from '../membership/group-states.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
 import type { Member } from '../mls/group.js'
@@ -56,12 +57,18 @@ export function handleGapRequest(
   { group, sender }: Omit<MessageContext, 'conversation'>,
   { isKeyReused, report }: GapRequestContent & ContentExtensions,
 ): void {
-  const isRepeat = findByDevice(
-    streamsRowOf(transaction, group.conversation).answers,
-    sender.deviceKey,
-  )
+  const { conversation: key } = group
+  const row = streamsRowOf(transaction, key)
+  const isRepeat = findByDevice(row.answers, sender.deviceKey)
   scheduleAnswer(deps, transaction, group, sender, report?.streams ?? [])
-  const isOpen = transaction.find('conversations', group.conversation)?.standing === 'open'
+  // The sender is back, and our own requests may have been lost or have ended meanwhile.
+  const owesAnswer =
+    hasGap(streamOf(row, sender)) || hasKey(row.unreadable?.devices ?? [], sender.deviceKey)
+  const { attempts = Infinity } = row.requests.find(({ name }) => name === sender.name) ?? {}
+  if (owesAnswer && attempts > 1) scheduleRequest(deps, transaction, key, sender.name)
+  const isOpen =
+    transaction.find('conversations', key)?.standing === 'open' &&
+    !transaction.find('contacts', key.slice(1))?.isBlocked
   // Our next keys of this epoch may be used up as well.
   if (isKeyReused && isOpen && !isRepeat)
     queueGroupChange(deps, transaction, group.key, { want: 'refresh', name: deps.name })

@@ -32,6 +32,7 @@ import { hasPermission } from '../membership/permissions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { nextCopyDueAtMs, releaseCopiesAfterReply } from '../send/own-copies.js'
 import { scheduleReceipt, scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
+import { shareUnarchiving } from '../send/send-marks.js'
 import { markWithheldBy } from '../send/withheld-messages.js'
 import { withVersionIfNew } from '../store/message-versions.js'
 import type { Delivery, HistoryRow, MessageVersion } from '../store/rows/history-rows.js'
@@ -102,8 +103,8 @@ export async function handleText(
     return checked && putNewVersion(deps, transaction, context, checked)
   }
   if (isDeleted) return
-  // This copy of our own message was still in transit when the user deleted the conversation.
-  if (isOwn && content.sentAtMs <= (conversation.deletedUntilMs ?? 0)) return
+  // The user has deleted the conversation while this copy was in transit, or before this device could get the original.
+  if ((isOwn || isEdit) && content.sentAtMs <= (conversation.deletedUntilMs ?? 0)) return
   const contact = transaction.find('contacts', sender.name)
   // The sender may be an impostor, who must not make messages of others disappear.
   const isTrusted =
@@ -118,6 +119,7 @@ export async function handleText(
   // The user has replied on another device, which accepts the message request.
   if (isOwn && !context.isAfterRemoval) markRequestAccepted(deps, transaction, conversation.key)
   await putNewText(deps, transaction, context, content, isEdit ? version : undefined)
+  await shareUnarchiving(deps, transaction, conversation)
 }
 
 /** Refuses the edit of a poll. If the edit has overtaken the original, the original replaces it. */

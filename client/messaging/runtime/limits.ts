@@ -200,3 +200,6 @@ export const endedEpochsMax = 16
 
 /** The number of names from which the members of a group collect more messages for each receipt. */
 export const largeGroupNames = 10
+
+/** The number of deleted groups that a snapshot for another of our devices lists. */
+export const snapshotDeletedGroupsMax = 32

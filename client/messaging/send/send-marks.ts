@@ -8,7 +8,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { otherOwnDevices, sendToOwnDevicesIn } from './sync-own-devices.js'
+import { otherOwnDevices, sendToOwnDevices, sendToOwnDevicesIn } from './sync-own-devices.js'
 
 export async function marksContentOf(
   deps: MessengerDeps,
@@ -39,4 +39,15 @@ export async function sendMarksIfNeeded(
   const content = await marksContentOf(deps, transaction, row)
   const sent = await sendToOwnDevicesIn(deps, transaction, group.key, lacking, content)
   if (sent.length > 0) transaction.put('conversations', { ...row, marksSentTo: [...told, ...sent] })
+}
+
+/** Tells our other devices if a message has ended the archiving of a conversation, because they may never store that message. */
+export async function shareUnarchiving(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  before: ConversationRow,
+): Promise<void> {
+  const after = transaction.find('conversations', before.key)
+  if (before.archived && after && !after.archived)
+    await sendToOwnDevices(deps, transaction, await marksContentOf(deps, transaction, after))
 }

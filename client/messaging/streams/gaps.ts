@@ -169,8 +169,9 @@ export function probeAfterSignOfLoss(
   const nowMs = deps.clock.nowMs()
   const { probedAtMs: lastMs = 0 } = streamsRowOf(transaction, key)
   const isScheduled = lastMs + reorderingMs > nowMs && lastMs <= nowMs + probeIntervalMs
-  if (isScheduled) return
-  const probedAtMs = Math.max(nowMs, Math.min(lastMs, nowMs) + probeIntervalMs)
+  const probedAtMs = isScheduled
+    ? lastMs
+    : Math.max(nowMs, Math.min(lastMs, nowMs) + probeIntervalMs)
   updateStreamsRow(transaction, key, { probedAtMs })
   probeAllMembers(deps, transaction, key, probedAtMs)
 }

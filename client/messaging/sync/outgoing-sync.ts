@@ -21,7 +21,13 @@ import {
 } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { clampDueTime } from '../runtime/messenger-deps.js'
-import { gapNoteDelayMs, gapRequestAgainMs, jitteredBackoffMs } from '../runtime/timings.js'
+import {
+  gapNoteDelayMs,
+  gapRequestAgainMs,
+  jitteredBackoffMs,
+  longestDelayMs,
+  probeIntervalMs,
+} from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import { earliestPerQueue } from '../runtime/work-queues.js'
 import { sendToMissedMember } from '../send/missed-members.js'
@@ -94,7 +100,7 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
     !isWorthSyncing(reading, group.key)
   )
     return tasks
-  const add = (name: string, atMs: number, run: Task['run']): void => {
+  const add = (name: string, dueAtMs: number, run: Task['run']): void => {
     const isOwn = name === deps.name
     const contact = reading.find('contacts', name)
     if (
@@ -102,25 +108,34 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
       (!isOpen || !active || (contact && hasKeyChanged(contact)) || suspensionOf(deps, name))
     )
       return
-    const dueAtMs = clampDueTime(deps, atMs, deps.timings.wantedMaxMs + dayMs)
     tasks.push({ dueAtMs, run })
   }
+  // A due time beyond these bounds was set by a wrong clock.
+  const soonMs = 2 * probeIntervalMs + longestDelayMs(deps.timings.receiptDelayMs)
+  const backoffOf = ({ attempts }: PendingRequest): number =>
+    Math.min(gapRequestAgainMs * 2 ** attempts, deps.timings.wantedMaxMs)
   // Like a receipt, a request waits for a run that does not log in. The requester has waited then, so an answer does not.
   for (const request of requests) {
     const patienceMs = request.name === deps.name ? 0 : deps.timings.loginPatienceMs
-    add(request.name, request.dueAtMs + patienceMs, (transaction) =>
-      sendRequest(deps, transaction, group, request),
+    add(
+      request.name,
+      clampDueTime(deps, request.dueAtMs, soonMs + backoffOf(request)) + patienceMs,
+      (transaction) => sendRequest(deps, transaction, group, request),
     )
   }
   for (const member of missedMembers) {
     if (reading.list('waiting').some((one) => one.group === group.key)) break
-    add(member.name, dueAfterFetch(deps, member.dueAtMs), (transaction) =>
-      sendToMissedMember(deps, transaction, group, member),
+    add(
+      member.name,
+      dueAfterFetch(deps, clampDueTime(deps, member.dueAtMs, soonMs)),
+      (transaction) => sendToMissedMember(deps, transaction, group, member),
     )
   }
   for (const answer of answers) {
     const name = findByDevice(row.readers, answer.device)?.name ?? deps.name
-    add(name, answer.dueAtMs, (transaction) => sendAnswer(deps, transaction, group, answer))
+    add(name, clampDueTime(deps, answer.dueAtMs, soonMs), (transaction) =>
+      sendAnswer(deps, transaction, group, answer),
+    )
   }
   return tasks
 }

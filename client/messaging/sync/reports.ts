@@ -5,11 +5,13 @@ import { devicesMax } from '../../../proto/limits.js'
 import type { NumberRange, StreamProgress, StreamReport } from '../content/content-extensions.js'
 import { answerEntriesMax } from '../content/sync-content.js'
 import { noteOwnContentsLost } from '../conversations/gap-notes.js'
+import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
 import { journalRowsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
+import { groupsForOwnDevices, otherOwnDevices } from '../send/sync-own-devices.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -138,7 +140,7 @@ export function scheduleAnswer(
   deps: MessengerDeps,
   transaction: Transaction,
   { key: askedIn, conversation: key }: GroupRow,
-  { name, deviceKey: device }: Member,
+  { name, deviceKey: device }: Pick<Member, 'name' | 'deviceKey'>,
   reported: readonly StreamProgress[],
 ): void {
   const { readers, answers } = streamsRowOf(transaction, key)
@@ -160,14 +162,30 @@ export function informLaterDevices(
   group: GroupRow,
   epoch: number,
 ): void {
-  const row = streamsRowOf(transaction, group.conversation)
-  for (const member of group.members) {
-    const pending = findByDevice(row.answers, member.deviceKey)
-    if (!hasRejoinedSince(transaction, group, member, epoch) || pending?.streams) continue
-    // With our own progress the answer has no contents. A device that has just joined still needs them.
-    const { streams } = reportFor(deps, row, deps.name, {
-      hasAllStreams: member.name === deps.name,
-    })
-    scheduleAnswer(deps, transaction, group, member, pending ? [] : streams)
+  for (const member of group.members)
+    if (hasRejoinedSince(transaction, group, member, epoch))
+      scheduleSnapshot(deps, transaction, group, member)
+}
+
+/** Sends each of our other devices a snapshot, in the best conversation that it shares with this one. */
+export function informOwnDevices(deps: MessengerDeps, transaction: Transaction): void {
+  const groups = groupsForOwnDevices(transaction, '')
+  for (const deviceKey of otherOwnDevices(deps, transaction)) {
+    const group = groups.find((one) => hasKey(memberDevicesOf(one, deps.name), deviceKey))
+    if (group) scheduleSnapshot(deps, transaction, group, { name: deps.name, deviceKey })
   }
+}
+
+function scheduleSnapshot(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  member: Pick<Member, 'name' | 'deviceKey'>,
+): void {
+  const row = streamsRowOf(transaction, group.conversation)
+  const pending = findByDevice(row.answers, member.deviceKey)
+  if (pending?.streams) return
+  // With our own progress the answer has no contents. A device that has just joined still needs them.
+  const { streams } = reportFor(deps, row, deps.name, { hasAllStreams: member.name === deps.name })
+  scheduleAnswer(deps, transaction, group, member, pending ? [] : streams)
 }

@@ -39,6 +39,8 @@ export async function privateSettingsOf(
       conversation: key,
       messages: deleted.slice(from, from + locallyDeletedMax),
     })
+  for (const group of transaction.find('contacts', deps.name)?.deletedGroups ?? [])
+    contents.push({ kind: 'local-deletion', messages: [], ...group })
   return [...contents, ...blockDecisionsOf(transaction)]
 }
 

@@ -90,11 +90,14 @@ export class Judge {
     const isNodeBack = nodes.some(
       ({ stoppedAtMs, startedAtMs }) => stoppedAtMs > 0 && facts.nowMs - startedAtMs < showMs,
     )
+    const isNodeOff = nodes.some(
+      ({ isOn, stoppedAtMs }) => !isOn && facts.nowMs - stoppedAtMs <= hourMs,
+    )
     // A node whose clock jumps forward ends its sessions, like one that restarts.
     const isClockSet = nodes.some(
       ({ clockSetAtMs = -Infinity }) => facts.nowMs - clockSetAtMs < showMs,
     )
-    if (!isShown() && (isClockSet || isNodeBack || facts.isNodeOffSince(facts.nowMs - hourMs))) {
+    if (!isShown() && (isClockSet || isNodeBack || isNodeOff)) {
       this.verdicts.excuse('node off', `own copy ${head}`)
       await time.pass(showMs)
     }

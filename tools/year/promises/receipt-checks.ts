@@ -84,6 +84,7 @@ export class ReceiptChecks {
     const { from, conversation } = message
     if (isDirect(conversation) && facts.isEitherBlocked(name, from)) return 'held'
     if (readers.some((reader) => facts.awaitsKeyDecision(reader, [from]))) return 'key changed'
+    if (facts.awaitsKeyDecision(message.writer, [name])) return 'key changed'
     return facts.isNodeOffSince(message.atMs) ? 'node off' : undefined
   }
 }

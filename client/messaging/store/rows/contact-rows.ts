@@ -47,6 +47,11 @@ export interface ContactRow extends Row {
   readonly blockedAtMs?: number
   /** The last groups to which this name has invited us while blocked, and which this device has not declined. */
   readonly unwantedGroups?: readonly string[]
+  /** For our own name, the groups that the user has deleted last. Their other rows may be gone. */
+  readonly deletedGroups?: readonly {
+    readonly conversation: string
+    readonly clearedUntilMs: number
+  }[]
   /** The name's suspension, as last seen by this messenger (`../../groups/sync-suspensions.ts`). */
   readonly suspension?: Suspension
   /** The time of the order that has lifted the name's last suspension. */

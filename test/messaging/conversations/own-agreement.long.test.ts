@@ -1,0 +1,104 @@
+/** Tests that a user's devices agree on deletions and marks, although they have stored different messages. */
+import t from 'tap'
+import { backUpWithPositions, day, hour } from './gaps.js'
+import { createWalks } from './walks.js'
+
+/** Adds a direct chat of bob and carol to the group. Carol has read both chats on both devices. */
+async function createChats(t) {
+  const walks = await createWalks(t)
+  const { clock, bob, phone, laptop, key } = walks
+  const direct = await bob.messenger.send('carol', 'Hello')
+  await clock.pass(hour)
+  await phone.messenger.send('bob', 'Hello, bob')
+  await phone.messenger.sendGroup(key, 'A secret')
+  await clock.pass(2 * hour)
+  t.same(await laptop.texts(key), ['A secret'])
+  const isSecretStored = async () =>
+    (await laptop.memory.all('history')).some(({ text }) => text === 'A secret')
+  return { ...walks, direct, isSecretStored }
+}
+
+t.test('a group that was left earlier is deleted on both devices', async (t) => {
+  const { clock, phone, laptop, key, isSecretStored } = await createChats(t)
+  await phone.messenger.leave(key)
+  await clock.pass(hour)
+  await phone.messenger.deleteConversation(key)
+  await clock.pass(hour)
+  t.equal(laptop.messenger.conversation(key), undefined)
+  t.equal(await isSecretStored(), false)
+})
+
+t.test('a group is deleted on a device that was closed for a month', async (t) => {
+  const { clock, phone, laptop, key, isSecretStored } = await createChats(t)
+  await laptop.messenger.close()
+  await phone.messenger.deleteConversation(key)
+  await clock.pass(30 * day)
+  await laptop.open()
+  await clock.pass(2 * hour)
+  t.equal(laptop.messenger.conversation(key), undefined)
+  t.equal(await isSecretStored(), false)
+})
+
+t.test(
+  'a restored device applies an old deletion, and stays in the group that the user has joined again',
+  async (t) => {
+    const { clock, alice, phone, laptop, key, isSecretStored, expectAllRead } = await createChats(t)
+    const restore = await backUpWithPositions(laptop)
+    await phone.messenger.deleteConversation(key)
+    await clock.pass(hour)
+    await alice.messenger.invite(key, ['carol'])
+    await clock.pass(hour)
+    await expectAllRead('I am back', phone, alice, laptop)
+    await restore()
+    await clock.pass(2 * day)
+    t.equal(await isSecretStored(), false)
+    await expectAllRead('Welcome', alice, phone, laptop)
+    t.same(await phone.texts(key), ['I am back', 'Welcome'])
+  },
+)
+
+t.test('an edit does not bring a deleted chat back on a later device', async (t) => {
+  const { clock, bob, phone, laptop, direct, addDevice } = await createChats(t)
+  await phone.messenger.deleteConversation('@bob')
+  await clock.pass(hour)
+  const tablet = await addDevice('carol', phone, laptop)
+  await clock.pass(day)
+  await bob.messenger.edit(direct.key, 'Hello again')
+  await clock.pass(hour)
+  t.same(
+    (await tablet.memory.all('history')).filter(({ kind }) => kind === 'text'),
+    [],
+  )
+})
+
+t.test(
+  'a message ends the archiving on a device that gets it only after it has disappeared',
+  async (t) => {
+    const { clock, phone, laptop } = await createChats(t)
+    await phone.messenger.setLifetime('@bob', day)
+    await phone.messenger.archive('@bob', 'until-text')
+    await clock.pass(hour)
+    t.equal(laptop.messenger.conversation('@bob')?.isArchived, true)
+    await laptop.messenger.close()
+    await phone.messenger.send('bob', 'Are you there?')
+    await clock.pass(3 * day)
+    await laptop.open()
+    await clock.pass(hour)
+    t.notOk(laptop.messenger.conversation('@bob')?.isArchived)
+  },
+)
+
+t.test('a request from a blocked name is answered after the unblocking', async (t) => {
+  const { clock, bob, phone } = await createChats(t)
+  await bob.messenger.close()
+  await phone.messenger.send('bob', 'Expired')
+  await clock.pass(20 * day)
+  await phone.messenger.block('bob')
+  await clock.pass(hour)
+  await bob.open()
+  await clock.pass(day)
+  t.notOk((await bob.texts('@carol')).includes('Expired'))
+  await phone.messenger.unblock('bob')
+  await clock.pass(hour)
+  t.equal((await bob.texts('@carol')).at(-1), 'Expired')
+})
