@@ -40,7 +40,7 @@ export async function loadMlsState(
   if (row === undefined) throw new Error('A group without a state.')
   const known = lastGroupCache.get(deps.engine)
   lastGroupCache.delete(deps.engine)
-  if (known !== undefined && equalBytes(known.state, row.state)) return known.group
+  if (known && (known.state === row.state || equalBytes(known.state, row.state))) return known.group
   return decodeGroup(deps.engine, row.state)
 }
 

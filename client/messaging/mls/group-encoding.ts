@@ -22,8 +22,8 @@ import { groupContextEncoder } from 'ts-mls/groupContext.js'
 import { keyScheduleEncoder } from 'ts-mls/keySchedule.js'
 import { privateKeyPathEncoder } from 'ts-mls/privateKeyPath.js'
 import { encodeNode, type Node, type RatchetTree, stripBlankNodes } from 'ts-mls/ratchetTree.js'
-import { secretTreeEncoder } from 'ts-mls/secretTree.js'
 import { unappliedProposalsEncoder } from 'ts-mls/unappliedProposals.js'
+import { secretTreeEncoder } from './secret-tree-encoding.js'
 
 /** The cached encodings. Caching is safe because tree nodes are immutable and contain no secrets. */
 const encodedNodes = new WeakMap<Node, Uint8Array>()
