@@ -7,11 +7,11 @@ import {
   encodeContent,
 } from '../../client/messaging/content/content.js'
 import { isSingleEmoji } from '../../client/messaging/content/emoji.js'
-import { toFallbackText } from '../../client/messaging/content/fallback-content.js'
 import { decodeInner, encodeInner } from '../../client/messaging/content/inner-message.js'
 import { stripProfilePicture } from '../../client/messaging/content/profile-picture.js'
 import { sanitizeFileName } from '../../client/messaging/content/safe-file-name.js'
 import { safetyNumber } from '../../client/messaging/content/safety-number.js'
+import { toFallbackText } from '../../client/messaging/legacy/fallback-content.js'
 import { bytesToHex, concatBytes } from '../../proto/basics/bytes.js'
 import { catchRefusal } from '../../proto/errors.js'
 import {

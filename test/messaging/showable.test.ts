@@ -6,11 +6,11 @@ import {
   decodeContent,
   encodeContent,
 } from '../../client/messaging/content/content.js'
+import { expectShowableText, toShowable } from '../../client/messaging/content/showable.js'
 import {
   adaptContentForOlderClients,
   adaptTextForOlderClients,
-} from '../../client/messaging/content/older-client-text.js'
-import { expectShowableText, toShowable } from '../../client/messaging/content/showable.js'
+} from '../../client/messaging/legacy/older-client-text.js'
 
 /** Texts that must stay unchanged. Invisible characters are written as escapes. */
 const written: readonly (readonly [what: string, text: string])[] = [

@@ -32,6 +32,8 @@ interface Fault {
     readonly device: Device
     readonly change: (chat: Conversation) => Conversation | Conversation[]
   }
+  /** Returns whether a device of `name` fails to save a change. */
+  readonly drops?: (change: RowChange, name: string) => boolean
   /** This device lists all its contacts as blocked. */
   readonly blocksOn?: Device
   /** Nodes confirm the envelopes for this name, but do not store them. */
@@ -69,7 +71,12 @@ function makeClientsFaulty({ build }: Device): void {
       const store = await place.messages(name, deviceKey)
       return {
         ...store,
-        commit: (changes) => store.commit(changes.flatMap((one) => rewrite(one, name))),
+        commit: (changes) =>
+          store.commit(
+            changes
+              .filter((one) => !planted.drops?.(one, name))
+              .flatMap((one) => rewrite(one, name)),
+          ),
       }
     }
     return openInPlace({ ...options, place: { ...place, messages } })
@@ -109,6 +116,7 @@ function listStories(simulation: Simulation, laptop: Device): readonly Story[] {
   })
   let dropped = ''
   let secret = ''
+  let isRead = false
   return [
     {
       title: 'a client stores messages twice and in reverse order',
@@ -135,6 +143,29 @@ function listStories(simulation: Simulation, laptop: Device): readonly Story[] {
     },
     ignores('edit'),
     ignores('deletion'),
+    {
+      title: 'a device ignores that the user has read a message on another one',
+      expected: ['3 different read state'],
+      fault: { drops: (change) => isRead && change.table === 'news' && 'remove' in change },
+      play: async () => {
+        isRead = false
+        await simulation.sendAndTrackMessage(bob, 'alice')
+        await time.pass(minuteMs)
+        await simulation.lifetimes.readChats(alice.first, () => true)
+        isRead = true
+      },
+    },
+    {
+      title: 'a deleted message comes back',
+      expected: ['2 back after its deletion'],
+      fault: {
+        saves: (row) =>
+          row.isDeleted && row.direction === 'in'
+            ? [row, { ...row, isDeleted: false, text: 'Back' }]
+            : [row],
+      },
+      play: ignores('deletion').play,
+    },
     {
       title: 'a device has other settings than the rest',
       expected: ['title', 'members', 'admins', 'timer', 'mute', 'pin', 'archive', 'blocks'].map(

@@ -175,11 +175,7 @@ async function removeJoinedLaterNotes(
   transaction: Transaction,
   conversation: string,
 ): Promise<void> {
-  const last = await transaction.readHistoryPage(
-    conversation,
-    Number.MAX_SAFE_INTEGER,
-    historyPageMax,
-  )
+  const last = await transaction.readNewestHistory(conversation)
   for (const { key, note, names } of last) {
     if (note !== 'joined-later' || !names?.includes(name)) continue
     for (const table of ['history', 'news'] as const) transaction.remove(table, key)
@@ -188,11 +184,7 @@ async function removeJoinedLaterNotes(
 
 /** Whether this device has itself seen the group being renamed since it joined. */
 async function hasSeenRename(transaction: Transaction, conversation: string): Promise<boolean> {
-  const last = await transaction.readHistoryPage(
-    conversation,
-    Number.MAX_SAFE_INTEGER,
-    historyPageMax,
-  )
+  const last = await transaction.readNewestHistory(conversation)
   return last.some(({ note, isBrought }) => note === 'renamed' && !isBrought)
 }
 

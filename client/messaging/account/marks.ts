@@ -11,7 +11,6 @@ import { requireConversation } from '../conversations/hidden-conversations.js'
 import { messageTimeMs } from '../conversations/message-times.js'
 import { archiveModes, marksOf, winningMarks, withMarks } from '../conversations/stored-marks.js'
 import type { ConversationMarks } from '../events.js'
-import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { marksContentOf } from '../send/send-marks.js'
 import { sendToOwnDevices } from '../send/sync-own-devices.js'
@@ -90,11 +89,7 @@ export async function mergeMarks(
   if (changes.archived) {
     const atMs = Math.min(content.archivedUntilMs, deps.timeMs())
     after = { ...after, archivedUntil: { atMs, isFromOtherDevice: true } }
-    const last = await transaction.readHistoryPage(
-      after.key,
-      Number.MAX_SAFE_INTEGER,
-      historyPageMax,
-    )
+    const last = await transaction.readNewestHistory(after.key)
     // A later message takes the conversation out of the archive on the other device too.
     const later = last.filter(
       (row) => row.kind === 'text' && !row.isBrought && messageTimeMs(row) > atMs,

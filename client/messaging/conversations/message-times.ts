@@ -29,7 +29,7 @@ export async function knownUntilMs(
   transaction: Transaction,
   key: string,
 ): Promise<number> {
-  const last = await transaction.readHistoryPage(key, Number.MAX_SAFE_INTEGER, historyPageMax)
+  const last = await transaction.readNewestHistory(key)
   // A message that arrived late is sorted by its send time, so it may not be on the last page.
   const all = [...last, ...(await rowsPossiblyArrivedAfter(deps, transaction, key))]
   const times = all.flatMap((row) => (row.kind === 'text' ? [messageTimeMs(row)] : []))

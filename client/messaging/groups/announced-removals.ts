@@ -26,6 +26,7 @@ import {
   joinedUnreplacedGroups,
   ownTurnIndex,
   pendingChangeRowKey,
+  pendingChangesOf,
   queueGroupChange,
   syncGroupsWithRegistration,
 } from '../membership/pending-changes.js'
@@ -269,7 +270,7 @@ export function queueOverdueRemovals(deps: MessengerDeps, key: string): Promise<
     if (group?.removals === undefined) return
     const nowMs = deps.clock.nowMs()
     const due = group.removals.filter((removal) => takeoverAtMs(deps, group, removal) <= nowMs)
-    const queued = transaction.list('wishes').filter((change) => change.group === key)
+    const queued = pendingChangesOf(transaction, key)
     for (const { name } of due.slice(0, changesPerGroupMax - queued.length))
       queueGroupChange(deps, transaction, key, { want: 'remove', name })
     const dueAtMs = nowMs + deps.timings.removalTakeoverMs

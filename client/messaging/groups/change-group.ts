@@ -11,7 +11,7 @@ import {
   requireGroupConversation,
 } from '../membership/group-states.js'
 import { isMemberWithoutDevice, predecessorsOf } from '../membership/membership.js'
-import { queueGroupChange } from '../membership/pending-changes.js'
+import { dropPendingChanges, queueGroupChange } from '../membership/pending-changes.js'
 import { assertPermission } from '../membership/permissions.js'
 import { isFromFuture, type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
@@ -150,9 +150,7 @@ async function leaveOneGroup(
   // Pending receipts are sent first, while we can still write in the group.
   await flushReceipts(deps, transaction, key)
   if (group !== undefined) await queueLeaveNote(deps, transaction, group)
-  for (const change of transaction.list('wishes')) {
-    if (change.group === group?.key) transaction.remove('wishes', change.key)
-  }
+  if (group !== undefined) dropPendingChanges(transaction, group.key)
   const after: ConversationRow = { ...before, standing: 'left' }
   transaction.put('conversations', after)
   addSystemMessage(deps, transaction, {

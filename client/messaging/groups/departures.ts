@@ -31,7 +31,7 @@ import { unprovenDepartures } from '../store/group-records.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { canMove } from './commits/sequencer-moves.js'
-import { isUnconfirmedAfterAbsence } from './resync/unconfirmed-absence.js'
+import { isUnconfirmedAfterAbsence } from './resync/resync-state.js'
 
 /** The reason why a commit removed devices. */
 export interface DeviceRemovalReason {

@@ -1,6 +1,7 @@
 /** Removes an MLS group that this device has left or replaced. */
 
 import { dropUnsettledCommitRows } from '../membership/group-states.js'
+import { dropPendingChanges } from '../membership/pending-changes.js'
 import type { Transaction } from '../store/transactions.js'
 import { endStreams } from '../streams/streams.js'
 
@@ -11,8 +12,7 @@ export function removeMlsGroupRows(transaction: Transaction, key: string): void 
   // The keys of retained epochs are in the group's partition.
   transaction.removeBelowPosition('states', key, Number.MAX_SAFE_INTEGER)
   dropUnsettledCommitRows(transaction, key)
-  for (const change of transaction.list('wishes'))
-    if (change.group === key) transaction.remove('wishes', change.key)
+  dropPendingChanges(transaction, key)
   for (const row of transaction.list('waiting'))
     if (row.group === key) transaction.remove('waiting', row.key)
   transaction.remove('doubts', key)

@@ -9,7 +9,6 @@ import { putChangedMessage } from '../conversations/history.js'
 import { memberDevicesOf } from '../membership/group-states.js'
 import { removedAtMs } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
-import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { areEpochKeysDeleted } from '../send/outdated-messages.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
@@ -123,11 +122,7 @@ export async function correctRemovalNote(
     arrivedAtMs >= (removedAtMs(transaction, group, sender) ?? 0)
   )
     return
-  const rows = await transaction.readHistoryPage(
-    group.conversation,
-    Number.MAX_SAFE_INTEGER,
-    historyPageMax,
-  )
+  const rows = await transaction.readNewestHistory(group.conversation)
   const last = rows.find(
     ({ note, names }) => (note === 'removed' || note === 'left') && names?.includes(name),
   )

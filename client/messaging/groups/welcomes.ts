@@ -21,7 +21,7 @@ import { clearRemovalsOfMembers } from '../membership/removed-senders.js'
 import { describeGroup, type GroupDescription, type Member } from '../mls/group.js'
 import { type JoinResult, joinGroup } from '../mls/joining.js'
 import { isOnLaterBranch } from '../mls/sequencer-move.js'
-import { conversationsMax, historyPageMax, pairGroupsMax } from '../runtime/limits.js'
+import { conversationsMax, pairGroupsMax } from '../runtime/limits.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { declineInvitation } from '../send/decline-invitation.js'
 import { requestResendOfWithheld } from '../send/receipts.js'
@@ -47,9 +47,8 @@ import { consumeKeyPackage } from './key-packages.js'
 import { queueLeaveNote } from './leave-notes.js'
 import { requestAnotherWelcome } from './resync/lost-welcomes.js'
 import { isOvertakenWelcome, resyncIfWelcomeIsOld } from './resync/old-welcomes.js'
-import { resyncStateOf } from './resync/resync-state.js'
+import { isUnconfirmedAfterAbsence, resyncStateOf } from './resync/resync-state.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
-import { isUnconfirmedAfterAbsence } from './resync/unconfirmed-absence.js'
 import { requestSecondSnapshot } from './shared-settings.js'
 import {
   isUnwantedWelcome,
@@ -305,11 +304,7 @@ async function hasTransferredHistory(
   transaction: Transaction,
   conversation: string,
 ): Promise<boolean> {
-  const last = await transaction.readHistoryPage(
-    conversation,
-    Number.MAX_SAFE_INTEGER,
-    historyPageMax,
-  )
+  const last = await transaction.readNewestHistory(conversation)
   return last.some(({ isBrought }) => isBrought)
 }
 

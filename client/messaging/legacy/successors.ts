@@ -23,9 +23,13 @@ import {
   latestSuccessorKeyOf,
   recipientNamesWithOwn,
 } from '../membership/membership.js'
-import { queueGroupChange, syncGroupsWithRegistration } from '../membership/pending-changes.js'
+import {
+  hasRoomForChange,
+  pendingChangesOf,
+  queueGroupChange,
+  syncGroupsWithRegistration,
+} from '../membership/pending-changes.js'
 import type { Member } from '../mls/group.js'
-import { changesPerGroupMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import { type ContentSendOptions, encryptAndQueueContent } from '../send/outgoing-messages.js'
@@ -163,13 +167,10 @@ async function moveChangesToSuccessor(
   next: GroupRow,
 ): Promise<void> {
   const { key, epoch } = next
-  const changesOf = ({ key }: GroupRow) =>
-    transaction.list('wishes').filter(({ group }) => group === key)
-  const canQueueMore = () => changesOf(next).length < changesPerGroupMax
   for (const { name, by } of old.removals ?? []) {
     if (by === deps.name) await notifyNameOfRemoval(deps, transaction, old.key, name)
     if (!recipientNamesWithOwn(next).includes(name)) continue
-    if (by === deps.name && canQueueMore())
+    if (by === deps.name && hasRoomForChange(transaction, key))
       await announceAndQueueRemoval(deps, transaction, next, name)
     else
       await recordAnnouncedRemoval(deps, transaction, key, { name, by, epoch, atMs: deps.timeMs() })
@@ -177,9 +178,9 @@ async function moveChangesToSuccessor(
   // Only its creator can turn admins on in the successor.
   const mayChangeRoles = next.roles !== undefined || next.creator === deps.name
   const roleChanges = ['promote', 'demote', 'allow', 'restrict']
-  for (const { want, name, deviceKey } of changesOf(old)) {
+  for (const { want, name, deviceKey } of pendingChangesOf(transaction, old.key)) {
     const contact = transaction.find('contacts', name)
-    if (!canQueueMore()) break
+    if (!hasRoomForChange(transaction, key)) break
     if (want === 'add' && deviceKey === undefined)
       queueGroupChange(deps, transaction, key, { want, name })
     else if (mayChangeRoles && roleChanges.includes(want))

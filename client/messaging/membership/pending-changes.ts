@@ -54,9 +54,7 @@ export function queueGroupChange(
   const { want, name, deviceKey, request, delayMs = 0 } = requested
   const key = pendingChangeRowKey(group, requested)
   if (transaction.find('wishes', key) !== undefined) return
-  const waiting = transaction
-    .list('wishes')
-    .filter((change) => change.group === group && isLimited(change))
+  const waiting = pendingChangesOf(transaction, group).filter((change) => isLimited(change))
   if (isLimited(requested) && waiting.length >= changesPerGroupMax) {
     throw new ClientError('refused', { code: 'too-many-group-changes' })
   }
@@ -183,10 +181,7 @@ export function syncGroupsWithRegistration(
 }
 
 export function dropPendingAdditions(transaction: Transaction, group: string, name: string): void {
-  for (const change of transaction.list('wishes')) {
-    const matches = change.group === group && change.want === 'add' && change.name === name
-    if (matches) transaction.remove('wishes', change.key)
-  }
+  dropPendingChanges(transaction, group, (change) => change.want === 'add' && change.name === name)
 }
 
 /**
@@ -198,4 +193,21 @@ export function ownTurnIndex(group: GroupRow, name: string, gone: readonly Uint8
   const own = staying.filter((leaf) => leaf.name === name)
   const others = staying.filter((leaf) => leaf.name !== name)
   return [...own, ...others].findIndex(({ leafIndex }) => leafIndex === group.ownLeaf)
+}
+
+export function pendingChangesOf(reading: RowReader, group: string): GroupChangeRow[] {
+  return reading.list('wishes').filter((change) => change.group === group)
+}
+
+export function hasRoomForChange(reading: RowReader, group: string): boolean {
+  return pendingChangesOf(reading, group).length < changesPerGroupMax
+}
+
+export function dropPendingChanges(
+  transaction: Transaction,
+  group: string,
+  matches: (change: GroupChangeRow) => boolean = () => true,
+): void {
+  for (const { key } of pendingChangesOf(transaction, group).filter(matches))
+    transaction.remove('wishes', key)
 }

@@ -60,14 +60,36 @@ import {
   postponeWaiting,
 } from './waiting-messages.js'
 
+const handlersOutsideMls = {
+  rejoin: handleRejoinRequest,
+  removal: handleRemovalNotice,
+  knock: handleJoinRequest,
+  'knock-refusal': handleJoinRefusal,
+} as const
+
 /**
  * Opens an envelope from our mailbox and handles its message. Duplicates are ignored.
  * @throws ClientError `memory`, in which case nothing was stored and the envelope is delivered again
  */
 export async function handleEnvelope(deps: MessengerDeps, arrived: Arrived): Promise<void> {
-  const key = deduplicationKeyOf(arrived)
-  const incoming = await decryptIncomingEnvelope(deps, key, arrived)
-  if (incoming === undefined) return
+  const { federationId, name, opener } = deps
+  const bytes = await openEnvelope(arrived.envelope, { federationId, name }, [opener])
+  // The envelope is invalid, or is sealed only for our other devices. Every device of a name receives all of its
+  // envelopes.
+  if (bytes === undefined) return
+  const inner = decodeInner(bytes)
+  if (inner && inner.kind !== 'mls' && inner.kind !== 'unknown')
+    return handlersOutsideMls[inner.kind](deps, inner.message)
+  const incoming = inner?.kind === 'mls' && openedMessageOf(deps, arrived, inner.message)
+  if (incoming) return handleUnlessSeen(deps, incoming)
+  const sentence = 'You received a message that this version of Rookery cannot read.'
+  await deps.transactions.step(async (transaction) =>
+    transaction.emitAfterCommit({ kind: 'warning', code: 'unreadable', sentence }),
+  )
+}
+
+async function handleUnlessSeen(deps: MessengerDeps, incoming: OpenedMessage): Promise<void> {
+  const { key } = incoming
   const isSeen = async (transaction: Transaction) =>
     (await seenEnvelopes.get(transaction, key)) !== undefined
   try {
@@ -104,46 +126,19 @@ function deduplicationKeyOf({ messageId, envelope }: Arrived): string {
   return bytesToHex(sha256(concatBytes(messageId, envelope)))
 }
 
-async function decryptIncomingEnvelope(
+/** Returns undefined if the bytes are no MLS message. */
+function openedMessageOf(
   deps: MessengerDeps,
-  key: string,
   arrived: Arrived,
-): Promise<OpenedMessage | undefined> {
-  const { federationId, name, opener, transactions } = deps
-  const bytes = await openEnvelope(arrived.envelope, { federationId, name }, [opener])
-  // The envelope is invalid, or is sealed only for our other devices. Every device of a name receives all of its
-  // envelopes.
-  if (bytes === undefined) return undefined
-  const inner = decodeInner(bytes)
-  if (inner?.kind === 'rejoin') {
-    await handleRejoinRequest(deps, inner.message)
-    return undefined
-  }
-  if (inner?.kind === 'removal') {
-    await handleRemovalNotice(deps, inner.message)
-    return undefined
-  }
-  if (inner?.kind === 'knock') {
-    await handleJoinRequest(deps, inner.message)
-    return undefined
-  }
-  if (inner?.kind === 'knock-refusal') {
-    await handleJoinRefusal(deps, inner.message)
-    return undefined
-  }
-  const facts = inner?.kind === 'mls' ? readMessageHeader(inner.message) : undefined
-  if (inner?.kind !== 'mls' || facts === undefined) {
-    const sentence = 'You received a message that this version of Rookery cannot read.'
-    await transactions.step(async (transaction) =>
-      transaction.emitAfterCommit({ kind: 'warning', code: 'unreadable', sentence }),
-    )
-    return undefined
-  }
+  message: Uint8Array,
+): OpenedMessage | undefined {
+  const facts = readMessageHeader(message)
+  if (facts === undefined) return undefined
   const clampedMs = clampedArrivalTimeMs(deps, arrived.storedAtMs)
   // A Welcome may be much older than any message, and its age decides how the device joins.
   const arrivedAtMs =
     facts.kind === 'welcome' ? Math.min(arrived.storedAtMs ?? clampedMs, clampedMs) : clampedMs
-  return { key, message: inner.message, facts, arrivedAtMs }
+  return { key: deduplicationKeyOf(arrived), message, facts, arrivedAtMs }
 }
 
 /** Whether a transaction failed only because a name lookup did, so that a retry can succeed. */

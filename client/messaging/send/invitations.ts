@@ -17,7 +17,6 @@ import {
 import { hasPermission } from '../membership/permissions.js'
 import type { Member } from '../mls/group.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
-import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { addedDevices, removedDevices } from '../store/group-records.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
@@ -121,9 +120,7 @@ export async function mayHaveMissedWelcome(
   if (devices.length === 0 || !devices.every((device) => mayLackWelcome(group, device)))
     return false
   // A recent Welcome was fetched along with the message. Devices that we did not see added are counted from our own start.
-  const [oldest] = (
-    await transaction.readHistoryPage(group.conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
-  ).slice(-1)
+  const [oldest] = (await transaction.readNewestHistory(group.conversation)).slice(-1)
   const addedAtMs = (device: Uint8Array): number =>
     addedDevices.find(transaction, key, bytesToHex(device))?.atMs ?? oldest?.arrivedAtMs ?? 0
   const lastAddedMs = Math.max(...devices.map(addedAtMs))
@@ -163,11 +160,7 @@ export async function hasHeardFrom(
   name: string,
   sinceMs = 0,
 ): Promise<boolean> {
-  const newest = await transaction.readHistoryPage(
-    conversation,
-    Number.MAX_SAFE_INTEGER,
-    historyPageMax,
-  )
+  const newest = await transaction.readNewestHistory(conversation)
   return newest.some(({ kind, sender, deliveries, arrivedAtMs, isAfterRemoval }) => {
     if (arrivedAtMs < sinceMs || isAfterRemoval) return false
     const delivery = deliveries?.[name]

@@ -4,7 +4,6 @@ import { hasReceipt } from '../conversations/delivery-states.js'
 import { deliveryTo, putDeliveries } from '../conversations/history.js'
 import { memberNamesOf } from '../membership/group-states.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
-import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { reorderingMs } from '../runtime/timings.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
@@ -30,7 +29,7 @@ export async function recordMissedMembers(
   const known = memberNamesOf(before)
   const added = memberNamesOf(after).filter((name) => !known.includes(name))
   if (added.length === 0 || key.startsWith('@')) return
-  const newest = await transaction.readHistoryPage(key, Number.MAX_SAFE_INTEGER, historyPageMax)
+  const newest = await transaction.readNewestHistory(key)
   // A home node can backdate a commit. A receipt that was readable without the commit shows that the message came first.
   const messages = newest
     .filter(({ arrivedAtMs }) => arrivedAtMs > joinedAtMs)

@@ -14,12 +14,12 @@ import {
   withoutExtensions,
 } from '../content/content.js'
 import type { StreamPosition, StreamReport } from '../content/content-extensions.js'
-import { toFallbackText, withoutPresentation } from '../content/fallback-content.js'
-import { adaptContentForOlderClients } from '../content/older-client-text.js'
 import type { StreamEntry } from '../content/sync-content.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { removeDeliveryStates } from '../conversations/message-updates.js'
+import { toFallbackText, withoutPresentation } from '../legacy/fallback-content.js'
 import { repeatOwnLeafUpdates } from '../legacy/missed-leaf-updates.js'
+import { adaptContentForOlderClients } from '../legacy/older-client-text.js'
 import {
   activeGroupOf,
   hasKey,

@@ -5,6 +5,7 @@
  */
 import { ClientError } from '../../core/errors.js'
 import type { MessengerEvent } from '../events.js'
+import { historyPageMax } from '../runtime/limits.js'
 import type { TextPage } from './bare-texts.js'
 import {
   type MessageStore,
@@ -40,6 +41,8 @@ export interface Transaction extends RowReader {
     before: number,
     limit: number,
   ): Promise<readonly HistoryRow[]>
+  /** Returns the last page of a conversation's history, newest first. */
+  readNewestHistory(conversation: string): Promise<readonly HistoryRow[]>
   /** Returns a page of a partition as it was before the step, from the highest position. */
   readPage: MessageStore['page']
   /** Returns the stored files as they were before the step. */
@@ -212,6 +215,10 @@ class RunningTransaction implements Transaction {
     return [...kept, ...(put as HistoryRow[])]
       .sort((a, b) => (b.place ?? 0) - (a.place ?? 0))
       .slice(0, limit)
+  }
+
+  readNewestHistory(conversation: string): Promise<readonly HistoryRow[]> {
+    return this.readHistoryPage(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
   }
 
   readPage<T extends Table>(

@@ -1,12 +1,12 @@
 /** Tests that no table keeps a row of a removed message, whichever way it was removed. */
 import t from 'tap'
 import { LocalFiles } from '../../../client/messaging/files/local-files.js'
+import { removeOrphanedRows } from '../../../client/messaging/legacy/orphaned-rows.js'
 import {
   type MessageStore,
   NothingSavedError,
   type Table,
 } from '../../../client/messaging/store/message-store.js'
-import { removeOrphanedRows } from '../../../client/messaging/store/orphaned-rows.js'
 import { createWorld, type Device, openDevices, openUser, type World } from './people.js'
 import { closeAll } from './three-members.js'
 

@@ -10,6 +10,7 @@ import { ClientError } from '../../../core/errors.js'
 import { decodeInner } from '../../content/inner-message.js'
 import { openEnvelope } from '../../envelope/envelope.js'
 import { dropUnsettledCommitRows } from '../../membership/group-states.js'
+import { dropPendingChanges } from '../../membership/pending-changes.js'
 import { deriveEpochKeyPair } from '../../mls/epoch-key.js'
 import { decodeGroup, type MlsGroupHandle } from '../../mls/group.js'
 import type { ReceivedCommit } from '../../mls/messages.js'
@@ -163,8 +164,7 @@ async function readGroupState(transaction: Transaction, key: string): Promise<Ui
 /** Removes the pending changes and commits of a group that another group has replaced. */
 export function dropPendingChangesAndCommits(transaction: Transaction, key: string): void {
   dropUnsettledCommitRows(transaction, key)
-  for (const change of transaction.list('wishes'))
-    if (change.group === key) transaction.remove('wishes', change.key)
+  dropPendingChanges(transaction, key)
 }
 
 /**

@@ -15,7 +15,7 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
-import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
+import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { postToSequencer } from './ask-sequencer.js'
 import { commitSlotOf, openWinningCommit } from './commit-order.js'
 

@@ -17,7 +17,11 @@ import {
   saveMlsStateAndRow,
 } from '../../membership/group-states.js'
 import { founderOf } from '../../membership/membership.js'
-import { giveUpChange, syncGroupsWithRegistration } from '../../membership/pending-changes.js'
+import {
+  giveUpChange,
+  pendingChangesOf,
+  syncGroupsWithRegistration,
+} from '../../membership/pending-changes.js'
 import { hasPermission, recordNewAdmins } from '../../membership/permissions.js'
 import { recordRemovedDevices } from '../../membership/removed-senders.js'
 import type { Member, MlsGroupHandle } from '../../mls/group.js'
@@ -36,8 +40,8 @@ import { deviceRemovalReasonOf } from '../departures.js'
 import { removeMlsGroupRows } from '../group-removal.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
 import { applyOwnRemoval } from '../own-removal.js'
+import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { markStateStale, postponeResync, resyncIfRestored } from '../resync/stale-groups.js'
-import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
 import { sendMissedRoles } from '../roles/role-effects.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
 import { closeEpoch, retryWaitingMessages, runStepsAfterCommit } from './after-commit.js'
@@ -65,14 +69,14 @@ export async function applyCommit(
   dropUnsettledCommitRows(transaction, before.key)
   // A Welcome may have overtaken this commit. Welcomes wait under no group.
   if (received.isSelfRemoved) retryWaitingMessages(transaction, '')
-  if (received.isSelfRenewed || isDisplaced(deps, before, received))
-    return markWaitingForWelcome(
-      deps,
-      transaction,
-      before.key,
-      received.committer.name,
-      isFromLog ? 0 : overtakingMs,
-    )
+  if (received.isSelfRenewed || isDisplaced(deps, before, received)) {
+    // The members are asked if no Welcome has arrived by then.
+    const dueAtMs = deps.clock.nowMs() + (isFromLog ? 0 : overtakingMs)
+    return markStateStale(deps, transaction, before.key, {
+      dueAtMs,
+      renewedBy: received.committer.name,
+    })
+  }
   const conversation = transaction.find('conversations', before.conversation)
   if (received.isSelfRemoved) {
     const isUnlisted =
@@ -211,22 +215,6 @@ function withVerifiedRoles(
 }
 
 /**
- * Waits for the Welcome of a commit that has removed and re-added this device. If none arrives, the members are asked.
- */
-function markWaitingForWelcome(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  key: string,
-  renewedBy: string,
-  timeoutMs: number,
-): void {
-  markStateStale(deps, transaction, key)
-  const doubt = transaction.find('doubts', key)
-  const dueAtMs = deps.clock.nowMs() + timeoutMs
-  if (doubt !== undefined) transaction.put('doubts', { ...doubt, dueAtMs, renewedBy })
-}
-
-/**
  * Handles the loss of a slot to another member's commit. Applies the winner, discards our commit, and retries its
  * changes in the new epoch.
  * @throws LookupNeeded
@@ -242,8 +230,7 @@ export async function handleCommitConflict(
   const group = await loadMlsState(deps, transaction, pending.key)
   const winner = await openWinningCommit(deps, group, row.creator, envelope)
   const received = winner && (await decryptAndVerifyMessage(deps.engine, group, winner))
-  for (const change of transaction.list('wishes')) {
-    if (change.group !== pending.key) continue
+  for (const change of pendingChangesOf(transaction, pending.key)) {
     const attempts = change.attempts + 1
     if (attempts >= commitTriesMax) {
       const sentence = describeReason({ code: 'concurrent-group-change' })

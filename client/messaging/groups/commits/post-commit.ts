@@ -7,7 +7,7 @@
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { loadMlsState, saveMlsStateAndRow } from '../../membership/group-states.js'
 import { founderOf } from '../../membership/membership.js'
-import { isOnlyLeafUpdatePending } from '../../membership/pending-changes.js'
+import { isOnlyLeafUpdatePending, pendingChangesOf } from '../../membership/pending-changes.js'
 import { decodeGroup, describeGroup, wipeGroupSecrets } from '../../mls/group.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { commitTriesMax } from '../../runtime/limits.js'
@@ -20,6 +20,7 @@ import {
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { dropObsoleteWelcomes } from '../../send/invitations.js'
 import { queueRedundantCopy, sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
+import { unansweredAbsences } from '../../store/group-records.js'
 import type {
   GroupChangeRow,
   GroupRow,
@@ -29,8 +30,8 @@ import type {
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { deviceKeysByName } from '../new-group.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
+import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { askAboutAbsence, markStateStale } from '../resync/stale-groups.js'
-import { isUnconfirmedAfterAbsence, removeAbsenceRecord } from '../resync/unconfirmed-absence.js'
 import { isRoleChange, isRoleChangeDone } from '../roles/role-changes.js'
 import { closeEpoch, runStepsAfterCommit } from './after-commit.js'
 import { isOrderedByReplacement } from './ask-sequencer.js'
@@ -143,10 +144,9 @@ async function applyOwnCommit(
   const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(deps) }
   await closeEpoch(deps, transaction, before.key, next)
   const after = saveMlsStateAndRow(transaction, next, { ...before, encrypted: 0, ...schedule })
-  removeAbsenceRecord(transaction, before.key)
+  unansweredAbsences.remove(transaction, before.key)
   wipeGroupSecrets(current)
-  for (const change of transaction.list('wishes')) {
-    if (change.group !== after.key) continue
+  for (const change of pendingChangesOf(transaction, after.key)) {
     const isDone = isRoleChange(change)
       ? (after.roles === undefined && founderOf(transaction, after) !== deps.name) ||
         isRoleChangeDone(after, deps.name, change)

@@ -11,7 +11,7 @@ import { isNodeUnresponsive } from '../../../core/requests/failures.js'
 import { sequencerGoneReason } from '../../legacy/successors.js'
 import { dayMs } from '../../mail/timings.js'
 import { hasKey } from '../../membership/group-states.js'
-import { ownTurnIndex } from '../../membership/pending-changes.js'
+import { ownTurnIndex, pendingChangesOf } from '../../membership/pending-changes.js'
 import { hasPermission } from '../../membership/permissions.js'
 import {
   isAnyHomeNodeOnline,
@@ -25,7 +25,7 @@ import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
-import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
+import { isUnconfirmedAfterAbsence, needsMemberHelp } from '../resync/resync-state.js'
 import { isNotHome } from './ask-sequencer.js'
 import { dropPendingChangesAndCommits, hasHeldCommit, mustDeferNextCommit } from './commit-order.js'
 import { canMove, moveSequencer } from './sequencer-moves.js'
@@ -137,7 +137,7 @@ export function needsCommitsFromMembers(
 ): boolean {
   const { transactions } = deps
   const { key, conversation } = group
-  if (transactions.find('doubts', key)?.isForgotten) return false
+  if (needsMemberHelp(transactions, key)) return false
   // Our own removal is applied only once the sequencer or a member has confirmed it.
   if (hasHeldCommit(transactions, key) && canMove(group))
     return isNotHome(error) || isUnknownName(error) || hasWaitedForNode(deps, sinceMs)
@@ -174,9 +174,9 @@ async function mustRecreateDirect(
   if (!(isRefused || isNodeUnresponsive(error))) return false
   const { goneMs, catchUpMs } = deps.timings
   // A new MLS group costs the users nothing, so a device that cannot read this one does not wait for a day.
-  const newcomer = deps.transactions
-    .list('wishes')
-    .find((change) => change.group === group.key && ['add', 'renew'].includes(change.want))
+  const newcomer = pendingChangesOf(deps.transactions, group.key).find((change) =>
+    ['add', 'renew'].includes(change.want),
+  )
   const turnMs = newcomer
     ? (ownTurnIndex(group, newcomer.name, []) + 1) * catchUpMs - goneMs
     : ownTurnIndex(group, '', []) * recreateTurnMs
@@ -217,10 +217,9 @@ async function mustRecreateGroup(
       throw failure
     }
   }
-  const timeouts = transactions
-    .list('wishes')
-    .filter((change) => change.group === group.key)
-    .map((change) => sequencerTimeoutMs(deps, group, change))
+  const timeouts = pendingChangesOf(transactions, group.key).map((change) =>
+    sequencerTimeoutMs(deps, group, change),
+  )
   return (
     sinceMs !== undefined &&
     deps.earliestTimeMs() - sinceMs > Math.min(timings.goneForRenewalsMs, ...timeouts)

@@ -12,13 +12,12 @@ import {
   saveMlsStateAndRow,
 } from '../../membership/group-states.js'
 import { recipientNamesWithOwn } from '../../membership/membership.js'
-import { queueGroupChange } from '../../membership/pending-changes.js'
+import { hasRoomForChange, queueGroupChange } from '../../membership/pending-changes.js'
 import { hasPermission, isAdmin, isCommitAllowed } from '../../membership/permissions.js'
 import { createPendingMlsCommit } from '../../mls/committing.js'
 import { encodeGroup } from '../../mls/group.js'
 import { encryptApplicationMessage } from '../../mls/messages.js'
 import { hasMovesLeft, isOnLaterBranch } from '../../mls/sequencer-move.js'
-import { changesPerGroupMax, historyPageMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
   isRetryable,
@@ -94,10 +93,6 @@ export function canMove({ conversation, upkeep, epoch }: GroupRow): boolean {
   return !conversation.startsWith('@') && upkeep !== undefined && hasMovesLeft(epoch)
 }
 
-function hasRoomForChange(transaction: Transaction, key: string): boolean {
-  return transaction.list('wishes').filter(({ group }) => group === key).length < changesPerGroupMax
-}
-
 /** Replaces the usual confirmation of a commit that we have just applied, because it has left the sequencer of `before`. */
 export function scheduleMoveRecord(
   deps: MessengerDeps,
@@ -163,11 +158,7 @@ export async function repeatChangesOfLostBranch(
 ): Promise<void> {
   const isIn = (one: GroupRow, name: string): boolean => memberNamesOf(one).includes(name)
   const mayManage = hasPermission(group, deps.name, 'manage')
-  const notes = await transaction.readHistoryPage(
-    group.conversation,
-    Number.MAX_SAFE_INTEGER,
-    historyPageMax,
-  )
+  const notes = await transaction.readNewestHistory(group.conversation)
   // A name that was added on the lost branch is added again by its inviter.
   const newcomers = notes.flatMap(({ note, names = [], arrivedAtMs }) =>
     note === 'added' && deps.timeMs() - arrivedAtMs < lostChangeAgeMsMax ? names : [],

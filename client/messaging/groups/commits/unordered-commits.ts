@@ -5,7 +5,11 @@
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { memberDevicesOf } from '../../membership/group-states.js'
-import { ownTurnIndex, queueGroupChange } from '../../membership/pending-changes.js'
+import {
+  ownTurnIndex,
+  pendingChangesOf,
+  queueGroupChange,
+} from '../../membership/pending-changes.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { newRequestDeadline, rethrowIfFault } from '../../runtime/messenger-deps.js'
 import { adminMoveTimeoutMs } from '../../runtime/timings.js'
@@ -18,7 +22,7 @@ import type {
   UnprovenCommitRow,
 } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
-import { isUnconfirmedAfterAbsence } from '../resync/unconfirmed-absence.js'
+import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { commitSlotOf, isChainFull } from './commit-order.js'
 
 /** Whether a device or an invited name has waited long enough for an admin's move. */
@@ -28,7 +32,7 @@ export function mayBypassSequencer(
   group: GroupRow,
 ): boolean {
   if (isUnconfirmedAfterAbsence(reading, group.key)) return false
-  return changesOf(reading, group.key).some((change) => {
+  return pendingChangesOf(reading, group.key).some((change) => {
     const turnMs = ownTurnIndex(group, change.name, []) * deps.timings.catchUpMs
     return isAddition(change) && deps.clock.nowMs() - change.dueAtMs > adminMoveTimeoutMs + turnMs
   })
@@ -59,7 +63,7 @@ export function bypassSequencer(
     postponeChanges(
       deps,
       transaction,
-      changesOf(transaction, key).filter((change) => !isAddition(change)),
+      pendingChangesOf(transaction, key).filter((change) => !isAddition(change)),
     )
   } else if (unproven && !isChainFull(unproven))
     transaction.put('unproven', { ...unproven, bypassedEpoch: epoch })
@@ -96,7 +100,7 @@ export async function claimStandbySlot(
     await deps.transactions.step(async (transaction) => {
       transaction.remove('pendings', key)
       endBypass(transaction, key)
-      postponeChanges(deps, transaction, changesOf(transaction, key))
+      postponeChanges(deps, transaction, pendingChangesOf(transaction, key))
     })
     return false
   }
@@ -126,10 +130,6 @@ export function requeueUnorderedAdditions(
 
 function isAddition({ want, request }: GroupChangeRow): boolean {
   return want === 'add' || request !== undefined
-}
-
-function changesOf(reading: RowReader, key: string): GroupChangeRow[] {
-  return reading.list('wishes').filter(({ group }) => group === key)
 }
 
 function postponeChanges(

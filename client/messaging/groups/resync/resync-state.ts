@@ -2,7 +2,7 @@
  * Names the states in which a device catches up with a group. They are derived from stored rows, so a restart continues
  * where the device was. See the diagram in docs/protocol/messages.md, "Catching up".
  */
-import { type LogVerdict, logReads } from '../../store/group-records.js'
+import { type LogVerdict, logReads, unansweredAbsences } from '../../store/group-records.js'
 import type { RowReader } from '../../store/transactions.js'
 
 export type ResyncState =
@@ -43,4 +43,15 @@ export function logVerdictOf(reading: RowReader, key: string): LogVerdict | unde
   if (group === undefined || isSilent) return 'unavailable'
   const read = logReads.find(reading, key)
   return read?.epoch === group.epoch ? read.verdict : undefined
+}
+
+/** Whether neither a member nor the sequencer has confirmed our state since a long absence. */
+export function isUnconfirmedAfterAbsence(reading: RowReader, key: string): boolean {
+  const hasTimedOut = unansweredAbsences.find(reading, key) !== undefined
+  return hasTimedOut || reading.find('doubts', key)?.isAfterAbsence === true
+}
+
+/** Whether only a member's Welcome or answer can make our state current again. */
+export function needsMemberHelp(reading: RowReader, key: string): boolean {
+  return ['stale', 'awaiting-welcome'].includes(resyncStateOf(reading, key))
 }

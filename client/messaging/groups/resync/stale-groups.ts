@@ -6,16 +6,22 @@
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import type { Content } from '../../content/content.js'
+import { hasReceipt } from '../../conversations/delivery-states.js'
 import { noteUnreadableMessage } from '../../conversations/gap-notes.js'
 import { doubtLifetime } from '../../conversations/unconfirmed-lifetime.js'
 import { awaitsLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { probeWithEmptyCommit } from '../../legacy/probes.js'
 import { loadMlsState } from '../../membership/group-states.js'
-import { dropPendingAdditions, joinedUnreplacedGroups } from '../../membership/pending-changes.js'
+import {
+  dropPendingAdditions,
+  dropPendingChanges,
+  joinedUnreplacedGroups,
+  pendingChangesOf,
+} from '../../membership/pending-changes.js'
 import type { Member } from '../../mls/group.js'
 import { isOwnSignedCommit } from '../../mls/messages.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
-import { decryptTriesMax, historyPageMax } from '../../runtime/limits.js'
+import { decryptTriesMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
   longestRetryDelayMs,
@@ -34,7 +40,7 @@ import { recordMissedMembers } from '../../send/missed-members.js'
 import { behindSinceMs } from '../../send/outdated-messages.js'
 import { encryptAndQueueMessage } from '../../send/outgoing-messages.js'
 import { restartDirectConversation } from '../../send/resend.js'
-import { forkChecks, logReads } from '../../store/group-records.js'
+import { forkChecks, logReads, unansweredAbsences } from '../../store/group-records.js'
 import type { GroupRow, ResyncRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { updatesPartitionOf } from '../../store/update-rows.js'
@@ -48,8 +54,7 @@ import { dueAfterFetch } from './fetch-progress.js'
 import { isLaterStateLost } from './last-device.js'
 import { isMissingCommits, lastSkippedCommitAtMs, recordFalseAlarm } from './missed-commits.js'
 import { dropRequestedRenewal } from './rejoin-requests.js'
-import { isStateCurrent, logVerdictOf, resyncStateOf } from './resync-state.js'
-import { recordUnansweredAbsence, removeAbsenceRecord } from './unconfirmed-absence.js'
+import { isStateCurrent, logVerdictOf, needsMemberHelp, resyncStateOf } from './resync-state.js'
 
 /**
  * Marks the state of a group as possibly stale, which starts a resync.
@@ -86,7 +91,7 @@ export function seekCommitsWithoutLog(
 ): void {
   const verdict = logVerdictOf(transaction, key)
   if (verdict === undefined || transaction.find('groups', key)?.isSuperseded) return
-  if (['stale', 'awaiting-welcome'].includes(resyncStateOf(transaction, key))) return
+  if (needsMemberHelp(transaction, key)) return
   // A sequencer that the group has left may never answer again.
   const epoch = transaction.find('groups', key)?.epoch ?? 0
   const hasMissedMove = transaction
@@ -101,29 +106,39 @@ export function seekCommitsWithoutLog(
  * Marks our group state as stale beyond what the sequencer can repair, so that a member has to help. Either the next
  * slot is free although the group has moved on, or it is taken by a commit that we cannot get.
  */
-export function markStateStale(deps: MessengerDeps, transaction: Transaction, key: string): void {
+export function markStateStale(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  cause: Partial<
+    Pick<ResyncRow, 'isAfterAbsence' | 'hasLostOwnCommit' | 'renewedBy' | 'dueAtMs'>
+  > = {},
+): void {
   const before = transaction.find('doubts', key)
   const read = logReads.find(transaction, key)
   if (before === undefined) startResync(deps, transaction, key, deps.timeMs())
   else transaction.remove('pendings', key)
   // Another read of the log would not help.
   if (read !== undefined) logReads.put(transaction, key, read)
-  for (const change of transaction.list('wishes')) {
-    if (change.group === key && change.want === 'refresh') transaction.remove('wishes', change.key)
-  }
+  dropPendingChanges(transaction, key, ({ want }) => want === 'refresh')
   const resync = transaction.find('doubts', key)
   if (resync === undefined) return
   const dueAtMs = deps.clock.nowMs()
   const forgottenEpoch = transaction.find('groups', key)?.epoch
-  transaction.put('doubts', { ...resync, isForgotten: true, forgottenEpoch, attempts: 0, dueAtMs })
+  transaction.put('doubts', {
+    ...resync,
+    isForgotten: true,
+    forgottenEpoch,
+    attempts: 0,
+    dueAtMs,
+    ...cause,
+  })
 }
 
 /** Stops our changes until a member answers, also if we had stopped waiting for an answer after our absence. */
 export function askAboutAbsence(deps: MessengerDeps, transaction: Transaction, key: string): void {
-  if (transaction.find('groups', key) === undefined) return
-  markStateStale(deps, transaction, key)
-  const resync = transaction.find('doubts', key)
-  if (resync !== undefined) transaction.put('doubts', { ...resync, isAfterAbsence: true })
+  if (transaction.find('groups', key))
+    markStateStale(deps, transaction, key, { isAfterAbsence: true })
 }
 
 /**
@@ -138,9 +153,9 @@ export function postponeResync(deps: MessengerDeps, transaction: Transaction, ke
 
 /** Ends the resync of a group whose state is current, and resumes its pending changes. */
 export function finishResync(deps: MessengerDeps, transaction: Transaction, key: string): void {
-  if (transaction.find('doubts', key)?.isForgotten) recordFalseAlarm(deps, transaction, key)
+  if (needsMemberHelp(transaction, key)) recordFalseAlarm(deps, transaction, key)
   transaction.remove('doubts', key)
-  removeAbsenceRecord(transaction, key)
+  unansweredAbsences.remove(transaction, key)
   const nowMs = deps.clock.nowMs()
   for (const change of transaction.list('wishes')) {
     if (change.group === key && change.dueAtMs > nowMs)
@@ -157,7 +172,7 @@ async function dropWaitingMessages(
   transaction: Transaction,
   group: string,
   conversation: string,
-  epoch: number,
+  epoch = Number.POSITIVE_INFINITY,
 ): Promise<void> {
   const lost = transaction.list('waiting').filter((row) => row.group === group && row.epoch < epoch)
   for (const row of lost) transaction.remove('waiting', row.key)
@@ -189,13 +204,13 @@ export async function completeRejoin(
   await dropWaitingMessages(deps, transaction, key, conversation, epoch)
   const newest = await Promise.all(
     [updatesPartitionOf(conversation), conversation].map((shelf) =>
-      transaction.readHistoryPage(shelf, Number.MAX_SAFE_INTEGER, historyPageMax),
+      transaction.readNewestHistory(shelf),
     ),
   )
   const own = newest.flat().filter(({ deliveries, sentAtMs }) => deliveries && sentAtMs >= sinceMs)
   for (const row of own.reverse()) {
     const names = Object.entries(row.deliveries ?? {})
-      .filter(([, { state, reason }]) => state !== 'delivered' || reason !== undefined)
+      .filter(([, delivery]) => !hasReceipt(delivery))
       .map(([name]) => name)
       .filter((name) => group.members.some((leaf) => leaf.name === name))
     const current = transaction.find('groups', key)
@@ -266,7 +281,7 @@ export async function runResync(deps: MessengerDeps, key: string): Promise<void>
       dropPendingChangesAndCommits(transaction, key)
       const old = transaction.find('groups', key)
       if (old !== undefined) await restartDirectConversation(deps, transaction, old)
-      await dropWaitingMessages(deps, transaction, key, pair, Number.MAX_SAFE_INTEGER)
+      await dropWaitingMessages(deps, transaction, key, pair)
     })
   } catch (error) {
     // The resync is retried when its row is due again.
@@ -315,15 +330,9 @@ async function advanceResync(
         (await leavesSupportingRejoin(deps, transaction, group)).length > 0
       if (isPair && !mayGetUpdates) return group.conversation
       if (timeMs() - sinceMs > timings.doubtMs && isLaterStateLost(transaction, group)) {
-        await dropWaitingMessages(
-          deps,
-          transaction,
-          key,
-          group.conversation,
-          Number.MAX_SAFE_INTEGER,
-        )
+        await dropWaitingMessages(deps, transaction, key, group.conversation)
         finishResync(deps, transaction, key)
-        recordUnansweredAbsence(transaction, key, timeMs())
+        unansweredAbsences.put(transaction, key, { atMs: timeMs() })
       } else await askMembersIfStateIsCurrent(deps, transaction, group, next)
       return undefined
     }
@@ -352,9 +361,9 @@ async function awaitMemberAnswer(
   // re-adds this device.
   if (attempts <= decryptTriesMax && transaction.list('waiting').some((row) => row.group === key))
     return transaction.put('doubts', { ...resync, dueAtMs: retryAtMs(deps, attempts) })
-  const isDeviceWaiting = transaction
-    .list('wishes')
-    .some((one) => one.group === key && one.want === 'add' && one.deviceKey)
+  const isDeviceWaiting = pendingChangesOf(transaction, key).some(
+    (one) => one.want === 'add' && one.deviceKey,
+  )
   const timeoutMs =
     isDeviceWaiting && canMove(group)
       ? Math.min(waitingDeviceDoubtMs, deps.timings.doubtMs)
@@ -363,7 +372,7 @@ async function awaitMemberAnswer(
     return askMembersIfStateIsCurrent(deps, transaction, group, resync)
   // No member has answered and nothing shows that commits are missing, so our changes wait no longer.
   finishResync(deps, transaction, key)
-  if (resync.isAfterAbsence) recordUnansweredAbsence(transaction, key, deps.timeMs())
+  if (resync.isAfterAbsence) unansweredAbsences.put(transaction, key, { atMs: deps.timeMs() })
 }
 
 /**
@@ -379,9 +388,7 @@ export async function resyncIfRestored(
   if (commit === undefined) return
   const state = await loadMlsState(deps, transaction, key)
   if (!(await isOwnSignedCommit(deps.engine, state, commit))) return
-  askAboutAbsence(deps, transaction, key)
-  const resync = transaction.find('doubts', key)
-  if (resync !== undefined) transaction.put('doubts', { ...resync, hasLostOwnCommit: true })
+  markStateStale(deps, transaction, key, { isAfterAbsence: true, hasLostOwnCommit: true })
 }
 
 /**

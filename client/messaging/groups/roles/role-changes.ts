@@ -18,6 +18,7 @@ import {
   giveUpChange,
   joinedUnreplacedGroups,
   pendingChangeRowKey,
+  pendingChangesOf,
   queueGroupChange,
 } from '../../membership/pending-changes.js'
 import {
@@ -111,7 +112,7 @@ export async function queueRoleChange(
       )
       queueGroupChange(deps, transaction, group.key, one)
     }
-    const waiting = transaction.list('wishes').filter((row) => row.group === group.key)
+    const waiting = pendingChangesOf(transaction, group.key)
     if (roleSettingsAfterChanges(group, deps.name, waiting).admins.length === 0) {
       throw new ClientError('refused', { code: 'last-admin' })
     }

@@ -3,7 +3,11 @@
 import { describeReason } from '../../../../proto/reasons.js'
 import { addSystemMessage } from '../../conversations/history.js'
 import { hasKey, memberNamesOf } from '../../membership/group-states.js'
-import { queueGroupChange, syncGroupsWithRegistration } from '../../membership/pending-changes.js'
+import {
+  pendingChangesOf,
+  queueGroupChange,
+  syncGroupsWithRegistration,
+} from '../../membership/pending-changes.js'
 import { isAdmin } from '../../membership/permissions.js'
 import { removedAtMs } from '../../membership/removed-senders.js'
 import type { Member } from '../../mls/group.js'
@@ -93,7 +97,7 @@ function queueReadditions(
   devices: readonly Member[],
 ): void {
   if (!isAdmin(group, deps.name)) return
-  const waiting = transaction.list('wishes').filter((change) => change.group === group.key)
+  const waiting = pendingChangesOf(transaction, group.key)
   // Half of the queue stays free for the admin's own changes. The other devices ask by themselves when they fall behind.
   const free = Math.max(0, changesPerGroupMax / 2 - waiting.length)
   for (const { name, deviceKey } of devices.slice(0, free)) {

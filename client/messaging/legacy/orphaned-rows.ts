@@ -1,8 +1,8 @@
 /** Removes the rows that versions up to 0.2.0 left behind when a message was deleted, dismissed or had expired. */
 
-import { type MessageStore, NothingSavedError, type RowChange } from './message-store.js'
-import { iteratePartitionDescending } from './row-pages.js'
-import { updatedMessageKeyOf, updatesPartitionOf } from './update-rows.js'
+import { type MessageStore, NothingSavedError, type RowChange } from '../store/message-store.js'
+import { iteratePartitionDescending } from '../store/row-pages.js'
+import { updatedMessageKeyOf, updatesPartitionOf } from '../store/update-rows.js'
 
 /**
  * The key of a row in `endings` that marks the clean-up as done. The row is in no partition, so no version reads it as

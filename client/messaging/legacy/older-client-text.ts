@@ -3,7 +3,7 @@
  * character.
  */
 import { textLengthMax } from '../../../proto/limits.js'
-import type { Content } from './content.js'
+import type { Content } from '../content/content.js'
 
 /** The invisible characters that older clients refuse: all except the two zero-width joiners. */
 const refusedByOlderClients = /(?![\u200c\u200d])\p{Cf}/gu

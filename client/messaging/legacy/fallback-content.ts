@@ -1,7 +1,7 @@
 /** Fallbacks for recipients whose older client does not support edits, attachments, forwarded messages or albums. */
 import { captionLengthMax, textLengthMax } from '../../../proto/limits.js'
-import type { AttachedFile } from './attached-file.js'
-import type { EditContent, TextContent } from './content.js'
+import type { AttachedFile } from '../content/attached-file.js'
+import type { EditContent, TextContent } from '../content/content.js'
 
 /**
  * Removes the presentation fields. The parts of an album become separate messages, and a forwarded message begins with
