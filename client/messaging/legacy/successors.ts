@@ -8,8 +8,10 @@
 
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
+import { trustedDevicesOf } from '../contacts/contacts.js'
+import type { Content } from '../content/content.js'
 import { putConversationAndEmit } from '../conversations/conversation-view.js'
-import { addSystemMessage } from '../conversations/history.js'
+import { addSystemMessage, deliveryTo } from '../conversations/history.js'
 import { marksOf, winningMarks, withMarks } from '../conversations/stored-marks.js'
 import {
   announceAndQueueRemoval,
@@ -17,7 +19,7 @@ import {
   recordAnnouncedRemoval,
 } from '../groups/announced-removals.js'
 import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
-import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
+import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import {
   hasUncommittedRemoval,
   latestSuccessorKeyOf,
@@ -30,12 +32,18 @@ import {
   syncGroupsWithRegistration,
 } from '../membership/pending-changes.js'
 import type { Member } from '../mls/group.js'
+import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
-import { type ContentSendOptions, encryptAndQueueContent } from '../send/outgoing-messages.js'
+import {
+  type ContentSendOptions,
+  contentFromHistoryRow,
+  encryptAndQueueContent,
+} from '../send/outgoing-messages.js'
 import type { SuccessorOffer } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { findOwnPosition } from '../streams/journal.js'
 import { refreshReaders } from '../streams/readers.js'
 import { streamsRowOf, supportingDevicesOf } from '../streams/streams.js'
 
@@ -146,7 +154,7 @@ async function switchToSuccessorGroup(
   const row = transaction.find('conversations', old.key)
   if (row === undefined || row.continuedIn !== undefined) return
   await moveChangesToSuccessor(deps, transaction, old, next)
-  await noteMessagesMissedByNewDevices(deps, transaction, old, next)
+  await resendToWaitingDevices(deps, transaction, old, next)
   const note = { note: 'recreated', sender: next.creator, text: sequencerGoneReason } as const
   addSystemMessage(deps, transaction, { ...note, conversation: old.key })
   putConversationAndEmit(deps, transaction, { ...row, successor: next.key, continuedIn: next.key })
@@ -191,32 +199,46 @@ async function moveChangesToSuccessor(
   dropPendingChangesAndCommits(transaction, old.key)
 }
 
-/** Tells the devices that have waited in vain to join the old group that they lack messages of ours, which they cannot request. */
-async function noteMessagesMissedByNewDevices(
+/**
+ * Sends our messages again to the devices that have waited in vain to join the old group, and so cannot request them. They
+ * store them in the successor. If the last page of the history does not reach back far enough, they also get a note.
+ */
+async function resendToWaitingDevices(
   deps: MessengerDeps,
   transaction: Transaction,
   old: GroupRow,
   next: GroupRow,
 ): Promise<void> {
   await refreshReaders(deps, transaction, next)
+  const rows = [...(await transaction.readNewestHistory(old.conversation))].reverse()
   const { lastSentAtMs = 0 } = streamsRowOf(transaction, old.conversation)
-  const members = next.members.filter(({ name, deviceKey }) => {
-    const had = memberDevicesOf(old, name)
+  for (const name of recipientNamesWithOwn(old)) {
     const { devicesSinceMs = Infinity } = transaction.find('contacts', name) ?? {}
-    const isSupported = hasKey(
-      supportingDevicesOf(streamsRowOf(transaction, next.key), name),
-      deviceKey,
+    const devices = supportingDevicesOf(streamsRowOf(transaction, next.key), name).filter(
+      (device) =>
+        !hasKey(memberDevicesOf(old, name), device) &&
+        hasKey(trustedDevicesOf(transaction, name), device),
     )
-    return (
-      isSupported && had.length > 0 && !hasKey(had, deviceKey) && devicesSinceMs <= lastSentAtMs
-    )
-  })
-  if (members.length === 0) return
-  await encryptAndQueueContent(
-    deps,
-    transaction,
-    transaction.find('groups', next.key) ?? next,
-    { kind: 'history-note', note: 'messages-lost', text: '' },
-    { names: memberNamesOf({ members }), devices: members.map(({ deviceKey }) => deviceKey) },
-  )
+    if (devices.length === 0 || lastSentAtMs < devicesSinceMs) continue
+    const send = (content: Content): Promise<void> =>
+      encryptAndQueueContent(
+        deps,
+        transaction,
+        transaction.find('groups', next.key) ?? next,
+        content,
+        { names: [name], devices },
+      )
+    if (rows.length === historyPageMax && (rows[0]?.arrivedAtMs ?? 0) > devicesSinceMs)
+      await send({ kind: 'history-note', note: 'messages-lost', text: '' })
+    for (const row of rows) {
+      const isFor = name === deps.name || (deliveryTo(row, name)?.state ?? 'failed') !== 'failed'
+      if (
+        isFor &&
+        !row.isDeleted &&
+        row.sentAtMs >= devicesSinceMs &&
+        (await findOwnPosition(deps, transaction, row))
+      )
+        await send(contentFromHistoryRow(row))
+    }
+  }
 }

@@ -195,7 +195,7 @@ function withContactToken(
 }
 
 /** Converts a history row to the content that is sent for it. */
-function contentFromHistoryRow(row: HistoryRow): Content {
+export function contentFromHistoryRow(row: HistoryRow): Content {
   const { id, text, sentAtMs, amends } = row
   const payload = messageFieldsOf(row)
   if (amends === undefined) {

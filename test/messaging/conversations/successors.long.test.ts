@@ -304,7 +304,7 @@ t.test('a successor is the same chat, with its history, marks and join link', as
 })
 
 t.test(
-  'a device that could join only the successor is told of the messages before it',
+  'a device that could join only the successor gets the messages since its registration',
   async (t) => {
     const { place, clock, office, bob, carol, key, current } = await walks(t, 5041)
     office.silent.add('alice')
@@ -314,11 +314,8 @@ t.test(
     await clock.pass(hourMs)
     await bob.messenger.sendGroup(key, 'Meanwhile')
     await clock.pass(2 * dayMs)
-    const notes = await notesOf(tablet, current(bob))
-    t.strictSame(
-      notes.filter((note) => note.includes('messages-lost')),
-      ['bob messages-lost bob'],
-    )
+    t.strictSame(await tablet.texts(current(bob)), ['Meanwhile'])
+    t.equal((await carol.texts(current(bob))).filter((text) => text === 'Meanwhile').length, 1)
     await tablet.messenger.close()
   },
 )

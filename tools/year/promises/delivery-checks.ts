@@ -131,7 +131,10 @@ export class DeliveryChecks {
   #wasFetched({ message, reader, fetchedSinceMs }: ExpectedMessage, shownAtMs: number): boolean {
     return this.facts
       .arrivalsOf(message.text, reader)
-      .some(({ atMs, droppedAtMs }) => atMs >= fetchedSinceMs && droppedAtMs > shownAtMs)
+      .some(
+        ({ atMs, droppedAtMs, isWaiting }) =>
+          !isWaiting && atMs >= fetchedSinceMs && droppedAtMs > shownAtMs,
+      )
   }
 
   #recentRepairsOf({ message, reader }: ExpectedMessage): Repair[] {
