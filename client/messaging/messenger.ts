@@ -508,6 +508,7 @@ async function createMessengerDeps(
     engine,
     opener: device.opener,
     transactions,
+    openedAtMs: clock.elapsedMs(),
     nameCache,
     clock,
     random,

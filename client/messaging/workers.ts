@@ -55,6 +55,12 @@ const workKinds: readonly WorkKind[] = [
   { runningMax: 1, due: moveRecordDueTimes, run: recordMoveAtOldSequencer },
   { runningMax: 1, due: leafUpdateDueTimes, run: runLeafUpdate },
   { runningMax: 1, due: resyncDueTimes, run: runResync },
+  { runningMax: 1, due: (deps) => dueAfterCatchingUp(deps, syncDueTimes(deps)), run: runSync },
+  {
+    runningMax: 1,
+    due: (deps) => dueAfterCatchingUp(deps, receiptDueTimes(deps)),
+    run: sendDueReceipt,
+  },
   { runningMax: 1, due: addressAnnouncementDueTimes, run: runAddressAnnouncement },
   { runningMax: 1, due: expiryDueTimes, run: runDueMessageExpiry },
   { runningMax: 1, due: joinTimeoutDueTimes, run: runJoinTimeout },
@@ -98,22 +104,7 @@ export function createBackgroundWorkers(
     due: adminSuccessionDueTimes,
     run: runAdminSuccession,
   })
-  const openedAtMs = clock.elapsedMs()
-  const reports = [
-    { due: syncDueTimes, run: runSync },
-    { due: receiptDueTimes, run: sendDueReceipt },
-  ].map(({ due, run }) =>
-    queuesOf({ runningMax: 1, due: () => dueAfterCatchingUp(deps, due(deps), openedAtMs), run }),
-  )
-  const queues = [
-    waiting,
-    proofs,
-    log,
-    joinRequests,
-    successions,
-    ...reports,
-    ...workKinds.map(queuesOf),
-  ]
+  const queues = [waiting, proofs, log, joinRequests, successions, ...workKinds.map(queuesOf)]
   // Finding that an admin's name is retired changes no row, so nothing else would wake that queue.
   const checks = createContactChecks(deps, () => successions.startDueQueues())
   queues.push(new WorkQueues({ ...common, runningMax: 2, ...checks }))

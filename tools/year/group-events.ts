@@ -1,5 +1,5 @@
 /** Events in groups, with and without admins. Each one updates the ledger's record of members. */
-import { ClientError } from '../../client/core/errors.js'
+import { ClientError, reasonOf } from '../../client/core/errors.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import type { Conversation } from '../../client/messaging/events.js'
 import { type MemberRight, memberRights } from '../../client/messaging/mls/roles.js'
@@ -61,6 +61,10 @@ async function makeGroupChange(
   try {
     await device.doAcceptingKeys(call)
   } catch (error) {
+    // A name cannot become an admin while a device that it has lost is still in the group.
+    const isNodeOff = simulation.town.nodes.some(({ isOn }) => !isOn)
+    if (isNodeOff && reasonOf(error)?.code === 'device-being-removed')
+      return `${requested.description}, which is refused`
     const isTimeout = error instanceof ClientError && error.code === 'timeout'
     if (!isTimeout || !error.message.startsWith('The change is not confirmed yet.')) throw error
     simulation.ledger.changes.trackRequestedChange({

@@ -12,6 +12,7 @@ import {
 import type { DecisionContent } from '../content/content.js'
 import { rememberDeletedMessages } from '../conversations/early-message-updates.js'
 import { requireConversation } from '../conversations/hidden-conversations.js'
+import { positionFromTimestamps } from '../conversations/history.js'
 import { clearHistory } from '../conversations/message-removal.js'
 import {
   knownUntilMs,
@@ -28,7 +29,6 @@ import {
   snapshotDeletedGroupsMax,
 } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { isFromFuture } from '../runtime/messenger-deps.js'
 import { deletionFetchDelayMs } from '../runtime/timings.js'
 import { otherOwnDevices } from '../send/sync-own-devices.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
@@ -53,6 +53,7 @@ export async function deleteConversationOnOwnDevices(
     const name = isPair ? key.slice(1) : ''
     const content = { kind: 'decision', decision: 'cleared', name, atMs } as const
     await sendDecisionToOwnDevices(deps, transaction, key, content, { isUrgent: !isPair })
+    if (!isPair) rememberDeletedGroup(deps, transaction, key, atMs)
     // A group that we are out of cannot carry the decision.
     if (!isPair && row.standing !== 'open') informOwnDevices(deps, transaction)
     if (!isPair) await leaveGroupAndPredecessors(deps, transaction, row)
@@ -77,6 +78,8 @@ export async function handleConversationCleared(
   const row = transaction.find('conversations', key)
   // A snapshot repeats a deletion that this device may have applied already.
   if (row === undefined || (row.kind === 'pair' && atMs <= (row.deletedUntilMs ?? -1))) return
+  if (row.kind === 'group')
+    rememberDeletedGroup(deps, transaction, key, Math.min(atMs, deps.timeMs()))
   // The other device has already sent the leave note to the group.
   if (row.kind === 'group' && row.standing === 'open') {
     transaction.put('conversations', { ...row, standing: 'left' })
@@ -84,7 +87,10 @@ export async function handleConversationCleared(
   await clearHistoryAndDeleteIfEmpty(deps, transaction, key, atMs, atMs)
 }
 
-/** Handles the deletion of a group that a snapshot reports. It never makes us leave, because the user may be a member again. */
+/**
+ * Handles the deletion of a group that every snapshot repeats. It never makes us leave, because the user may be a member again.
+ * @throws LookupNeeded
+ */
 export async function handleGroupDeleted(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -92,11 +98,19 @@ export async function handleGroupDeleted(
   untilMs: number,
 ): Promise<void> {
   const row = transaction.find('conversations', key)
-  if (row?.kind !== 'group' || untilMs <= (row.deletedUntilMs ?? 0) || isFromFuture(deps, untilMs))
-    return
-  await clearHistoryAndDeleteIfEmpty(deps, transaction, key, untilMs, untilMs, {
-    staysListed: row.standing === 'open' || row.standing === 'request',
-  })
+  if (row?.kind !== 'group' || row.isDeleted || untilMs < (row.deletedUntilMs ?? 0)) return
+  const staysListed = row.standing === 'open' || row.standing === 'request'
+  // We may have learned of our departure only after we had deleted the messages.
+  const hasWork =
+    untilMs === row.deletedUntilMs
+      ? !staysListed &&
+        !(await transaction.readNewestHistory(key)).some(({ kind }) => kind === 'text')
+      : (await transaction.readHistoryPage(key, positionFromTimestamps(untilMs, untilMs, 0), 1))
+          .length > 0
+  if (!hasWork) return
+  // The sender may have been stolen.
+  deps.nameCache.requireRecentLookup(deps.name)
+  await clearHistoryAndDeleteIfEmpty(deps, transaction, key, untilMs, untilMs, { staysListed })
 }
 
 function rememberDeletedGroup(
@@ -160,7 +174,6 @@ async function clearHistoryAndDeleteIfEmpty(
   await clearHistory(transaction, key, { gone, staying, below, untilMs })
   const row = transaction.find('conversations', key)
   if (row === undefined) return
-  if (row.kind === 'group') rememberDeletedGroup(deps, transaction, key, deletedUntilMs)
   const { archived, heldBy: _, ...others } = row
   // A snapshot can bring a deletion after a later archiving.
   const staysArchived =

@@ -48,6 +48,8 @@ export interface StreamProgress {
 export interface StreamReport {
   readonly head?: StreamPosition | undefined
   readonly streams: readonly StreamProgress[]
+  /** In a receipt, the time of the title that its sender shows. */
+  readonly titleSetAtMs?: number
 }
 
 export interface TitleVersion {
@@ -97,7 +99,10 @@ export function contentExtensionsToWire({
   }))
   return writeExtensions([
     [types.position, position && encode(wire.StreamPosition, position)],
-    [types.report, report && encode(wire.StreamReport, { head: report.head ?? null, streams })],
+    [
+      types.report,
+      report && encode(wire.StreamReport, { ...report, head: report.head ?? null, streams }),
+    ],
     [types.titleVersion, titleVersion && encode(wire.TitleVersion, titleVersion)],
     [types.settingSignature, settingSignature && encode(wire.SettingSignature, settingSignature)],
     [types.unverifiedLifetime, lifetime?.isUnverified && new Uint8Array()],
@@ -154,9 +159,14 @@ function positionFromWire({
   return { number, tag: tag ?? 0, previousTag: previousTag ?? 0, first }
 }
 
-function reportFromWire({ head, streams }: wire.StreamReport.$Properties): StreamReport {
+function reportFromWire({
+  head,
+  streams,
+  titleSetAtMs,
+}: wire.StreamReport.$Properties): StreamReport {
   if ((streams?.length ?? 0) > streamsMax) throw malformedError('Stream report: too many streams.')
   return {
+    ...(titleSetAtMs ? { titleSetAtMs: expectTimestampMs(titleSetAtMs, 'Title set at') } : {}),
     ...(head && { head: positionFromWire(head) }),
     streams: (streams ?? []).map(({ device, received, unshown }) => ({
       device: expectStreamDevice(device),

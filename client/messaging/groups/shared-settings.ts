@@ -4,11 +4,12 @@ import { messageIdBytes } from '../../../proto/limits.js'
 import { supportsMessageUpdates } from '../contacts/update-support.js'
 import type { Content } from '../content/content.js'
 import { hasKey, memberNamesOf, peekMlsState } from '../membership/group-states.js'
-import { hasPermission } from '../membership/permissions.js'
+import { hasPermission, isAdmin } from '../membership/permissions.js'
 import { signIfAdminSetting, withStoredSignature } from '../membership/relayed-settings.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
+import { snapshotSourcesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { areEpochKeysDeleted } from '../send/outdated-messages.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
@@ -136,16 +137,16 @@ export async function resendOutdatedSettings(
   }
 }
 
-/** Asks one more member for the settings of a group that we have joined, because the inviter may have missed or withheld one. */
-export function requestSecondSnapshot(
+/** Asks a few more members, admins first, for the settings of a group that we have joined, because the inviter may have missed or withheld one. */
+export function requestFurtherSnapshots(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   inviter: string,
 ): void {
-  const name = readerNamesOf(transaction, group).find(
-    (one) => one !== deps.name && one !== inviter && hasPermission(group, one, 'manage'),
-  )
-  if (name !== undefined)
+  const names = readerNamesOf(transaction, group)
+    .filter((one) => one !== deps.name && one !== inviter)
+    .sort((a, b) => Number(isAdmin(group, b)) - Number(isAdmin(group, a)))
+  for (const name of names.slice(0, snapshotSourcesMax))
     scheduleRequest(deps, transaction, group.conversation, name, { isProbe: true })
 }

@@ -49,7 +49,7 @@ import { requestAnotherWelcome } from './resync/lost-welcomes.js'
 import { isOvertakenWelcome, resyncIfWelcomeIsOld } from './resync/old-welcomes.js'
 import { isUnconfirmedAfterAbsence, resyncStateOf } from './resync/resync-state.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
-import { requestSecondSnapshot } from './shared-settings.js'
+import { requestFurtherSnapshots } from './shared-settings.js'
 import {
   isUnwantedWelcome,
   recordUnwantedGroup,
@@ -280,7 +280,7 @@ async function acceptWelcome(
   // This device may have missed contents of its earlier time in the conversation.
   if (before && !isBrought) probeAllMembers(deps, transaction, conversation.key)
   else if (conversation.kind === 'group' && group.epoch > 1)
-    requestSecondSnapshot(deps, transaction, group, inviter)
+    requestFurtherSnapshots(deps, transaction, group, inviter)
   if (known === undefined && conversation.kind === 'pair') {
     const former = transaction.find('groups', before?.groups.at(-1) ?? '')
     if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, group)

@@ -201,7 +201,7 @@ async function moveChangesToSuccessor(
 
 /**
  * Sends our messages again to the devices that have waited in vain to join the old group, and so cannot request them. They
- * store them in the successor. If the last page of the history does not reach back far enough, they also get a note.
+ * store them in the successor. If there may be earlier ones, they also get a note.
  */
 async function resendToWaitingDevices(
   deps: MessengerDeps,
@@ -219,7 +219,7 @@ async function resendToWaitingDevices(
         !hasKey(memberDevicesOf(old, name), device) &&
         hasKey(trustedDevicesOf(transaction, name), device),
     )
-    if (devices.length === 0 || lastSentAtMs < devicesSinceMs) continue
+    if (devices.length === 0 || lastSentAtMs < (devices.length > 1 ? 1 : devicesSinceMs)) continue
     const send = (content: Content): Promise<void> =>
       encryptAndQueueContent(
         deps,
@@ -228,7 +228,11 @@ async function resendToWaitingDevices(
         content,
         { names: [name], devices },
       )
-    if (rows.length === historyPageMax && (rows[0]?.arrivedAtMs ?? 0) > devicesSinceMs)
+    // We know only since when the latest device is listed.
+    if (
+      devices.length > 1 ||
+      (rows.length === historyPageMax && (rows[0]?.arrivedAtMs ?? 0) > devicesSinceMs)
+    )
       await send({ kind: 'history-note', note: 'messages-lost', text: '' })
     for (const row of rows) {
       const isFor = name === deps.name || (deliveryTo(row, name)?.state ?? 'failed') !== 'failed'

@@ -161,6 +161,8 @@ export function syncGroupsWithRegistration(
     const isMember =
       contact.key === deps.name || leaves.length > 0 || mayReaddAutomatically(group, contact)
     if (!isMember || !isTrusted || hasUncommittedRemoval(group, contact.key)) continue
+    // One commit would remove the old devices of a name that has left, and bring it back with the new one.
+    if (isRemovalQueued(transaction, group.key, contact.key)) continue
     // A new device would not learn that the group was recreated, and would let its user write there.
     const { successor = '' } = transaction.find('conversations', group.conversation) ?? {}
     if (transaction.find('conversations', successor) !== undefined) continue

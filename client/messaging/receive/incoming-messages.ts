@@ -243,7 +243,12 @@ async function applyContent(
   }
   if (content.kind === 'local-deletion') {
     return content.clearedUntilMs
-      ? handleGroupDeleted(deps, transaction, content.conversation, content.clearedUntilMs)
+      ? handleGroupDeleted(
+          deps,
+          transaction,
+          content.conversation,
+          Math.min(content.clearedUntilMs, Math.floor(arrivedAtMs)),
+        )
       : handleLocalDeletion(deps, transaction, content)
   }
   if (content.kind === 'marks') return mergeMarks(deps, transaction, content)

@@ -28,6 +28,7 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 import {
   hasExpectedGap,
   hasGap,
+  hastenRequest,
   hasUnansweredProbe,
   recordArrival,
   scheduleRequest,
@@ -64,8 +65,7 @@ export function handleGapRequest(
   // The sender is back, and our own requests may have been lost or have ended meanwhile.
   const owesAnswer =
     hasGap(streamOf(row, sender)) || hasKey(row.unreadable?.devices ?? [], sender.deviceKey)
-  const { attempts = Infinity } = row.requests.find(({ name }) => name === sender.name) ?? {}
-  if (owesAnswer && attempts > 1) scheduleRequest(deps, transaction, key, sender.name)
+  if (owesAnswer) hastenRequest(deps, transaction, key, sender.name)
   const isOpen =
     transaction.find('conversations', key)?.standing === 'open' &&
     !transaction.find('contacts', key.slice(1))?.isBlocked

@@ -65,6 +65,14 @@ export async function handleText(
   if (isEdit && before === undefined && readOpenPoll(text) !== undefined) {
     return handleEditedPoll(deps, transaction, context, undefined, content)
   }
+  // The user has deleted the original with its conversation, on a device that is older than this one. That device answers.
+  const { firstSeenMs = 0 } = transaction.find('contacts', deps.name) ?? {}
+  if (
+    isEdit &&
+    !before &&
+    content.sentAtMs < Math.min(firstSeenMs, conversation.deletedUntilMs ?? 0)
+  )
+    return
   // The receipt for an edit also confirms the original, which is no longer needed.
   const receiptTargets = (isEdit ? [textId, id] : [id]).map((one) =>
     receiptTargetOf(conversation.key, context, one),
@@ -103,8 +111,8 @@ export async function handleText(
     return checked && putNewVersion(deps, transaction, context, checked)
   }
   if (isDeleted) return
-  // The user has deleted the conversation while this copy was in transit, or before this device could get the original.
-  if ((isOwn || isEdit) && content.sentAtMs <= (conversation.deletedUntilMs ?? 0)) return
+  // This copy of our own message was still in transit when the user deleted the conversation.
+  if (isOwn && content.sentAtMs <= (conversation.deletedUntilMs ?? 0)) return
   const contact = transaction.find('contacts', sender.name)
   // The sender may be an impostor, who must not make messages of others disappear.
   const isTrusted =

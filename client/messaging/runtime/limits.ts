@@ -203,3 +203,6 @@ export const largeGroupNames = 10
 
 /** The number of deleted groups that a snapshot for another of our devices lists. */
 export const snapshotDeletedGroupsMax = 32
+
+/** The number of members whom a device asks for the settings of a group that it has joined. Some may be away. */
+export const snapshotSourcesMax = 3

@@ -24,6 +24,8 @@ export interface MessengerDeps {
   /** Returns the current state of our home nodes. */
   readonly homes: () => readonly HomeState[]
   readonly clock: Clock
+  /** When the messenger was opened, by the monotonic clock. */
+  readonly openedAtMs: number
   /** Returns the time by the nodes' clocks, with which our messages are dated. */
   readonly timeMs: () => number
   /** Returns a lower bound of the current time. Timeouts that abandon work use it, so that they never fire early. */

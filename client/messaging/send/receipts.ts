@@ -30,7 +30,7 @@ import type { WorkQueue } from '../runtime/work-queues.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { reportFor, streamsRowOf } from '../streams/streams.js'
+import { reportFor, streamsRowOf, titleTimeOf } from '../streams/streams.js'
 import { queuePendingReactions } from './outgoing-message-updates.js'
 import { encryptAndQueueContent } from './outgoing-messages.js'
 import { queueProfileIfNeeded } from './send-profile.js'
@@ -305,7 +305,13 @@ async function sendReceipt(
   if (rest.length > 0) transaction.put('owed', { ...pending, ids: rest })
   const addressing = { names: [pending.name], isExpendable: true }
   const streams = streamsRowOf(transaction, pending.conversation)
-  const report = pending.about === undefined ? reportFor(deps, streams, pending.name) : undefined
+  const report =
+    pending.about === undefined
+      ? {
+          ...reportFor(deps, streams, pending.name),
+          titleSetAtMs: titleTimeOf(transaction, pending.conversation),
+        }
+      : undefined
   await encryptAndQueueContent(
     deps,
     transaction,

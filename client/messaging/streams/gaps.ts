@@ -6,9 +6,15 @@ import type { NumberRange, StreamPosition } from '../content/content-extensions.
 import { reportedRangesMax } from '../content/content-extensions.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
-import { storedRangesMax } from '../runtime/limits.js'
+import { probeRepeatsMax, storedRangesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { longestDelayMs, probeIntervalMs, randomDelayMs, reorderingMs } from '../runtime/timings.js'
+import {
+  forkCheckIntervalMs,
+  longestDelayMs,
+  probeIntervalMs,
+  randomDelayMs,
+  reorderingMs,
+} from '../runtime/timings.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingRequest, Stream, StreamsRow } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -149,6 +155,28 @@ export function scheduleRequest(
   })
 }
 
+/** Repeats a request soon whose first repeat has got no answer either. It keeps its count, and one that has ended is sent once. */
+export function hastenRequest(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  name: string,
+): void {
+  const { requests } = streamsRowOf(transaction, key)
+  const before = requests.find((request) => request.name === name)
+  if (before && before.attempts <= 1) return
+  // After the last repeat, two devices with lasting gaps could otherwise make each other ask for ever.
+  if (!before && !hasUnansweredProbe(streamsRowOf(transaction, key), name)) return
+  const dueAtMs = Math.min(
+    before?.dueAtMs ?? Infinity,
+    deps.clock.nowMs() + reorderingMs + syncDelayMs(deps, name),
+  )
+  const request = { name, attempts: probeRepeatsMax - 1, ...before, dueAtMs }
+  updateStreamsRow(transaction, key, {
+    requests: [...requests.filter((one) => one !== before), request],
+  })
+}
+
 /** Asks all members, because this device may have missed the last contents of any stream, which no number reveals. */
 export function probeAllMembers(
   deps: MessengerDeps,
@@ -167,12 +195,14 @@ export function probeAfterSignOfLoss(
   key: string,
 ): void {
   const nowMs = deps.clock.nowMs()
-  const { probedAtMs: lastMs = 0 } = streamsRowOf(transaction, key)
+  const { probedAtMs: lastMs = 0, probedEarlierAtMs = 0 } = streamsRowOf(transaction, key)
   const isScheduled = lastMs + reorderingMs > nowMs && lastMs <= nowMs + probeIntervalMs
+  // A fork can swallow the first round, so one more may follow sooner.
+  const isRare = lastMs - probedEarlierAtMs > 4 * probeIntervalMs
   const probedAtMs = isScheduled
     ? lastMs
-    : Math.max(nowMs, Math.min(lastMs, nowMs) + probeIntervalMs)
-  updateStreamsRow(transaction, key, { probedAtMs })
+    : Math.max(nowMs, Math.min(lastMs, nowMs) + (isRare ? forkCheckIntervalMs : probeIntervalMs))
+  if (!isScheduled) updateStreamsRow(transaction, key, { probedAtMs, probedEarlierAtMs: lastMs })
   probeAllMembers(deps, transaction, key, probedAtMs)
 }
 

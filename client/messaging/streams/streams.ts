@@ -156,3 +156,8 @@ export function reportFor(
     })),
   }
 }
+
+/** Returns the time of a conversation's title as a receipt states it, which is 1 for the first title. */
+export function titleTimeOf(reading: RowReader, key: string): number {
+  return reading.find('conversations', key)?.titleSetAtMs || 1
+}

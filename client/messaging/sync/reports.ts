@@ -5,7 +5,8 @@ import { devicesMax } from '../../../proto/limits.js'
 import type { NumberRange, StreamProgress, StreamReport } from '../content/content-extensions.js'
 import { answerEntriesMax } from '../content/sync-content.js'
 import { noteOwnContentsLost } from '../conversations/gap-notes.js'
-import { hasKey, memberDevicesOf } from '../membership/group-states.js'
+import { hasKey } from '../membership/group-states.js'
+import { hasPermission } from '../membership/permissions.js'
 import type { Member } from '../mls/group.js'
 import { journalRowsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -30,6 +31,8 @@ import {
   putStream,
   reportFor,
   streamsRowOf,
+  supportingDevicesOf,
+  titleTimeOf,
   updateStreamsRow,
   withoutDevice,
 } from '../streams/streams.js'
@@ -40,11 +43,15 @@ export async function handleReport(
   transaction: Transaction,
   group: GroupRow,
   sender: Member,
-  { head, streams }: StreamReport,
+  { head, streams, titleSetAtMs }: StreamReport,
   { isAnswer }: { readonly isAnswer: boolean },
 ): Promise<void> {
   const key = group.conversation
   if (head) recordHead(deps, transaction, key, sender, head, false)
+  // The device that has set our title may have been lost before it had sent it to everybody.
+  const lacksTitle = titleSetAtMs !== undefined && titleSetAtMs < titleTimeOf(transaction, key)
+  if (lacksTitle && hasPermission(group, deps.name, 'rename'))
+    scheduleSnapshot(deps, transaction, group, sender)
   const row = streamsRowOf(transaction, key)
   const own = ownStreamOf(deps, row)
   for (const stream of [own, ...withoutDevice(row.streams, own.device)]) {
@@ -171,7 +178,12 @@ export function informLaterDevices(
 export function informOwnDevices(deps: MessengerDeps, transaction: Transaction): void {
   const groups = groupsForOwnDevices(transaction, '')
   for (const deviceKey of otherOwnDevices(deps, transaction)) {
-    const group = groups.find((one) => hasKey(memberDevicesOf(one, deps.name), deviceKey))
+    const group = groups.find((one) =>
+      hasKey(
+        supportingDevicesOf(streamsRowOf(transaction, one.conversation), deps.name),
+        deviceKey,
+      ),
+    )
     if (group) scheduleSnapshot(deps, transaction, group, { name: deps.name, deviceKey })
   }
 }

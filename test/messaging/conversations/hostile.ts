@@ -34,22 +34,27 @@ export type Forger = (victim: Device, content: Content, storedAtMs?: number) => 
 
 /**
  * Stops the device's own client, and takes over the keys that it has for a conversation. The forger never follows a
- * commit, like an old copy of a data directory.
+ * commit, like an old copy of a data directory. With `corrupts`, its messages cannot be decrypted.
  */
-export async function takeOver(device: Device, conversation: string): Promise<Forger> {
+export async function takeOver(
+  device: Device,
+  conversation: string,
+  { corrupts = false } = {},
+): Promise<Forger> {
   await device.messenger.close()
   const key = (await device.memory.get('conversations', conversation))?.groups[0] ?? ''
   const row = await device.memory.get('states', key)
   if (row === undefined) throw new Error(`${device.name} has no keys for ${conversation}.`)
   const engine = await engineOf(device)
-  return forgerOf(engine, decodeGroup(engine, row.state))
+  return forgerOf(engine, decodeGroup(engine, row.state), corrupts)
 }
 
-function forgerOf(engine: DeviceMlsEngine, state: MlsGroupHandle): Forger {
+function forgerOf(engine: DeviceMlsEngine, state: MlsGroupHandle, corrupts = false): Forger {
   let group = state
   return async (victim, content, storedAtMs = victim.world.clock.nowMs()) => {
     const encrypted = await encryptApplicationMessage(engine, group, encodeContent(content))
     group = encrypted.group
+    if (corrupts) encrypted.message.fill(0, -16)
     await deliver(victim, encrypted.message, storedAtMs)
     await victim.world.clock.pass(1_000)
   }

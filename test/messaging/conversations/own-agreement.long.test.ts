@@ -54,6 +54,7 @@ t.test(
     t.equal(await isSecretStored(), false)
     await expectAllRead('Welcome', alice, phone, laptop)
     t.same(await phone.texts(key), ['I am back', 'Welcome'])
+    t.equal(phone.events.filter(({ kind }) => kind === 'conversation-deleted').length, 1)
   },
 )
 

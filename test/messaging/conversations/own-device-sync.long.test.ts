@@ -103,6 +103,8 @@ t.test('a message that was seen before archiving does not undo it by arriving la
   for (const device of [laptop, phone]) await asBob(device, late, storedAtMs)
   t.equal(marks(laptop), 'archived')
   t.equal(marks(phone), '', 'the archiving device had not seen it, so it is new to the user')
+  await clock.pass(hourMs)
+  t.equal(marks(laptop), '', 'and it tells the other device')
 })
 
 t.test('a mark that is dated ahead can be changed, and only own devices set marks', async (t) => {

@@ -65,7 +65,11 @@ export class AgreementChecks {
     for (const [subject, views] of chats) {
       const devices = [...views.keys()]
       const admins = [...views.values()].flatMap(({ roles }) => roles?.admins ?? [])
-      const sources = admins.length > 0 ? admins : undefined
+      const [{ key } = { key: '' }] = views.values()
+      const sources =
+        admins.length > 0
+          ? admins.filter((name) => !facts.simulation.ledger.isForgingMember(key, name))
+          : undefined
       const authors = [...views.values()].flatMap(({ members }) => members)
       const chatOn = (device: Device): Conversation => views.get(device) as Conversation
       const honest = devices.filter(

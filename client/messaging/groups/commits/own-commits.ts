@@ -22,7 +22,7 @@ import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
 import type { GroupChangeRow } from '../../store/rows/group-rows.js'
 import { type AddableDevice, fetchKeyPackagesOf } from '../new-group.js'
-import { isUpToDate } from '../resync/fetch-progress.js'
+import { isStartingUp, isUpToDate } from '../resync/fetch-progress.js'
 import { isStateCurrent } from '../resync/resync-state.js'
 import { filterAllowedChanges } from '../roles/role-changes.js'
 import { mustDeferOwnCommit } from './commit-order.js'
@@ -33,7 +33,10 @@ export function groupChangeDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { transactions, timings } = deps
   // Changes wait until the mailbox has been read, because it may hold commits of other members.
   const readAtMs = isUpToDate(deps) ? 0 : deps.clock.nowMs() + timings.repeatFromMs
-  const pendings = transactions.list('pendings').map(({ key, dueAtMs }) => {
+  const pendings = transactions.list('pendings').map(({ key, dueAtMs, silentSinceMs }) => {
+    // The members may have gone on without a silent sequencer. If it is back, our commit would undo theirs.
+    if (silentSinceMs !== undefined && isStartingUp(deps))
+      return { queue: key, dueAtMs: deps.clock.nowMs() + timings.repeatFromMs }
     const delayMsMax = Math.max(timings.checkMaxMs, timings.repeatMaxMs)
     return { queue: key, dueAtMs: Math.max(readAtMs, clampDueTime(deps, dueAtMs, delayMsMax)) }
   })

@@ -114,9 +114,11 @@ export function scheduleMoveRecord(
 }
 
 export function moveRecordDueTimes(deps: MessengerDeps): WorkQueue[] {
-  return unrecordedMoves.list(deps.transactions).map(({ group }) => {
-    const { dueAtMs = 0 } = unrecordedMoves.find(deps.transactions, group) ?? {}
-    return { queue: group, dueAtMs: clampDueTime(deps, dueAtMs, moveRecordIntervalMs) }
+  return deps.transactions.list('groups').flatMap(({ key, epoch }) => {
+    const move = isOnLaterBranch(epoch, 0) && unrecordedMoves.find(deps.transactions, key)
+    return move
+      ? [{ queue: key, dueAtMs: clampDueTime(deps, move.dueAtMs, moveRecordIntervalMs) }]
+      : []
   })
 }
 

@@ -25,6 +25,20 @@ function isBeforeFirstRead({ homes }: MessengerDeps): boolean {
   )
 }
 
+/** Whether this run has just begun, and may be about to read a mailbox for the first time. */
+export function isStartingUp({ homes, clock, openedAtMs, timings }: MessengerDeps): boolean {
+  const ageMs = clock.elapsedMs() - openedAtMs
+  const present = homes()
+  if (present.length === 0) return ageMs < loginAfterOpeningMs
+  return (
+    ageMs < timings.callTimeoutMs &&
+    present.some(
+      ({ state, readAtMs }) =>
+        readAtMs === undefined && (state === 'live' || state === 'connecting'),
+    )
+  )
+}
+
 /** Postpones a search for a commit or Welcome until the mailboxes are read and their Welcomes handled, within limits. */
 export function dueAfterFetch(deps: MessengerDeps, dueAtMs: number): number {
   const soonMs = deps.clock.nowMs() + deps.timings.repeatFromMs
@@ -43,16 +57,11 @@ export function dueAfterFetch(deps: MessengerDeps, dueAtMs: number): number {
  * Postpones receipts, gap requests and answers while a group's commits are being fetched. The members could not decrypt what
  * we encrypt for an old epoch, and would note a lost message.
  * @param queues Their names begin with the key of a conversation.
- * @param openedAtMs When the messenger was opened, by the monotonic clock.
  */
-export function dueAfterCatchingUp(
-  deps: MessengerDeps,
-  queues: readonly WorkQueue[],
-  openedAtMs: number,
-): WorkQueue[] {
+export function dueAfterCatchingUp(deps: MessengerDeps, queues: readonly WorkQueue[]): WorkQueue[] {
   const { transactions, clock, timings } = deps
   const nowMs = clock.nowMs()
-  const mayLogIn = clock.elapsedMs() - openedAtMs < loginAfterOpeningMs
+  const mayLogIn = clock.elapsedMs() - deps.openedAtMs < loginAfterOpeningMs
   const isAboutToBeConfirmed = ({ group, why }: WaitingRow): boolean =>
     why === 'unproven' && transactions.find('unproven', group)?.attempts === 0
   const isCatchingUp = (key: string): boolean =>

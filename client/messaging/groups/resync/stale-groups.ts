@@ -33,6 +33,7 @@ import {
   falseAlarmPauseMs,
   forkCheckIntervalMs,
   jitteredBackoffMs,
+  overtakingMs,
   waitingDeviceDoubtMs,
 } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
@@ -67,8 +68,8 @@ export function startResync(
   sinceMs: number,
   cause: Pick<ResyncRow, 'isAfterAbsence' | 'isAfterGap'> = {},
 ): void {
-  // Our pending commit is dropped, because it would claim a slot that may have been taken long ago.
-  transaction.remove('pendings', group)
+  // An old pending commit would claim a slot that may have been taken long ago. A new one may have won its slot already.
+  if (cause.isAfterAbsence || cause.isAfterGap) transaction.remove('pendings', group)
   logReads.remove(transaction, group)
   const known = transaction.find('groups', group)
   if (known && cause.isAfterAbsence) doubtLifetime(transaction, known)
@@ -117,7 +118,7 @@ export function markStateStale(
   const before = transaction.find('doubts', key)
   const read = logReads.find(transaction, key)
   if (before === undefined) startResync(deps, transaction, key, deps.timeMs())
-  else transaction.remove('pendings', key)
+  transaction.remove('pendings', key)
   // Another read of the log would not help.
   if (read !== undefined) logReads.put(transaction, key, read)
   dropPendingChanges(transaction, key, ({ want }) => want === 'refresh')
@@ -315,9 +316,12 @@ async function advanceResync(
     return undefined
   }
   const attempts = resync.attempts + 1
-  const delayMs = jitteredBackoffMs(attempts, timings.catchUpMs, timings.checkMaxMs, deps.random)
+  const backoffMs = jitteredBackoffMs(attempts, timings.catchUpMs, timings.checkMaxMs, deps.random)
   // A start time in the future came from a wrong clock.
   const sinceMs = Math.min(resync.sinceMs, timeMs())
+  // More members' answers count after a day (`isResyncUnanswered`), so one request goes just then.
+  const untilDayMs = sinceMs + timings.doubtMs / 2 + overtakingMs - timeMs()
+  const delayMs = untilDayMs > overtakingMs ? Math.min(backoffMs, untilDayMs) : backoffMs
   const next: ResyncRow = { ...resync, sinceMs, attempts, dueAtMs: clock.nowMs() + delayMs }
   transaction.put('doubts', next)
   switch (resyncStateOf(transaction, key)) {

@@ -100,6 +100,8 @@ export interface StreamsRow extends Row {
   readonly ownLoss?: OwnLoss | undefined
   /** When an unreadable message last made this device ask all members. */
   readonly probedAtMs?: number
+  /** The value of `probedAtMs` before that. */
+  readonly probedEarlierAtMs?: number
   /** The last time during which envelopes for this device may have expired, by the nodes' clocks. */
   readonly absence?: { readonly sinceMs: number; readonly untilMs: number } | undefined
 }

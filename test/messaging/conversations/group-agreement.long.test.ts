@@ -1,0 +1,64 @@
+/** Tests that members agree on a group although a change has reached only some of them, or crosses another. */
+import t from 'tap'
+import { day, hour, minute } from './gaps.js'
+import { takeOver } from './hostile.js'
+import { createWalks } from './walks.js'
+
+t.test('a title that has reached one member spreads after his next message', async (t) => {
+  const { clock, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+  const asAlice = await takeOver(alice, key)
+  const titleVersion = { setAtMs: Math.floor(clock.nowMs()), isReported: false }
+  await asAlice(bob, { kind: 'group-note', note: 'renamed', text: 'Hikes', titleVersion })
+  await expectAllRead('Hello', bob, phone, laptop)
+  await clock.pass(hour)
+  for (const { messenger } of [bob, phone, laptop])
+    t.equal(messenger.conversation(key)?.title, 'Hikes')
+})
+
+t.test('a new device does not bring back a name that has left during an outage', async (t) => {
+  const { clock, office, alice, bob, key, addDevice } = await createWalks(t)
+  await alice.messenger.close()
+  await bob.messenger.leave(key)
+  await clock.pass(20 * day)
+  const tablet = await addDevice('bob', bob)
+  office.silent.add('alice')
+  await alice.open()
+  await clock.pass(minute)
+  await alice.messenger.checkContact('bob')
+  await clock.pass(hour / 2)
+  office.silent.clear()
+  await clock.pass(3 * day)
+  t.same(alice.messenger.conversation(key)?.members, ['carol'])
+  t.equal(tablet.messenger.conversation(key), undefined)
+})
+
+t.test(
+  'a message from a fork does not make a device drop a commit that has won its slot',
+  async (t) => {
+    const { world, clock, alice, bob, phone, key, expectAllRead } = await createWalks(t)
+    const { epoch = 0 } = (await alice.memory.get('groups', key)) ?? {}
+    await alice.messenger.close()
+    const { mail } = alice.begin()
+    const postInOrder = async (...args) => {
+      const answer = await mail.postInOrder(...args)
+      await clock.sleep(10_000)
+      return answer
+    }
+    alice.options = { mail: { ...mail, postInOrder } }
+    await alice.open()
+    await clock.pass(minute)
+    const asBob = await takeOver(bob, key, { corrupts: true })
+    await alice.messenger.changeRoles(key, { promote: ['carol'] })
+    await clock.pass(2_000)
+    await asBob(alice, {
+      kind: 'text',
+      id: world.random(16),
+      text: 'Hello',
+      sentAtMs: clock.nowMs(),
+    })
+    t.ok(await alice.memory.get('doubts', key))
+    await clock.pass(minute)
+    t.equal((await alice.memory.get('groups', key))?.epoch, epoch + 1)
+    await expectAllRead('Still here', alice, phone)
+  },
+)
