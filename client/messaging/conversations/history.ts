@@ -211,13 +211,16 @@ export async function addMessageToHistory(
   const future = (nowMs + 60_000) * 1_000
   const isLaterOfAuthor = (row: HistoryRow): boolean =>
     row.kind === 'text' && row.sender === sender && row.sentAtMs > sentAtMs && row.sentAtMs <= nowMs
+  // A row that is dated too far back stands later than its date, and must not pull another author's messages along.
+  const isEarlier = (row: HistoryRow): boolean =>
+    row.sentAtMs < sentAtMs && (row.sender === sender || row.sentAtMs >= row.arrivedAtMs - ageMaxMs)
   // A join note precedes the messages that were written while the Welcome was on its way. A row dated in the future got its
   // position from a wrong clock, and also precedes this message.
   const wasSeenByAuthor = (row: HistoryRow) =>
     isWrittenHere ||
     ((row.note === 'joined' || row.note === 'unknown-members') &&
       row.sentAtMs < sentAtMs + welcomeTransitMsMax) ||
-    row.sentAtMs < sentAtMs ||
+    isEarlier(row) ||
     ((row.place ?? 0) >= (nowMs + 1) * 1_000 && !isLaterOfAuthor(row))
   const wanted = isWrittenHere
     ? byTimes

@@ -1,6 +1,7 @@
 /** Tracks since when each device of a conversation reads it. That limits what the device can request. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { streamsMax } from '../content/content-extensions.js'
 import { groupForSendingReceipts, hasKey, peekMlsState } from '../membership/group-states.js'
 import type { Member, MlsGroupHandle } from '../mls/group.js'
 import { supportsStreams } from '../mls/leaf-capabilities.js'
@@ -24,12 +25,16 @@ export function updateReaders(
   if (groupForSendingReceipts(transaction, group.conversation)?.key !== group.key) return
   const row = streamsRowOf(transaction, group.conversation)
   const leaves = group.members.filter(({ leafIndex }) => leafIndex !== group.ownLeaf)
+  const { recoveringNames: recovering = [] } = row
   const readers = leaves.map(({ name, deviceKey: device, leafIndex }): Reader => {
     const isSupported = supportsStreams(state, leafIndex)
     const known = findByDevice(row.readers, device)
     if (known?.name === name && known.isSupported === isSupported) return known
     const contact = transaction.find('contacts', name)
-    const wasMember = name === deps.name || row.readers.some((reader) => reader.name === name)
+    const wasMember =
+      name === deps.name ||
+      recovering.includes(name) ||
+      row.readers.some((reader) => reader.name === name)
     const isFurther =
       !known && isSupported && wasMember && contact && hasKey(contact.devices, device)
     const listed = isFurther && { listedAtMs: contact.devicesSinceMs ?? 0 }
@@ -53,7 +58,17 @@ export function updateReaders(
       Object.entries(acknowledged).filter(([device]) => staying.has(device)),
     ),
   }))
+  const unlisted = row.readers
+    .filter(
+      ({ name, device }) =>
+        !hasKey(transaction.find('contacts', name)?.devices ?? [device], device),
+    )
+    .map(({ name }) => name)
+  const recoveringNames = [...new Set([...recovering, ...unlisted])]
+    .filter((name) => !readers.some((reader) => reader.name === name))
+    .slice(-streamsMax)
   updateStreamsRow(transaction, row.key, {
+    recoveringNames,
     streams,
     readers,
     formerReaders: undefined,

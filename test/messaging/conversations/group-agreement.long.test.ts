@@ -1,7 +1,8 @@
 /** Tests that members agree on a group although a change has reached only some of them, or crosses another. */
 import t from 'tap'
 import { day, hour, minute } from './gaps.js'
-import { takeOver } from './hostile.js'
+import { closeAtEnd, takeOver } from './hostile.js'
+import { Device, register } from './people.js'
 import { createWalks } from './walks.js'
 
 t.test('a title that has reached one member spreads after his next message', async (t) => {
@@ -60,5 +61,25 @@ t.test(
     await clock.pass(minute)
     t.equal((await alice.memory.get('groups', key))?.epoch, epoch + 1)
     await expectAllRead('Still here', alice, phone)
+  },
+)
+
+t.test(
+  'a recovered member who is added weeks later gets the messages that were addressed to him',
+  async (t) => {
+    const { world, clock, alice, bob, phone, laptop, key } = await createWalks(t)
+    for (const one of [bob, phone, laptop]) await one.messenger.close()
+    await alice.messenger.sendGroup(key, 'Before')
+    await clock.pass(hour)
+    const recovered = new Device(world, 'bob')
+    register(world, 'bob', [recovered], 2, bob.signer.publicKey)
+    await clock.pass(minute)
+    await alice.messenger.sendGroup(key, 'Meanwhile')
+    await clock.pass(20 * day)
+    await recovered.open()
+    closeAtEnd(t, recovered)
+    await alice.messenger.invite(key, ['bob'])
+    await clock.pass(2 * hour)
+    t.same(await recovered.texts(key), ['Meanwhile'])
   },
 )

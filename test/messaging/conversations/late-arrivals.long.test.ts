@@ -156,3 +156,18 @@ t.test('messages that are months late keep their order, however they arrive', as
   }
   t.strictSame(await alice.texts(key), numbers.map(String))
 })
+
+t.test("a backdated message does not reorder another author's old ones", async (t) => {
+  const { clock, alice, bob, phone, key } = await createSettledGroup(11)
+  const [asAlice, asCarol] = [await takeOver(alice, key), await takeOver(phone, key)]
+  const startMs = clock.nowMs()
+  await clock.pass(day)
+  await asAlice(bob, textOf(2, clock.nowMs()))
+  await asCarol(bob, textOf(9, 1))
+  // The backdated message has arrived weeks later, and so stands after alice's.
+  const row = (await bob.memory.all('history')).find(({ text }) => text === '9')
+  await bob.memory.commit([{ table: 'history', put: { ...row, place: clock.nowMs() * 1_000 } }])
+  await clock.pass(day)
+  await asAlice(bob, textOf(1, startMs))
+  t.strictSame(await bob.texts(key), ['1', '2', '9'])
+})

@@ -77,6 +77,8 @@ export type Setting = 'rename' | 'timer' | 'manage'
 export interface StreamsRow extends Row {
   readonly streams: readonly Stream[]
   readonly readers: readonly Reader[]
+  /** The names that have lost their last device here by unlisting it. Their new devices may request what they miss meanwhile. */
+  readonly recoveringNames?: readonly string[]
   /** The readers at the time when this device left the group. If it returns, they can still request what they missed. */
   readonly formerReaders?: readonly Pick<Reader, 'device' | 'fromIndex'>[] | undefined
   readonly requests: readonly PendingRequest[]
