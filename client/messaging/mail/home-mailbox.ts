@@ -285,7 +285,9 @@ export class HomeMailbox {
       check(body, node.address)
       return body
     })
-    this.#due.pingMs = this.#nowMs + timings.pingMs
+    // Until a ping has told the time, no read can be recorded.
+    if (this.#clockOffsetMs !== undefined || request.kind === 'ping')
+      this.#due.pingMs = this.#nowMs + timings.pingMs
     return answer
   }
 

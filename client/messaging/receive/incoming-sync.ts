@@ -22,6 +22,7 @@ import { hasPermission } from '../membership/permissions.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
+import { reorderingMs } from '../runtime/timings.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
 import { isReceiptPending } from '../send/receipts.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -123,8 +124,16 @@ export async function handleGapAnswer(
     )
   const pending = row.requests.find(({ name }) => name === sender.name)
   // Without progress, the same request would get the same answer. It then waits for its regular repeat.
+  // Our own devices send one answer for each request, so no further one can be on its way.
   if (hasMore && hasProgressed)
-    scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
+    scheduleRequest(
+      deps,
+      transaction,
+      key,
+      sender.name,
+      { isProbe: true },
+      { waitMs: isOwn ? 0 : reorderingMs },
+    )
   else if (hasGap(stream) && pending === undefined)
     scheduleRequest(deps, transaction, key, sender.name)
   else if (report && !isMissing && pending?.attempts)

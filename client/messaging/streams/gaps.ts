@@ -139,12 +139,12 @@ export function scheduleRequest(
   key: string,
   name: string,
   flags: Pick<PendingRequest, 'isProbe' | 'isKeyReused'> = {},
-  notBeforeMs = 0,
+  { notBeforeMs = 0, waitMs = reorderingMs } = {},
 ): void {
   const row = streamsRowOf(transaction, key)
   if (supportingDevicesOf(row, name).length === 0) return
   const before = row.requests.find((request) => request.name === name)
-  const earliestMs = Math.max(notBeforeMs, deps.clock.nowMs() + reorderingMs)
+  const earliestMs = Math.max(notBeforeMs, deps.clock.nowMs() + waitMs)
   const isSoon =
     before?.attempts === 0 &&
     before.dueAtMs <= earliestMs + longestDelayMs(deps.timings.receiptDelayMs)
@@ -185,7 +185,7 @@ export function probeAllMembers(
   notBeforeMs = 0,
 ): void {
   for (const name of new Set(streamsRowOf(transaction, key).readers.map((reader) => reader.name)))
-    scheduleRequest(deps, transaction, key, name, { isProbe: true }, notBeforeMs)
+    scheduleRequest(deps, transaction, key, name, { isProbe: true }, { notBeforeMs })
 }
 
 /** Asks all members after a sign of loss that another member can forge. So the rate of such requests is limited. */

@@ -103,3 +103,16 @@ t.test('a request from a blocked name is answered after the unblocking', async (
   await clock.pass(hour)
   t.equal((await bob.texts('@carol')).at(-1), 'Expired')
 })
+
+t.test(
+  'a device gets a large gap from its own name without a pause between the answers',
+  async (t) => {
+    const { clock, phone, laptop } = await createChats(t)
+    await laptop.messenger.close()
+    for (let i = 0; i < 12; i++) await phone.messenger.send('bob', `${i}`.padEnd(15_000, '.'))
+    await clock.pass(20 * day)
+    await laptop.open()
+    await clock.pass(2 * 60_000)
+    t.equal((await laptop.texts('@bob')).length, 14)
+  },
+)
