@@ -539,3 +539,19 @@ t.test('reports a gap for an expired envelope, but not for a lost push', async (
   t.strictSame(numbersOf(box), [1, 3, 2, 5])
   t.equal(gaps.filter(Boolean).length, 1)
 })
+
+t.test('records the reads of a mailbox that has been busy ever since a new login', async (t) => {
+  const office = await postOffice(t)
+  const device = office.name('bob', [2])
+  const bob = await office.enter()
+  const { mailbox } = await office.open(bob, 'bob', device, { timings: { readMs: 60_000 } })
+  await office.clock.settle()
+  const { readAtMs } = mailbox.homes[0]
+  office.at(2).restart()
+  for (let number = 1; number <= 6; number++) {
+    office.at(2).store(send('bob', number))
+    await office.clock.outcome(mailbox.fetch(bob.within()))
+    await office.clock.run(30_000)
+  }
+  t.not(mailbox.homes[0].readAtMs, readAtMs)
+})
