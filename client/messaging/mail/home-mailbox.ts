@@ -58,6 +58,7 @@ export class HomeMailbox {
   }
   #fetchedAtMs = Number.NEGATIVE_INFINITY
   #pingedAtMs = Number.NEGATIVE_INFINITY
+  #loggedInAtMs = 0
   #rejections = 0
   #hasKeyPackages = false
   #isPushEnabled = false
@@ -243,6 +244,7 @@ export class HomeMailbox {
     const isFirst = this.#readAtMs === undefined
     this.#clockOffsetMs = isFirst ? this.#deps.context.federation.timeMs - this.#nowMs : undefined
     this.#isRead = false
+    this.#loggedInAtMs = this.#nowMs
     this.#due.pingMs = this.#nowMs + (isFirst ? this.#deps.timings.pingMs : 0)
     // The node may have lost our push token, or may have had it for so long that it is about to expire.
     this.#due.pushMs = this.#nowMs
@@ -285,9 +287,9 @@ export class HomeMailbox {
       check(body, node.address)
       return body
     })
-    // Until a ping has told the time, no read can be recorded.
-    if (this.#clockOffsetMs !== undefined || request.kind === 'ping')
-      this.#due.pingMs = this.#nowMs + timings.pingMs
+    // Until a ping has told the time, no read can be recorded. So a busy mailbox must not postpone that ping for ever.
+    const lacksTime = this.#clockOffsetMs === undefined && request.kind !== 'ping'
+    this.#due.pingMs = (lacksTime ? this.#loggedInAtMs : this.#nowMs) + timings.pingMs
     return answer
   }
 
