@@ -93,10 +93,9 @@ async function ownPart(
     let rest: StreamEntry = {
       ...gap,
       previousTag: 0,
-      // The journal is also emptied when we delete a group, to which we may have returned since.
+      // The numbers that remain have no row. The journal is also emptied when we delete a group, to which we may return.
       isLost:
-        gap.first <= own.highest - journalRowsMax ||
-        (rows.length === 0 && received.length > 0 && !key.startsWith('@')),
+        gap.first <= own.highest - journalRowsMax || (received.length > 0 && !key.startsWith('@')),
     }
     for (const row of rows) {
       if (isTooOld(selection, own, row) || !wasReader(reader, row)) {

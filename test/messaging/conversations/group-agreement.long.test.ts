@@ -1,6 +1,6 @@
 /** Tests that members agree on a group although a change has reached only some of them, or crosses another. */
 import t from 'tap'
-import { day, hour, minute } from './gaps.js'
+import { countGapNotes, day, hour, minute } from './gaps.js'
 import { closeAtEnd, takeOver } from './hostile.js'
 import { Device, register } from './people.js'
 import { createWalks } from './walks.js'
@@ -81,5 +81,26 @@ t.test(
     await alice.messenger.invite(key, ['bob'])
     await clock.pass(2 * hour)
     t.same(await recovered.texts(key), ['Meanwhile'])
+  },
+)
+
+t.test(
+  'an absent member gets a note for a message whose author has deleted the group and returned',
+  async (t) => {
+    const { clock, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+    await laptop.messenger.close()
+    await expectAllRead('One', bob, phone)
+    await phone.messenger.close()
+    await expectAllRead('Two', bob, alice)
+    await bob.messenger.deleteConversation(key)
+    await clock.pass(hour)
+    await alice.messenger.invite(key, ['bob'])
+    await clock.pass(hour)
+    await expectAllRead('Three', bob, alice)
+    await clock.pass(40 * day)
+    await phone.open()
+    await clock.pass(3 * hour)
+    t.same(await phone.texts(key), ['One', 'Three'])
+    t.equal(await countGapNotes(phone, key), 1)
   },
 )
