@@ -263,6 +263,9 @@ t.test('the ledger reports each fault once, even for messages that were settled 
   t.equal(ledger.countInFlight('alice-1'), 2)
   ledger.forget('alice', 'bob')
   t.equal(ledger.countInFlight('alice-1'), 0, 'bob has deleted what she wrote')
+  ledger.write({ ...written, text: 'six' }, ['bob'])
+  ledger.recordRestore({ id: 'alice-1', name: 'alice' })
+  t.equal(ledger.countInFlight('alice-1'), 1, 'a restored device keeps sending')
   t.end()
 })
 

@@ -73,6 +73,8 @@ export class DeliveryLedger {
   readonly #deleted = new Set<string>()
   /** Each entry is a name and a message that it has deleted for itself, or that one of its devices has shown. */
   readonly #ownDeletions = new Set<string>()
+  /** The deliveries that a restore has settled, although the restored outbox may still have them. */
+  readonly #inRestoredOutbox = new Set<DeliveryRecord>()
   readonly #everShown = new Set<string>()
   readonly #doubtfulMemberships = new Set<RevocableRight>()
   readonly #forgingMembers = new Set<RevocableRight>()
@@ -264,6 +266,9 @@ export class DeliveryLedger {
 
   /** Records that a device's folder was restored, so that it may show messages and delivery states a second time. */
   recordRestore({ id, name }: { readonly id: string; readonly name: string }): void {
+    for (const { device, fates } of this.#unsettled.values())
+      for (const delivery of device === id ? fates.values() : [])
+        if (!delivery.isSettled) this.#inRestoredOutbox.add(delivery)
     this.recordAllDevicesLost(name)
     this.rights.forgetNotices(id)
     for (const { group } of this.changes.pending) this.recordChangesGivenUp(id, group)
@@ -321,8 +326,9 @@ export class DeliveryLedger {
     let count = 0
     for (const message of [...this.#unsettled.values(), ...this.#settled.values()]) {
       if (message.device !== device) continue
-      for (const { isSettled, told: reported } of message.fates.values()) {
-        if (!isSettled || reported?.state === 'held') count++
+      for (const delivery of message.fates.values()) {
+        const mayBeQueued = this.#inRestoredOutbox.has(delivery) && delivery.shown.size === 0
+        if (!delivery.isSettled || mayBeQueued || delivery.told?.state === 'held') count++
       }
     }
     return count
