@@ -29,7 +29,7 @@ t.test('a new device does not bring back a name that has left during an outage',
   await clock.pass(hour / 2)
   office.silent.clear()
   await clock.pass(3 * day)
-  t.same(alice.messenger.conversation(key)?.members, ['carol'])
+  t.strictSame(alice.messenger.conversation(key)?.members, ['carol'])
   t.equal(tablet.messenger.conversation(key), undefined)
 })
 
@@ -80,7 +80,7 @@ t.test(
     closeAtEnd(t, recovered)
     await alice.messenger.invite(key, ['bob'])
     await clock.pass(2 * hour)
-    t.same(await recovered.texts(key), ['Meanwhile'])
+    t.strictSame(await recovered.texts(key), ['Meanwhile'])
   },
 )
 
@@ -100,7 +100,7 @@ t.test(
     await clock.pass(40 * day)
     await phone.open()
     await clock.pass(3 * hour)
-    t.same(await phone.texts(key), ['One', 'Three'])
+    t.strictSame(await phone.texts(key), ['One', 'Three'])
     t.equal(await countGapNotes(phone, key), 1)
   },
 )

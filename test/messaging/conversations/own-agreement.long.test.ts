@@ -12,7 +12,7 @@ async function createChats(t) {
   await phone.messenger.send('bob', 'Hello, bob')
   await phone.messenger.sendGroup(key, 'A secret')
   await clock.pass(2 * hour)
-  t.same(await laptop.texts(key), ['A secret'])
+  t.strictSame(await laptop.texts(key), ['A secret'])
   const isSecretStored = async () =>
     (await laptop.memory.all('history')).some(({ text }) => text === 'A secret')
   return { ...walks, direct, isSecretStored }
@@ -53,7 +53,7 @@ t.test(
     await clock.pass(2 * day)
     t.equal(await isSecretStored(), false)
     await expectAllRead('Welcome', alice, phone, laptop)
-    t.same(await phone.texts(key), ['I am back', 'Welcome'])
+    t.strictSame(await phone.texts(key), ['I am back', 'Welcome'])
     t.equal(phone.events.filter(({ kind }) => kind === 'conversation-deleted').length, 1)
   },
 )
@@ -66,7 +66,7 @@ t.test('an edit does not bring a deleted chat back on a later device', async (t)
   await clock.pass(day)
   await bob.messenger.edit(direct.key, 'Hello again')
   await clock.pass(hour)
-  t.same(
+  t.strictSame(
     (await tablet.memory.all('history')).filter(({ kind }) => kind === 'text'),
     [],
   )
