@@ -19,7 +19,7 @@ import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { JournalRow, Reader, Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { readJournal, rebuildContent } from '../streams/journal.js'
-import { missingRanges, withRange } from '../streams/number-ranges.js'
+import { containsRange, missingRanges, withRange } from '../streams/number-ranges.js'
 import { findByDevice, ownStreamOf, streamsRowOf, withoutDevice } from '../streams/streams.js'
 import { findUnknownRange } from './reports.js'
 
@@ -140,13 +140,29 @@ async function forwardedPart(
         ...(message?.isDoubtful && { isDoubtful: true }),
       }
       // Only the device that wrote a message knows for certain whom it was for.
-      if (!isOwn && message && !message.isDeleted && entry.content === undefined) continue
+      const isWithheld = !isOwn && message && !message.isDeleted && entry.content === undefined
+      if (isWithheld && !(await changesEarlierMessage(selection, stream, row, progress))) continue
       if (!addEntry(selection, entries, entry)) break
       if (message && isOwn) await repeatReadReceipt(selection.deps, selection.transaction, message)
     }
   }
   if (entries.length > 0) selection.bytes += framingBytes + stream.name.length
   return { name: stream.name, device: stream.device, entries, isReset: false }
+}
+
+/** Whether a content changes a recent message of its stream that was written before the reader joined. */
+async function changesEarlierMessage(
+  selection: Selection,
+  stream: Stream,
+  { place = 0, target }: JournalRow,
+  progress: StreamProgress | undefined,
+): Promise<boolean> {
+  const rows = await readNextRows(selection, stream, { first: 1, last: place, tag: 0 })
+  const original = target && rows.find(({ id }) => id && equalBytes(id, target.id))
+  if (original?.place === undefined) return false
+  // We may have fetched the message after the commit. Its author has then declared the number empty.
+  const number = { first: original.place, last: original.place }
+  return !wasReader(selection.reader, original) || containsRange(progress?.unshown ?? [], number)
 }
 
 async function readNextRows(
