@@ -70,9 +70,13 @@ t.test('each name votes once, and every count gives the same result', async (t) 
     ['drawn', 'waiting', 'leaving', 'cast'],
   )
 
-  const casting = [...answered.values()].filter((kinds) => kinds.has('cast-ballot'))
-  t.equal(casting.length, 16, 'each ballot comes to each member by a Nym client of its own')
-  const others = new Set(casting.flatMap((kinds) => [...kinds]))
+  // A jump of the clock can time a ballot out, which is then repeated by a further Nym client.
+  const casting = answered('cast-ballot')
+  const countReceipts = (bodies: ResponseBody[]) =>
+    new Set(bodies.flatMap((body) => (body.kind === 'cast-ballot' ? `${body.receipt}` : []))).size
+  t.equal(countReceipts(casting.flat()), 16, 'each ballot comes to each member')
+  t.strictSame([...new Set(casting.map(countReceipts))], [1], 'by a Nym client of its own')
+  const others = new Set<string>(casting.flat().map(({ kind }) => kind))
   for (const kind of ['login', 'lookup', 'draw-ballot', 'sign-ticket', 'fetch']) {
     t.notOk(others.has(kind), `which does nothing else: ${kind}`)
   }
@@ -417,7 +421,7 @@ t.test('a member that serves an endless list of ballots cannot block the count',
   await ann.rookery.polls.vote(link, 1, { isNow: true })
   clock.leap(8 * dayMs)
   const counting = ann.rookery.polls.count(link)
-  const listed = () => [...answered.values()].filter((kinds) => kinds.has('read-ballots')).length
+  const listed = () => answered('read-ballots').length
   while (listed() < 4) await pause(20)
   // After five more pages, the other members have certainly answered.
   const others = pages + 5

@@ -74,12 +74,12 @@ export type ResponseRewriter = (truth: ResponseBody) => ResponseBody
 
 /**
  * Wraps a node's network so that `twist` can falsify its responses.
- * @param note Called with the requester's sender tag and the kind of each response.
+ * @param note Called with the requester's sender tag and each response.
  */
 function twisted(
   network: MemoryNetwork,
   twist: ResponseRewriter,
-  note: (asker: string, kind: ResponseBody['kind']) => void,
+  note: (asker: string, body: ResponseBody) => void,
 ): MemoryNetwork {
   return {
     open: async (...given) => {
@@ -88,7 +88,7 @@ function twisted(
       return Object.assign(carrier, {
         reply(...[tag, bytes, ...more]: Parameters<typeof reply>) {
           const { requestId, body } = decodeResponse(bytes)
-          note(tag, body.kind)
+          note(tag, body)
           return reply(tag, encodeResponse({ requestId, body: twist(body) }), ...more)
         },
       })
@@ -115,8 +115,8 @@ export interface VotersOptions {
 }
 
 /**
- * Starts four members, and returns functions that open voters. The returned `answered` records which kinds of responses
- * each member has sent to each Nym client.
+ * Starts four members, and returns functions that open voters. The returned `answered` lists, for each Nym client that
+ * got a certain kind of response from a member, all responses of that member to it.
  */
 export async function votersWorld(
   t: { teardown(run: () => unknown): void },
@@ -125,11 +125,11 @@ export async function votersWorld(
   const clock = leapingClock()
   const several = foundTestNodeCluster(t, 4, clock.rightMs)
   const { network, directories } = several
-  const answered = new Map<string, Set<string>>()
+  const responses = new Map<string, ResponseBody[]>()
   const start = (member: number): Promise<RunningNode> => {
-    const own = twisted(network, twists[member] ?? ((truth) => truth), (asker, kind) => {
+    const own = twisted(network, twists[member] ?? ((truth) => truth), (asker, body) => {
       const place = `${member} ${asker}`
-      answered.set(place, (answered.get(place) ?? new Set()).add(kind))
+      responses.set(place, [...(responses.get(place) ?? []), body])
     })
     return several.start(directories[member] ?? '', { network: own })
   }
@@ -178,6 +178,8 @@ export async function votersWorld(
     await voter.rookery.register(name)
     return voter
   }
+  const answered = (kind: ResponseBody['kind']) =>
+    [...responses.values()].filter((bodies) => bodies.some((body) => body.kind === kind))
   return { clock, nodes, start, open, enter, answered }
 }
 

@@ -165,16 +165,23 @@ function showReceivedPicture({ driver }: User): Promise<void> {
 
 /** Measures a picture in a screenshot, which shows what the user sees even if the page cannot read a canvas. */
 async function shownQuarters({ driver }: User, peer: User, selector: string): Promise<number[][]> {
-  const area = await driver.evaluate(async (selector) => {
+  const locate = async (selector: string, scrolls: boolean) => {
     const picture = document.querySelector<HTMLImageElement>(selector)
     if (picture === null) throw new Error(`${selector} is missing.`)
     await picture.decode()
-    picture.scrollIntoView({ block: 'center' })
+    if (scrolls) picture.scrollIntoView({ block: 'center' })
     await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))
     const { x, y, width, height } = picture.getBoundingClientRect()
     return { x, y, width, height, pageWidth: innerWidth }
-  }, selector)
-  return measureQuarters(peer.driver, await driver.screenshot(), area)
+  }
+  // The chat follows its last message, which may still grow. So the picture can move away again.
+  for (let attempt = 0; attempt < 20; attempt++) {
+    const area = await driver.evaluate(locate, selector, true)
+    const screenshot = await driver.screenshot()
+    const { y } = await driver.evaluate(locate, selector, false)
+    if (y === area.y && y >= 0) return measureQuarters(peer.driver, screenshot, area)
+  }
+  throw new Error(`${selector} does not stay in view.`)
 }
 
 async function reload(t: Test, user: User): Promise<void> {
