@@ -3,7 +3,7 @@
  * and sent with the copies of messages.
  */
 
-import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { DecisionContent, HistoryContent } from '../content/content.js'
 import { groupForSendingReceipts, hasKey, loadMlsState } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
@@ -97,30 +97,6 @@ export async function sendDecisionToOwnDevices(
     })
     others = others.filter((key) => !hasKey(devices, key))
   }
-}
-
-/**
- * Tells another of our devices that this client supports message updates, if our leaf does not show that. Copies
- * normally get no receipts, so this sends one to that device alone. It is repeated now and then, because it may be
- * lost.
- */
-export async function announceUpdateSupport(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  group: GroupRow,
-  { deviceKey }: Member,
-  text: Uint8Array,
-): Promise<void> {
-  const { name, timings, timeMs } = deps
-  const own = transaction.find('contacts', name)
-  const device = bytesToHex(deviceKey)
-  const announcedAtMs = own?.toldDevices?.[device] ?? 0
-  if (own === undefined || Math.abs(timeMs() - announcedAtMs) < timings.wantedMaxMs) return
-  const toldDevices = { ...own.toldDevices, [device]: timeMs() }
-  transaction.put('contacts', { ...own, toldDevices })
-  const content = { kind: 'receipt', ids: [text], knowsReactions: true } as const
-  const addressing = { names: [name], devices: [deviceKey], isCopy: true, isExpendable: true }
-  await encryptAndQueueContent(deps, transaction, group, content, addressing)
 }
 
 /**

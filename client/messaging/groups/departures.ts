@@ -13,10 +13,12 @@ import { addSystemMessage } from '../conversations/history.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import { isMemberWithoutDevice } from '../membership/membership.js'
 import {
+  dropPendingChanges,
   isRemovalQueued,
   joinedUnreplacedGroups,
   ownTurnIndex,
   pendingChangeRowKey,
+  pendingChangesOf,
   queueGroupChange,
   syncGroupsWithRegistration,
   unseenSequence,
@@ -139,9 +141,8 @@ export function forgetDepartedNames(
   welcome: Pick<GroupRow, 'members'>,
 ): void {
   if (awaited !== undefined) transaction.put('groups', known)
-  for (const { group, name } of transaction.list('wishes')) {
-    if (group === known.key && memberDevicesOf(welcome, name).length === 0)
-      dropDeviceAdditions(transaction, group, name)
+  for (const { group, name } of pendingChangesOf(transaction, known.key)) {
+    if (memberDevicesOf(welcome, name).length === 0) dropDeviceAdditions(transaction, group, name)
   }
 }
 
@@ -168,10 +169,11 @@ export function handleUnprovenLeaveNote(
 
 /** Drops the pending additions of a removed name's devices, so that it does not come back with a new device. */
 function dropDeviceAdditions(transaction: Transaction, group: string, name: string): void {
-  for (const change of transaction.list('wishes')) {
-    const matches = change.group === group && change.want === 'add' && change.name === name
-    if (matches && change.deviceKey !== undefined) transaction.remove('wishes', change.key)
-  }
+  dropPendingChanges(
+    transaction,
+    group,
+    (one) => one.want === 'add' && one.name === name && one.deviceKey !== undefined,
+  )
 }
 
 /**

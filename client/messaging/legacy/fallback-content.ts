@@ -1,7 +1,8 @@
 /** Fallbacks for recipients whose older client does not support edits, attachments, forwarded messages or albums. */
 import { captionLengthMax, textLengthMax } from '../../../proto/limits.js'
 import type { AttachedFile } from '../content/attached-file.js'
-import type { EditContent, TextContent } from '../content/content.js'
+import type { Content, EditContent, TextContent } from '../content/content.js'
+import type { HistoryRow } from '../store/rows/history-rows.js'
 
 /**
  * Removes the presentation fields. The parts of an album become separate messages, and a forwarded message begins with
@@ -36,4 +37,16 @@ function attachmentFallbackText({ type, name }: AttachedFile): string {
   if (type.startsWith('image/')) return 'Photo: update to see it'
   if (type.startsWith('audio/') && name === '') return 'Voice message: update to hear it'
   return `File${name === '' ? '' : ` "${name}"`}: update to see it`
+}
+
+/** Returns the plain text that older clients get instead of a content, or undefined if they get nothing. */
+export function fallbackTextForOlderClients(
+  row: HistoryRow,
+  content: Content,
+): TextContent | undefined {
+  if (content.kind !== 'text' && content.kind !== 'edit') return undefined
+  if (row.amends !== undefined || content.kind === 'text') return toFallbackText(content)
+  // The edited message is sent under its original id. Recipients that have it ignore it, and the others get the current
+  // text.
+  return toFallbackText({ ...content, kind: 'text', id: row.id })
 }

@@ -9,7 +9,6 @@ import { handleLocalDeletion } from '../account/delete-for-me.js'
 import { handleTransferMessage } from '../account/history-transfers.js'
 import { mergeMarks } from '../account/marks.js'
 import { type MessageContext, receiptTargetOf } from '../account/message-context.js'
-import { announceUpdateSupport } from '../account/own-devices.js'
 import { handleUnreadList } from '../account/read-state.js'
 import { handleProfile } from '../account/receive-profile.js'
 import { applyOwnDeviceDecision } from '../account/requests-and-blocking.js'
@@ -48,6 +47,7 @@ import { isSenderVerified } from '../groups/unchecked-members.js'
 import { confirmLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { takeSuccessorAnswer } from '../legacy/missed-successors.js'
 import { recordSuccessorOffer, sequencerGoneReason } from '../legacy/successors.js'
+import { announceUpdateSupport } from '../legacy/update-signals.js'
 import {
   memberDevicesOf,
   memberNamesOf,

@@ -1,8 +1,7 @@
 /** Sends message updates (reactions, edits and deletions) in the same way as messages. */
 import { activeGroupOf } from '../membership/group-states.js'
-import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
-import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { mustQueueAsDraft, pendingRecipientsOf, queueForLaterEncryption } from './drafts.js'
 import { encryptAndQueueMessage } from './outgoing-messages.js'
@@ -20,17 +19,4 @@ export async function queueMessageUpdate(
     return queueForLaterEncryption(deps, transaction, row)
   }
   await encryptAndQueueMessage(deps, transaction, group, row, pendingRecipientsOf(row, group))
-}
-
-/** Queues the reactions that an earlier version, which delayed them like receipts, has stored as pending. */
-export async function queuePendingReactions(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  { key, conversation, ids }: PendingReceiptRow,
-): Promise<void> {
-  transaction.remove('owed', key)
-  for (const id of ids) {
-    const row = await transaction.get('history', messageKeyOf(conversation, deps.name, id))
-    if (row !== undefined) await queueMessageUpdate(deps, transaction, row)
-  }
 }

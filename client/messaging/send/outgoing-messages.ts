@@ -7,17 +7,12 @@ import { textLengthMax } from '../../../proto/limits.js'
 import { explain } from '../../../proto/reasons.js'
 import { ClientError } from '../../core/errors.js'
 import { namesSupportingUpdates, supportsMessageUpdates } from '../contacts/update-support.js'
-import {
-  type Content,
-  encodeContent,
-  type TextContent,
-  withoutExtensions,
-} from '../content/content.js'
+import { type Content, encodeContent, withoutExtensions } from '../content/content.js'
 import type { StreamPosition, StreamReport } from '../content/content-extensions.js'
 import type { StreamEntry } from '../content/sync-content.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { removeDeliveryStates } from '../conversations/message-updates.js'
-import { toFallbackText, withoutPresentation } from '../legacy/fallback-content.js'
+import { fallbackTextForOlderClients, withoutPresentation } from '../legacy/fallback-content.js'
 import { repeatOwnLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { adaptContentForOlderClients } from '../legacy/older-client-text.js'
 import {
@@ -212,15 +207,6 @@ export function contentFromHistoryRow(row: HistoryRow): Content {
     return { kind: 'lifetime', id, lifetime: set, isKnown: false }
   }
   return { kind: 'edit', id, of, sentAtMs: amends.sentAtMs, editedAtMs: sentAtMs, ...payload }
-}
-
-/** Returns the plain text that older clients get instead of a content, or undefined if they get nothing. */
-function fallbackTextForOlderClients(row: HistoryRow, content: Content): TextContent | undefined {
-  if (content.kind !== 'text' && content.kind !== 'edit') return undefined
-  if (row.amends !== undefined || content.kind === 'text') return toFallbackText(content)
-  // The edited message is sent under its original id. Recipients that have it ignore it, and the others get the current
-  // text.
-  return toFallbackText({ ...content, kind: 'text', id: row.id })
 }
 
 /**

@@ -10,6 +10,7 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { receiptIdsMax } from '../../../proto/limits.js'
 import type { Content } from '../content/content.js'
 import { isClosed } from '../conversations/read-receipts.js'
+import { queuePendingReactions } from '../legacy/delayed-reactions.js'
 import {
   groupForSendingReceipts,
   hasKey,
@@ -31,7 +32,6 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { reportFor, streamsRowOf, titleTimeOf } from '../streams/streams.js'
-import { queuePendingReactions } from './outgoing-message-updates.js'
 import { encryptAndQueueContent } from './outgoing-messages.js'
 import { queueProfileIfNeeded } from './send-profile.js'
 import { groupsForOwnDevices } from './sync-own-devices.js'

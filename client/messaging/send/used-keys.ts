@@ -1,6 +1,7 @@
 /** Keeps a restored device from using a message key twice. Receivers would drop such a message as a replay. */
 
 import { loadMlsState } from '../membership/group-states.js'
+import { pendingChangesOf } from '../membership/pending-changes.js'
 import type { MlsGroupHandle } from '../mls/group.js'
 import { skipMessageKeys } from '../mls/skip-keys.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -20,10 +21,7 @@ export async function loadStateWithUnusedKeys(
   const state = await loadMlsState(deps, transaction, key)
   const restore = restores.find(transaction, key)
   if (restore === undefined || restore.skippedIn === epoch) return state
-  if (
-    !transaction.find('doubts', key) &&
-    !transaction.list('wishes').some(({ group }) => group === key)
-  ) {
+  if (!transaction.find('doubts', key) && pendingChangesOf(transaction, key).length === 0) {
     restores.remove(transaction, key)
     return state
   }

@@ -7,7 +7,11 @@
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { loadMlsState, memberDevicesOf } from '../../membership/group-states.js'
-import { isOnlyLeafUpdatePending, queueGroupChange } from '../../membership/pending-changes.js'
+import {
+  isOnlyLeafUpdatePending,
+  pendingChangesOf,
+  queueGroupChange,
+} from '../../membership/pending-changes.js'
 import { decodeGroup, describeGroup } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
@@ -71,8 +75,7 @@ export async function runCommitConfirmation(deps: MessengerDeps, key: string): P
     const sinceMs = silentSinceMs(deps, error, row.silentSinceMs)
     // Our own changes wait for this confirmation, so they would never find out by themselves that the sequencer is
     // gone.
-    const isBlocking =
-      !row.isOwn && deps.transactions.list('wishes').some((one) => one.group === key)
+    const isBlocking = !row.isOwn && pendingChangesOf(deps.transactions, key).length > 0
     if (
       (isBlocking && (await replaceSequencerIfGone(deps, group, error, sinceMs))) ||
       signal.aborted

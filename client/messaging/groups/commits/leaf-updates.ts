@@ -7,7 +7,11 @@
  */
 
 import { activeGroupOf, loadMlsState } from '../../membership/group-states.js'
-import { joinedUnreplacedGroups, queueGroupChange } from '../../membership/pending-changes.js'
+import {
+  joinedUnreplacedGroups,
+  pendingChangesOf,
+  queueGroupChange,
+} from '../../membership/pending-changes.js'
 import { supportsStreams } from '../../mls/leaf-capabilities.js'
 import { clampDueTime, type MessengerDeps } from '../../runtime/messenger-deps.js'
 import {
@@ -118,5 +122,5 @@ function mayUpdateOwnLeaf(reading: RowReader, group: GroupRow): boolean {
   if (reading.find('doubts', group.key) !== undefined) return false
   if (activeGroupOf(reading, conversation)?.key !== group.key) return false
   // Another pending change goes first, because its commit may replace the leaf too.
-  return !reading.list('wishes').some((change) => change.group === group.key)
+  return pendingChangesOf(reading, group.key).length === 0
 }

@@ -28,7 +28,7 @@ import {
   memberNamesOf,
   requireGroupConversation,
 } from '../../membership/group-states.js'
-import { queueGroupChange } from '../../membership/pending-changes.js'
+import { dropPendingChanges, queueGroupChange } from '../../membership/pending-changes.js'
 import { assertPermission, hasPermission } from '../../membership/permissions.js'
 import { acceptsSignedRequests } from '../../mls/leaf-capabilities.js'
 import { joinRequestsMax, joinRequestsPerDayMax } from '../../runtime/limits.js'
@@ -437,13 +437,12 @@ export function settleJoinRequests(
   { added, removed }: { readonly added: readonly string[]; readonly removed: readonly string[] },
 ): ConversationRow {
   if (row.kind === 'pair' || added.length + removed.length === 0) return row
-  for (const change of transaction.list('wishes')) {
-    const { want, name, deviceKey } = change
-    // Another member approved the name at the same time. Our addition is dropped, or it would undo a removal that
-    // follows soon.
-    const isFulfilled = want === 'add' && deviceKey === undefined && added.includes(name)
-    if (isFulfilled && change.group === group) transaction.remove('wishes', change.key)
-  }
+  // Another member approved the name at the same time. Our addition is dropped, or it would undo a removal that follows soon.
+  dropPendingChanges(
+    transaction,
+    group,
+    ({ want, name, deviceKey }) => want === 'add' && !deviceKey && added.includes(name),
+  )
   const before = (row.formerMembers ?? []).filter((name) => !added.includes(name))
   const formerMembers = [...before.filter((name) => !removed.includes(name)), ...removed]
   const knocks = row.door?.knocks.filter(({ name }) => !added.includes(name)) ?? []

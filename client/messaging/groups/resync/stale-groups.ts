@@ -5,10 +5,11 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import type { Content } from '../../content/content.js'
 import { hasReceipt } from '../../conversations/delivery-states.js'
 import { noteUnreadableMessage } from '../../conversations/gap-notes.js'
 import { doubtLifetime } from '../../conversations/unconfirmed-lifetime.js'
+import type { MemberMessage } from '../../legacy/implicit-confirmation.js'
+import { confirmsStateImplicitly } from '../../legacy/implicit-confirmation.js'
 import { awaitsLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { probeWithEmptyCommit } from '../../legacy/probes.js'
 import { loadMlsState } from '../../membership/group-states.js'
@@ -18,7 +19,6 @@ import {
   joinedUnreplacedGroups,
   pendingChangesOf,
 } from '../../membership/pending-changes.js'
-import type { Member } from '../../mls/group.js'
 import { isOwnSignedCommit } from '../../mls/messages.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { decryptTriesMax } from '../../runtime/limits.js'
@@ -158,9 +158,8 @@ export function finishResync(deps: MessengerDeps, transaction: Transaction, key:
   transaction.remove('doubts', key)
   unansweredAbsences.remove(transaction, key)
   const nowMs = deps.clock.nowMs()
-  for (const change of transaction.list('wishes')) {
-    if (change.group === key && change.dueAtMs > nowMs)
-      transaction.put('wishes', { ...change, dueAtMs: nowMs })
+  for (const change of pendingChangesOf(transaction, key)) {
+    if (change.dueAtMs > nowMs) transaction.put('wishes', { ...change, dueAtMs: nowMs })
   }
 }
 
@@ -220,45 +219,21 @@ export async function completeRejoin(
   }
 }
 
-/** A member's decrypted message, with the details that a resync needs. */
-export interface MemberMessage {
-  readonly sender: Member
-  readonly content: Content
-  readonly epoch: number
-  /** Whether the sender's client answers rejoin requests. */
-  readonly answersRejoinRequests: boolean
-  readonly arrivedAtMs: number
-}
-
-/**
- * Ends a resync if this message confirms our state, as the receipt for a rejoin request does. For a client without
- * rejoin requests, any message in our epoch counts, if it is so recent that a later commit would still be in our
- * mailbox. Messages of newer clients prove nothing, because those members may have been away too.
- */
+/** Ends a resync if this message confirms our state, as the receipt for a rejoin request does. */
 export function checkResyncConfirmation(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
-  { sender, content, epoch, answersRejoinRequests, arrivedAtMs }: MemberMessage,
+  message: MemberMessage,
 ): void {
-  const ids = content.kind === 'receipt' ? content.ids : []
+  const ids = message.content.kind === 'receipt' ? message.content.ids : []
   for (const { key, asked, hasLostOwnCommit } of transaction.list('doubts')) {
     // A member who is behind as well can confirm a state that our own commit has ended.
     if (!hasLostOwnCommit && asked.some((id) => ids.some((one) => equalBytes(one, id))))
       finishResync(deps, transaction, key)
   }
-  const resync = transaction.find('doubts', group.key)
-  if (
-    resync === undefined ||
-    answersRejoinRequests ||
-    epoch !== group.epoch ||
-    sender.name === deps.name
-  )
-    return
-  const writtenAtMs =
-    content.kind === 'text' ? Math.min(content.sentAtMs, arrivedAtMs) : arrivedAtMs
-  const sinceMs = resync.sinceMs - (content.kind === 'text' ? deps.timings.awayMs : 0)
-  if (writtenAtMs >= sinceMs) finishResync(deps, transaction, group.key)
+  if (confirmsStateImplicitly(deps, transaction, group, message))
+    finishResync(deps, transaction, group.key)
 }
 
 export function resyncDueTimes(deps: MessengerDeps): WorkQueue[] {
