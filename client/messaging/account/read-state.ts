@@ -23,6 +23,7 @@ import { makeOwnCopiesDueWithin, nextCopyDueAtMs } from '../send/own-copies.js'
 import { otherOwnDevices, sendToOwnDevices } from '../send/sync-own-devices.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow, UnreadRow } from '../store/rows/history-rows.js'
+import { readReceipts } from '../store/seen-records.js'
 import type { Transaction } from '../store/transactions.js'
 
 /** Records that the user has read messages on this device: starts their timers, and tells our other devices. */
@@ -59,15 +60,16 @@ export async function handleReadReceipt(
 ): Promise<void> {
   const missing = new Set(ids.map((id) => bytesToHex(id)))
   if (ids.length === 0) return
+  const known = await Promise.all([...missing].map((id) => readReceipts.get(transaction, id)))
   for (const id of missing) storeReadReceipt(transaction, id, readAtMs)
   await markAsRead(deps, transaction, conversation, missing, readAtMs)
   await startExpiryFromReadReceipt(transaction, conversation, ids, readAtMs)
-  // A receipt about a closed conversation arrives in another one.
+  // A receipt about a closed conversation arrives in another one. This device may not know yet that it is closed.
   for (const other of transaction.list('conversations')) {
     if (
       missing.size === ids.length &&
       other.key !== conversation.key &&
-      isClosed(transaction, other)
+      (known.includes(undefined) || isClosed(transaction, other))
     )
       await markAsRead(deps, transaction, other, missing, readAtMs)
   }

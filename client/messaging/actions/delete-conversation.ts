@@ -78,8 +78,7 @@ export async function handleConversationCleared(
   const row = transaction.find('conversations', key)
   // A snapshot repeats a deletion that this device may have applied already.
   if (row === undefined || (row.kind === 'pair' && atMs <= (row.deletedUntilMs ?? -1))) return
-  if (row.kind === 'group')
-    rememberDeletedGroup(deps, transaction, key, Math.min(atMs, deps.timeMs()))
+  if (row.kind === 'group') rememberDeletedGroup(deps, transaction, key, atMs)
   // The other device has already sent the leave note to the group.
   if (row.kind === 'group' && row.standing === 'open') {
     transaction.put('conversations', { ...row, standing: 'left' })
@@ -122,9 +121,10 @@ function rememberDeletedGroup(
   const own = transaction.find('contacts', deps.name)
   if (own === undefined || otherOwnDevices(deps, transaction).length === 0 || untilMs < 1) return
   const others = (own.deletedGroups ?? []).filter((one) => one.conversation !== conversation)
-  const deletedGroups = [...others, { conversation, clearedUntilMs: Math.floor(untilMs) }].slice(
-    -snapshotDeletedGroupsMax,
-  )
+  const deletedGroups = [
+    ...others,
+    { conversation, clearedUntilMs: Math.floor(Math.min(untilMs, deps.timeMs())) },
+  ].slice(-snapshotDeletedGroupsMax)
   transaction.put('contacts', { ...own, deletedGroups })
 }
 

@@ -39,6 +39,7 @@ import { earliestPerQueue, type WorkQueue } from '../runtime/work-queues.js'
 import { type ContentSendOptions, encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { AnnouncedRemoval, GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { endRecovery } from '../streams/readers.js'
 import { applyOwnRemoval } from './own-removal.js'
 
 export interface RemovalAnnouncement {
@@ -77,6 +78,7 @@ export async function recordAnnouncedRemoval(
     if (epoch === group.epoch) await applyOwnRemoval(deps, transaction, group, by)
     return
   }
+  endRecovery(transaction, group.conversation, name)
   if (isMemberWithoutDevice(group, name)) {
     stopAwaiting(transaction, key, name)
     // A commit that may have reached the sequencer cannot be withdrawn.

@@ -11,7 +11,12 @@ import {
   requireGroupConversation,
 } from '../membership/group-states.js'
 import { isMemberWithoutDevice, predecessorsOf } from '../membership/membership.js'
-import { dropPendingChanges, queueGroupChange } from '../membership/pending-changes.js'
+import {
+  dropPendingChanges,
+  giveUpChange,
+  pendingChangesOf,
+  queueGroupChange,
+} from '../membership/pending-changes.js'
 import { assertPermission } from '../membership/permissions.js'
 import { isFromFuture, type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
@@ -150,7 +155,7 @@ async function leaveOneGroup(
   // Pending receipts are sent first, while we can still write in the group.
   await flushReceipts(deps, transaction, key)
   if (group !== undefined) await queueLeaveNote(deps, transaction, group)
-  if (group !== undefined) dropPendingChanges(transaction, group.key)
+  if (group !== undefined) abandonPendingChanges(deps, transaction, group.key)
   const after: ConversationRow = { ...before, standing: 'left' }
   transaction.put('conversations', after)
   addSystemMessage(deps, transaction, {
@@ -163,6 +168,20 @@ async function leaveOneGroup(
     kind: 'group-changed',
     conversation: conversationOf(transaction, after, deps.name),
   })
+}
+
+/** Drops our changes to a group that we leave, with a warning for each invitation that no commit contains yet. */
+function abandonPendingChanges(deps: MessengerDeps, transaction: Transaction, key: string): void {
+  const { added = [] } = transaction.find('pendings', key) ?? {}
+  for (const change of pendingChangesOf(transaction, key)) {
+    if (
+      change.want === 'add' &&
+      !change.deviceKey &&
+      !added.some(({ name }) => name === change.name)
+    )
+      giveUpChange(deps, transaction, change, 'You have left the group.')
+  }
+  dropPendingChanges(transaction, key)
 }
 
 export async function setGroupTitle(

@@ -15,6 +15,7 @@ import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import { sentLeaveNotes } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { syncDelayMs } from '../streams/gaps.js'
 
 const leaveNote = { kind: 'group-note', note: 'left', text: '' } as const
 
@@ -90,8 +91,8 @@ export async function sendLeaveNoteToNewDevices(
   })
 }
 
-/** Answers a gap request of another of our devices in a group that we have left. That device may have been restored. */
-export async function tellOwnDeviceOfDeparture(
+/** Answers a gap request in a group that we have left. The requester may have been restored. */
+export async function tellRequesterOfDeparture(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
@@ -102,12 +103,19 @@ export async function tellOwnDeviceOfDeparture(
     isDeleted,
     deletedUntilMs: atMs = 0,
   } = transaction.find('conversations', group.conversation) ?? {}
-  if (name !== deps.name || standing !== 'left') return
+  if (standing !== 'left') return
   const content: Content =
-    isDeleted && atMs ? { kind: 'decision', decision: 'cleared', name: '', atMs } : leaveNote
+    name === deps.name && isDeleted && atMs
+      ? { kind: 'decision', decision: 'cleared', name: '', atMs }
+      : leaveNote
   await encryptAndQueueContent(deps, transaction, group, content, {
     names: [name],
     devices: [deviceKey],
+    ...(name !== deps.name && {
+      delayMs: syncDelayMs(deps, name),
+      isExpendable: true,
+      isAside: true,
+    }),
   })
 }
 

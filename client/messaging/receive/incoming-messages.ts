@@ -39,7 +39,7 @@ import { handleUnprovenLeaveNote } from '../groups/departures.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
-import { tellOwnDeviceOfDeparture } from '../groups/leave-notes.js'
+import { tellRequesterOfDeparture } from '../groups/leave-notes.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
 import { dropRequestedRenewal } from '../groups/resync/rejoin-requests.js'
 import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
@@ -208,7 +208,7 @@ async function applyContent(
   const conversation = transaction.find('conversations', group.conversation)
   if (content.kind === 'gap-request') {
     handleGapRequest(deps, transaction, context, content)
-    return tellOwnDeviceOfDeparture(deps, transaction, group, sender)
+    return tellRequesterOfDeparture(deps, transaction, group, sender)
   }
   if (content.kind === 'unread-list')
     return handleUnreadList(deps, transaction, content.conversation ?? group.conversation, content)

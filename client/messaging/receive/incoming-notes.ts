@@ -16,6 +16,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { failMessagesToLeaver } from '../send/resend.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { endRecovery } from '../streams/readers.js'
 
 type MembershipNote = Exclude<GroupNoteContent, { note: 'renamed' }>
 
@@ -63,6 +64,7 @@ export async function handleGroupNote(
   const delayMs = ownTurnIndex(group, '', gone) * deps.timings.turnMs
   dropPendingAdditions(transaction, group.key, sender.name)
   stopAwaiting(transaction, group.key, sender.name)
+  endRecovery(transaction, group.conversation, sender.name)
   queueGroupChange(deps, transaction, group.key, { want: 'remove', name: sender.name, delayMs })
 }
 

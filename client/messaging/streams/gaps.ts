@@ -171,7 +171,7 @@ export function hastenRequest(
     before?.dueAtMs ?? Infinity,
     deps.clock.nowMs() + reorderingMs + syncDelayMs(deps, name),
   )
-  const request = { name, attempts: probeRepeatsMax - 1, ...before, dueAtMs }
+  const request = { name, attempts: probeRepeatsMax - 1, ...before, dueAtMs, isHastened: true }
   updateStreamsRow(transaction, key, {
     requests: [...requests.filter((one) => one !== before), request],
   })

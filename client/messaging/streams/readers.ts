@@ -100,3 +100,10 @@ export function hasRejoinedSince(
     epoch < (findByDevice(streamsRowOf(reading, conversation).readers, deviceKey)?.joinedEpoch ?? 0)
   )
 }
+
+/** Records that a name has left or was removed. If it is invited again, it must not request the time in between. */
+export function endRecovery(transaction: Transaction, key: string, name: string): void {
+  const { recoveringNames: names = [] } = streamsRowOf(transaction, key)
+  if (names.includes(name))
+    updateStreamsRow(transaction, key, { recoveringNames: names.filter((one) => one !== name) })
+}

@@ -50,7 +50,7 @@ import {
 } from '../streams/streams.js'
 import { groupsSharedWith } from './shared-groups.js'
 import { privateSettingsOf } from './snapshot.js'
-import { hasOnlyPermanentContents, progressAfter, selectStreamParts } from './stream-parts.js'
+import { progressAfter, selectStreamParts, splitByRetention } from './stream-parts.js'
 
 interface Task {
   readonly dueAtMs: number
@@ -216,7 +216,7 @@ async function sendRequest(
   const unread = isOwn ? await unreadListsOf(transaction, row.key) : []
   // Two users may be away for weeks in turn, so the first request waits as long as a Welcome.
   const hasReturned = deps.timeMs() - (row.absence?.untilMs ?? 0) < timings.awayMs
-  const isLasting = attempts === 0 && (hasReturned || isMissing)
+  const isLasting = (attempts === 0 || request.isHastened === true) && (hasReturned || isMissing)
   await queueContents(
     deps,
     transaction,
@@ -259,10 +259,12 @@ async function sendAnswer(
   // A content of the largest size leaves no room for the list.
   const listsGroups = streams && !hasMore && bytes <= answerBytesMax
   const groupIds = listsGroups ? groupsSharedWith(transaction, reader, askedIn) : []
+  const split = streams && splitByRetention(parts)
+  const carrier = transaction.find('groups', askedIn) ?? group
   await queueContents(
     deps,
     transaction,
-    transaction.find('groups', askedIn) ?? group,
+    carrier,
     reader.name,
     [device],
     [
@@ -272,15 +274,24 @@ async function sendAnswer(
       ),
       {
         kind: 'gap-answer',
-        parts,
+        parts: split?.parts ?? parts,
         snapshot,
         hasMore,
         groupIds,
         report: reportFor(deps, row, reader.name),
       },
     ],
-    { isLasting: streams !== undefined && hasOnlyPermanentContents(parts) },
+    { isLasting: split?.isLasting === true },
   )
+  if (split?.apart.length)
+    await queueContents(
+      deps,
+      transaction,
+      carrier,
+      reader.name,
+      [device],
+      [{ kind: 'gap-answer', parts: split.apart, snapshot: [], hasMore: false }],
+    )
   // After a reset, that device has an orphan stream with the contents that we have lost.
   if (isOwn && isReset) scheduleRequest(deps, transaction, row.key, deps.name, { isProbe: true })
   if (isOwn) return

@@ -253,12 +253,30 @@ function encodeIfValid(content: Content | undefined): Uint8Array | undefined {
   }
 }
 
-/** Whether an answer has contents, none of which is a disappearing message. Only then may a node keep it for months. */
-export function hasOnlyPermanentContents(parts: readonly StreamPart[]): boolean {
-  const contents = parts.flatMap(({ entries }) =>
-    entries.flatMap(({ content }) => (content ? [decodeContent(content)] : [])),
-  )
-  return contents.length > 0 && !contents.some((one) => 'lifetime' in one && one.lifetime?.seconds)
+function isDisappearing({ content }: StreamEntry): boolean {
+  const decoded = content && decodeContent(content)
+  return decoded !== undefined && 'lifetime' in decoded && Boolean(decoded.lifetime?.seconds)
+}
+
+/**
+ * Decides whether a node may keep an answer for months. Disappearing messages then travel `apart`, in an ordinary envelope.
+ * A reset stays whole, because no entry may overtake it.
+ */
+export function splitByRetention(all: readonly StreamPart[]): {
+  parts: readonly StreamPart[]
+  apart: readonly StreamPart[]
+  isLasting: boolean
+} {
+  const only = (matches: (entry: StreamEntry) => boolean): StreamPart[] =>
+    all
+      .map((part) => ({ ...part, entries: part.entries.filter(matches) }))
+      .filter(({ entries }) => entries.length > 0)
+  const [parts, apart] = [only((entry) => !isDisappearing(entry)), only(isDisappearing)]
+  const isLasting = parts.some(({ entries }) => entries.some(({ content }) => content))
+  if (apart.length === 0) return { parts: all, apart, isLasting }
+  return isLasting && !all.some(({ isReset }) => isReset)
+    ? { parts, apart, isLasting }
+    : { parts: all, apart: [], isLasting: false }
 }
 
 /** Returns what a device will report once it has received an answer. */

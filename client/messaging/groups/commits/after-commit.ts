@@ -27,7 +27,7 @@ import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Setting } from '../../store/rows/stream-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { probeRejoinedDevices } from '../../streams/gaps.js'
-import { refreshReaders } from '../../streams/readers.js'
+import { endRecovery, refreshReaders } from '../../streams/readers.js'
 import { endUnauthorizedRemovals, repeatAnnouncements } from '../announced-removals.js'
 import { type DeviceRemovalReason, handleNamesWithoutDevices } from '../departures.js'
 import type { Admission } from '../join-links/admissions.js'
@@ -103,6 +103,8 @@ export async function runStepsAfterCommit(
   })
   if (isOwn) await announceAdmissions(deps, transaction, key, admissions)
   await refreshReaders(deps, transaction, after)
+  for (const { name, leafIndex } of before.members)
+    if (!departure.unlisted.includes(leafIndex)) endRecovery(transaction, after.conversation, name)
   // A note may have waited for the answer of a removed device.
   await reviewGaps(deps, transaction, after.conversation)
   // New devices accept a setting only from a member who may change it, so admins step in for other committers.

@@ -32,10 +32,28 @@ export function mayBypassSequencer(
   group: GroupRow,
 ): boolean {
   if (isUnconfirmedAfterAbsence(reading, group.key)) return false
-  return pendingChangesOf(reading, group.key).some((change) => {
-    const turnMs = ownTurnIndex(group, change.name, []) * deps.timings.catchUpMs
-    return isAddition(change) && deps.clock.nowMs() - change.dueAtMs > adminMoveTimeoutMs + turnMs
-  })
+  return bypassTimesOf(deps, reading, group).some((atMs) => atMs <= deps.clock.nowMs())
+}
+
+/** Returns the future times at which an addition will have waited long enough. */
+export function upcomingBypassTimes(
+  deps: MessengerDeps,
+  reading: RowReader,
+  key: string,
+): number[] {
+  const group = reading.find('groups', key)
+  return group
+    ? bypassTimesOf(deps, reading, group).filter((atMs) => atMs > deps.clock.nowMs())
+    : []
+}
+
+function bypassTimesOf({ timings }: MessengerDeps, reading: RowReader, group: GroupRow): number[] {
+  return pendingChangesOf(reading, group.key)
+    .filter(isAddition)
+    .map(
+      ({ name, dueAtMs }) =>
+        dueAtMs + adminMoveTimeoutMs + ownTurnIndex(group, name, []) * timings.catchUpMs,
+    )
 }
 
 /**

@@ -40,6 +40,8 @@ export interface PendingRequest {
   /** True if the request is sent even if no gap is known. */
   readonly isProbe?: boolean
   readonly isKeyReused?: boolean
+  /** True if the request is repeated early, because a device of the name has returned. */
+  readonly isHastened?: boolean
 }
 
 export interface PendingAnswer {

@@ -1,0 +1,101 @@
+/** Tests repairs that cross another event: a holiday, a departure, a removal or a restore. */
+import t from 'tap'
+import { backUpWithPositions, day, hour, minute, unreadTextsOf, whileLosing } from './gaps.js'
+import { closeAtEnd } from './hostile.js'
+import { Device, openUser, register } from './people.js'
+import { createWalks } from './walks.js'
+
+t.test('a disappearing message does not make the rest of its answer expire', async (t) => {
+  const { clock, alice, bob, phone, laptop, key } = await createWalks(t)
+  for (const { messenger } of [bob, phone, laptop]) await messenger.close()
+  await alice.messenger.sendGroup(key, 'Kept')
+  await alice.messenger.setLifetime(key, 28 * day)
+  await alice.messenger.sendGroup(key, 'Timed')
+  await clock.pass(hour)
+  await alice.messenger.close()
+  for (const [days, device] of [
+    [16, bob],
+    [2, alice],
+    [20, bob],
+  ] as const) {
+    await clock.pass(days * day)
+    await device.open()
+    await clock.pass(3 * hour)
+    await device.messenger.close()
+  }
+  await bob.open()
+  t.strictSame(await bob.texts(key), ['Kept'])
+})
+
+t.test('a member who leaves is told of the invitation that has not been made', async (t) => {
+  const { world, clock, office, bob, key } = await createWalks(t)
+  closeAtEnd(t, await openUser(world, 'dave'), await openUser(world, 'erin'))
+  office.silent.add('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(minute)
+  await bob.messenger.invite(key, ['erin'])
+  await bob.messenger.leave(key)
+  await clock.pass(minute)
+  t.strictSame(bob.warnings(), ["not-changed: 'erin' could not be added: You have left the group."])
+})
+
+t.test('a read receipt counts on a device that has missed the end of its group', async (t) => {
+  const { clock, alice, bob, phone, laptop, key } = await createWalks(t)
+  await phone.messenger.send('bob', 'Hello')
+  const sent = await bob.messenger.sendGroup(key, 'Last words')
+  await clock.pass(hour)
+  await whileLosing(laptop, () => alice.messenger.remove(key, 'carol'))
+  t.strictSame(await unreadTextsOf(laptop), ['Last words'])
+  await phone.messenger.noteShown([sent.key])
+  await clock.pass(hour)
+  t.equal(laptop.messenger.conversation(key)?.standing, 'open')
+  t.strictSame(await unreadTextsOf(laptop), [])
+})
+
+t.test('a restored device learns of a departure that no admin has committed', async (t) => {
+  const { clock, alice, bob, phone, key } = await createWalks(t)
+  await alice.messenger.close()
+  const restore = await backUpWithPositions(phone)
+  await bob.messenger.leave(key)
+  await clock.pass(hour)
+  await restore()
+  await clock.pass(3 * hour)
+  t.equal((await phone.messenger.history(key)).at(-1)?.note, 'left')
+  const { deliveries = {} } = await phone.messenger.sendGroup(key, 'Without bob')
+  t.strictSame(Object.keys(deliveries), ['alice'])
+})
+
+t.test(
+  "an invitation waits six hours, not twelve, for a retired creator's successor",
+  async (t) => {
+    const { world, clock, office, alice, bob, phone, laptop, key } = await createWalks(t)
+    closeAtEnd(t, await openUser(world, 'dave'))
+    for (const { messenger } of [alice, bob]) await messenger.close()
+    office.retire('alice')
+    await phone.messenger.invite(key, ['dave'])
+    await clock.pass(8 * hour)
+    t.strictSame(laptop.messenger.conversation(key)?.members, ['alice', 'bob', 'dave'])
+  },
+)
+
+t.test('a member who was removed while recovering may not request the time outside', async (t) => {
+  const { world, clock, alice, bob, phone, key } = await createWalks(t)
+  await bob.messenger.close()
+  const recovered = new Device(world, 'bob')
+  register(world, 'bob', [recovered], 2, bob.signer.publicKey)
+  await alice.messenger.sendGroup(key, 'Meanwhile')
+  await clock.pass(day)
+  await alice.messenger.remove(key, 'bob')
+  await clock.pass(day)
+  await recovered.open()
+  closeAtEnd(t, recovered)
+  await alice.messenger.invite(key, ['bob'])
+  await clock.pass(2 * hour)
+  for (const { memory } of [alice, phone]) {
+    const readers = (await memory.get('streams', key))?.readers.filter(({ name }) => name === 'bob')
+    t.strictSame(
+      readers?.map(({ listedAtMs }) => listedAtMs),
+      [undefined],
+    )
+  }
+})
