@@ -27,10 +27,16 @@ export function recordRemovedDevices(
   group: string,
   devices: readonly Device[],
   atMs: number,
+  { isUndated = false } = {},
 ): void {
   for (const device of devices) {
     const earlierMs = removedDevices.find(transaction, group, idOf(device))?.atMs ?? atMs
-    removedDevices.put(transaction, group, { atMs: Math.min(atMs, earlierMs) }, idOf(device))
+    removedDevices.put(
+      transaction,
+      group,
+      { atMs: Math.min(atMs, earlierMs), ...(isUndated && { isUndated }) },
+      idOf(device),
+    )
   }
 }
 
@@ -176,4 +182,9 @@ export function isDeliverableTo(reading: RowReader, group: GroupRow, name: strin
 /** Whether a device was lost at an unknown time, so that even its early messages may be a thief's. */
 export function mayBeLost(reading: RowReader, { name, deviceKey }: Member): boolean {
   return hasKey(reading.find('contacts', name)?.lostEarlier ?? [], deviceKey)
+}
+
+/** Whether a device's removal is known only from the log, which has no times. It may precede every message in our mailbox. */
+export function isRemovalUndated(reading: RowReader, { key }: GroupRow, device: Device): boolean {
+  return removedDevices.find(reading, key, idOf(device))?.isUndated === true
 }

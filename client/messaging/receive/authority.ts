@@ -8,10 +8,16 @@ import { takesPrecedence } from '../actions/set-lifetime.js'
 import type { Content } from '../content/content.js'
 import { isValidTitle } from '../content/group-title.js'
 import { settingAheadMsMax } from '../conversations/stored-marks.js'
+import { LogReadNeeded, mayHaveMissedRemoval } from '../groups/resync/missed-removals.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { type Action, hasPermission, isAdmin, mayRecreateGroup } from '../membership/permissions.js'
 import { verifyRelayedSetting } from '../membership/relayed-settings.js'
-import { mayBeLost, removedAtMs, unlistedAtMs } from '../membership/removed-senders.js'
+import {
+  isRemovalUndated,
+  mayBeLost,
+  removedAtMs,
+  unlistedAtMs,
+} from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { removalGraceMs } from '../runtime/timings.js'
@@ -69,7 +75,7 @@ export interface ReceivedContent {
 
 /**
  * Checks a content against the rules, and against the time at which its sender lost the right to send.
- * @throws LookupNeeded
+ * @throws LookupNeeded, LogReadNeeded
  */
 export function checkSenderMaySendContent(
   deps: MessengerDeps,
@@ -78,14 +84,19 @@ export function checkSenderMaySendContent(
 ): Verdict {
   if (!isAllowedByContentRule(deps, reading, arrival) || !isInRange(deps, reading, arrival))
     return 'refused'
+  const { group, sender } = arrival
+  const isChange = isIrreversible(arrival.content) || changesSetting(deps, reading, arrival)
+  if (isChange && sender.name !== deps.name && mayHaveMissedRemoval(deps, reading, group.key))
+    throw new LogReadNeeded()
   // Members would disagree for good if some of them followed a stolen device, and others already knew of the theft.
-  if (isIrreversible(arrival.content) || changesSetting(deps, reading, arrival))
-    deps.nameCache.requireRecentLookup(arrival.sender.name)
+  if (isChange) deps.nameCache.requireRecentLookup(sender.name)
   const endMs = isOpenToFormerMembers(arrival)
     ? (unlistedAtMs(deps, reading, arrival.sender) ?? Number.POSITIVE_INFINITY)
     : authorityEndMs(deps, reading, arrival)
   const lateMs = arrival.arrivedAtMs - endMs
-  if (lateMs < 0 && !mayBeLost(reading, arrival.sender)) return 'accepted'
+  const isEndUnknown =
+    mayBeLost(reading, sender) || (isChange && isRemovalUndated(reading, group, sender))
+  if (lateMs < 0 && !isEndUnknown) return 'accepted'
   return arrival.content.kind === 'text' && lateMs <= removalGraceMs ? 'after-removal' : 'refused'
 }
 

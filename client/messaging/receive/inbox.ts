@@ -26,6 +26,7 @@ import { handleRemovalNotice } from '../groups/own-removal.js'
 import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
 import { requestWelcomeFromSender } from '../groups/resync/lost-welcomes.js'
 import { isMissingCommits } from '../groups/resync/missed-commits.js'
+import { LogReadNeeded, mayHaveMissedRemoval } from '../groups/resync/missed-removals.js'
 import { handleRejoinRequest } from '../groups/resync/rejoin-requests.js'
 import { resyncAfterUndecryptable, seekCommitsWithoutLog } from '../groups/resync/stale-groups.js'
 import { requestRejoinFromOwnDevices } from '../groups/resync/unknown-groups.js'
@@ -101,12 +102,13 @@ async function handleUnlessSeen(deps: MessengerDeps, incoming: OpenedMessage): P
       else await handleMlsMessage(deps, transaction, incoming)
     })
   } catch (error) {
-    if (!(error instanceof LookupNeeded)) throw error
-    // The message needs a name lookup. A work queue does that, so that later envelopes need not wait for it.
+    if (!(error instanceof LookupNeeded || error instanceof LogReadNeeded)) throw error
+    const why = error instanceof LookupNeeded ? 'uncertified' : 'unread-log'
+    // The message needs a request to a node. A work queue makes it, so that later envelopes need not wait for it.
     await deps.transactions.step(async (transaction) => {
       if (await isSeen(transaction)) return
       markEnvelopeSeen(transaction, key)
-      await deferMessage(deps, transaction, incoming, 'uncertified')
+      await deferMessage(deps, transaction, incoming, why)
     })
   }
 }
@@ -270,7 +272,11 @@ function workQueueNameOf({ group, key }: WaitingRow): string {
   return group === '' ? `welcome ${key}` : group
 }
 
-function waitingDueAtMs(deps: MessengerDeps, { dueAtMs }: WaitingRow): number {
+function waitingDueAtMs(deps: MessengerDeps, { dueAtMs, why, group }: WaitingRow): number {
+  if (why === 'unread-log')
+    return mayHaveMissedRemoval(deps, deps.transactions, group)
+      ? deps.clock.nowMs() + deps.timings.catchUpMs
+      : 0
   return clampDueTime(deps, dueAtMs, longestRetryDelayMs(deps.timings))
 }
 
@@ -309,14 +315,17 @@ export async function runWaitingMessages(deps: MessengerDeps, queue: string): Pr
     try {
       await stepWithLookups(deps, (transaction) => retryWaitingMessage(deps, transaction, row))
     } catch (error) {
-      if (signal.aborted || !isLookupFailure(error)) throw error
+      if (signal.aborted || !(isLookupFailure(error) || error instanceof LogReadNeeded)) throw error
       await transactions.step(async (transaction) => {
         const attempts = row.attempts + 1
         const dueAtMs = retryAtMs(deps, attempts)
         if (transaction.find('waiting', row.key) === undefined) return
+        if (error instanceof LogReadNeeded)
+          return transaction.put('waiting', { ...row, why: 'unread-log', dueAtMs })
         if (attempts > waitingTriesMin && row.untilMs <= nowMs)
           return giveUpWaiting(deps, transaction, row)
-        transaction.put('waiting', { ...row, attempts, dueAtMs })
+        const why = row.why === 'unread-log' ? 'uncertified' : row.why
+        transaction.put('waiting', { ...row, why, attempts, dueAtMs })
       })
     }
   }

@@ -40,6 +40,7 @@ export async function deferMessage(
       nowMs + Math.max(timings.repeatFromMs, overtakingMs - Math.abs(deps.timeMs() - arrivedAtMs)),
     'future-epoch': laterAtMs,
     'no-room': laterAtMs,
+    'unread-log': laterAtMs,
     uncertified: nowMs,
     unproven: laterAtMs,
     'in-order': 0,

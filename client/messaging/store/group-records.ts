@@ -46,7 +46,8 @@ function recordsOfKind<Fields>(kind: string): GroupRecords<Fields> {
 export const handledRejoins: Omit<GroupRecords, 'list'> = recordsOfKind('')
 
 /** When a device left or was removed, and so lost its rights. The id is its key (hex). */
-export const removedDevices: GroupRecords = recordsOfKind('removed')
+export const removedDevices: GroupRecords<{ readonly isUndated?: boolean }> =
+  recordsOfKind('removed')
 
 /** When a Welcome introduced new admins, who may delete no earlier messages. */
 export const adminsSince: GroupRecords = recordsOfKind('admins-since')

@@ -34,33 +34,43 @@ export type Forger = (victim: Device, content: Content, storedAtMs?: number) => 
 
 /**
  * Stops the device's own client, and takes over the keys that it has for a conversation. The forger never follows a
- * commit, like an old copy of a data directory. With `corrupts`, its messages cannot be decrypted.
+ * commit, like an old copy of a data directory. With `corrupts`, its messages cannot be decrypted. With `isPosted`, they
+ * wait in the mailbox.
  */
 export async function takeOver(
   device: Device,
   conversation: string,
-  { corrupts = false } = {},
+  { corrupts = false, isPosted = false } = {},
 ): Promise<Forger> {
   await device.messenger.close()
   const key = (await device.memory.get('conversations', conversation))?.groups[0] ?? ''
   const row = await device.memory.get('states', key)
   if (row === undefined) throw new Error(`${device.name} has no keys for ${conversation}.`)
   const engine = await engineOf(device)
-  return forgerOf(engine, decodeGroup(engine, row.state), corrupts)
+  return forgerOf(engine, decodeGroup(engine, row.state), { corrupts, isPosted })
 }
 
-function forgerOf(engine: DeviceMlsEngine, state: MlsGroupHandle, corrupts = false): Forger {
+function forgerOf(
+  engine: DeviceMlsEngine,
+  state: MlsGroupHandle,
+  { corrupts = false, isPosted = false } = {},
+): Forger {
   let group = state
   return async (victim, content, storedAtMs = victim.world.clock.nowMs()) => {
     const encrypted = await encryptApplicationMessage(engine, group, encodeContent(content))
     group = encrypted.group
     if (corrupts) encrypted.message.fill(0, -16)
-    await deliver(victim, encrypted.message, storedAtMs)
+    await deliver(victim, encrypted.message, storedAtMs, { isPosted })
     await victim.world.clock.pass(1_000)
   }
 }
 
-async function deliver(victim: Device, message: Uint8Array, storedAtMs: number): Promise<void> {
+async function deliver(
+  victim: Device,
+  message: Uint8Array,
+  storedAtMs: number,
+  { isPosted = false } = {},
+): Promise<void> {
   const { random, office } = victim.world
   const deviceKeys = [victim.signer.publicKey]
   const envelope = await sealEnvelope({
@@ -70,6 +80,16 @@ async function deliver(victim: Device, message: Uint8Array, storedAtMs: number):
     inner: encodeInner(message),
     random,
   })
+  if (isPosted) {
+    const outgoing = outgoingEnvelopeOf(victim.name, {
+      messageId: random(16),
+      receiptKey: random(32),
+      envelope,
+    })
+    const deadline = backgroundDeadline(victim.world.clock, 60_000, new AbortController().signal)
+    await office.mail('forger', () => true).post(outgoing, deadline)
+    return
+  }
   const take = office.direct.get(victim.address)
   if (take === undefined) throw new Error(`${victim.name} is not online.`)
   await take({ messageId: random(16), envelope, storedAtMs })

@@ -149,7 +149,7 @@ function recordAddedDevices(
 export function retryWaitingMessages(transaction: Transaction, group: string): void {
   const epoch = transaction.find('groups', group)?.epoch ?? 0
   for (const row of transaction.list('waiting')) {
-    if (row.why === 'future-epoch' && row.epoch > epoch) continue
+    if (row.why === 'unread-log' || (row.why === 'future-epoch' && row.epoch > epoch)) continue
     if (row.group === group && row.dueAtMs > 0) transaction.put('waiting', { ...row, dueAtMs: 0 })
   }
 }

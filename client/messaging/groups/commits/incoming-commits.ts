@@ -147,7 +147,9 @@ export async function applyCommit(
   const removed = received.removed.filter(
     (one) => !hasKey(memberDevicesOf(after, one.name), one.deviceKey),
   )
-  recordRemovedDevices(transaction, after.key, removed, arrivedAtMs)
+  recordRemovedDevices(transaction, after.key, removed, arrivedAtMs, {
+    isUndated: isFromLog === true && transaction.find('doubts', after.key) !== undefined,
+  })
   const sinceMs = behindSinceMs(transaction, after.key, arrivedAtMs)
   await resendOutdatedSettings(deps, transaction, after.key, sinceMs)
   await resendOutdatedMessages(deps, transaction, after, sinceMs)

@@ -77,6 +77,7 @@ export interface WaitingRow extends Row {
    * - `unproven`: the group's last commit may not hold its slot.
    * - `in-order`: earlier messages have just become readable, and go first.
    * - `no-room`: there are too many conversations.
+   * - `unread-log`: it changes the group, and the log may show that its sender was removed.
    */
   readonly why:
     | 'unknown-group'
@@ -85,6 +86,7 @@ export interface WaitingRow extends Row {
     | 'unproven'
     | 'in-order'
     | 'no-room'
+    | 'unread-log'
   readonly epoch: number
   readonly message: Uint8Array
   readonly arrivedAtMs: number

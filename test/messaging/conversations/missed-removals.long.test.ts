@@ -1,0 +1,57 @@
+/** Tests that a removed member cannot change a group through a device that was away during the removal. */
+import t from 'tap'
+import { day, hour, minute } from './gaps.js'
+import { takeOver } from './hostile.js'
+import { createWalks, settings } from './walks.js'
+
+t.test(
+  'a removed admin changes nothing through a device that has missed the removal',
+  async (t) => {
+    const { clock, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+    await alice.messenger.changeRoles(key, { promote: ['bob'] })
+    await clock.pass(hour)
+    for (const { messenger } of [phone, laptop]) await messenger.close()
+    const forge = await takeOver(bob, key, { isPosted: true })
+    await alice.messenger.remove(key, 'bob')
+    await clock.pass(20 * day)
+    const { random } = phone.world
+    const nowMs = clock.nowMs()
+    const lifetime = { seconds: 3_600, setAtMs: nowMs }
+    await forge(phone, { kind: 'group-note', note: 'renamed', text: 'Forged' })
+    await forge(phone, { kind: 'text', id: random(16), text: 'Timed', sentAtMs: nowMs, lifetime })
+    await forge(phone, { kind: 'group-note', note: 'removed', text: '', name: 'alice' })
+    await forge(phone, { kind: 'group-note', note: 'left', text: '' })
+    await phone.open()
+    await clock.pass(3 * day)
+    for (const { messenger } of [alice, phone]) {
+      const { title, lifetimeMs } = messenger.conversation(key) ?? {}
+      t.strictSame([title, lifetimeMs], ['Walks', 0])
+    }
+    const timed = (await phone.messenger.history(key)).find(({ text }) => text === 'Timed')
+    t.equal(timed?.isAfterRemoval, true)
+    await expectAllRead('Still here', phone, alice)
+  },
+)
+
+for (const isRemoved of [false, true]) {
+  t.test(
+    `a returning ${isRemoved ? 'removed ' : ''}member gets the changes in the mailbox`,
+    async (t) => {
+      const { clock, alice, bob, phone, laptop, key, changeSettings } = await createWalks(t)
+      await bob.messenger.close()
+      await clock.pass(20 * day)
+      await changeSettings(alice)
+      await alice.messenger.sendGroup(key, 'Timed')
+      await clock.pass(hour)
+      if (isRemoved) await alice.messenger.remove(key, 'bob')
+      await clock.pass(hour)
+      for (const { messenger } of [alice, phone, laptop]) await messenger.close()
+      await bob.open()
+      await clock.pass(2 * minute)
+      const { title, lifetimeMs, standing } = bob.messenger.conversation(key) ?? {}
+      t.strictSame({ title, lifetimeMs }, settings)
+      t.equal(standing, isRemoved ? 'removed' : 'open')
+      t.strictSame(await bob.texts(key), ['Timed'])
+    },
+  )
+}
