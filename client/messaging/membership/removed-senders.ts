@@ -184,7 +184,7 @@ export function mayBeLost(reading: RowReader, { name, deviceKey }: Member): bool
   return hasKey(reading.find('contacts', name)?.lostEarlier ?? [], deviceKey)
 }
 
-/** Whether a device's removal is known only from the log, which has no times. It may precede every message in our mailbox. */
+/** Whether a device's removal has no time of arrival, as in a commit from the log. It may precede every message in our mailbox. */
 export function isRemovalUndated(reading: RowReader, { key }: GroupRow, device: Device): boolean {
   return removedDevices.find(reading, key, idOf(device))?.isUndated === true
 }

@@ -24,7 +24,7 @@ import {
 import { capabilities, decodeKeyPackage } from './key-packages.js'
 import { rolesAfterCommit } from './role-transition.js'
 import { type CommitSummary, encodeRoles, type RoleClaim, rolesType } from './roles.js'
-import { founderExtension, hasMoved, withMovedSequencer } from './sequencer-move.js'
+import { founderExtension, hasMoved, isMovable, withMovedSequencer } from './sequencer-move.js'
 import { countLeaves, expectStillSound, expectUniqueKeys } from './tree-checks.js'
 
 const beyond64Bits = 1n << 64n
@@ -48,6 +48,8 @@ export interface MembershipChange {
   readonly sequencer?: Uint8Array
   /** The name that has created the group. The Welcome states it if the group has moved. */
   readonly founder?: string
+  /** The present time. The commit states it only if the group is movable. */
+  readonly madeAtMs?: number
 }
 
 export interface CommitResult {
@@ -94,7 +96,7 @@ async function createCommitFromState(
   const options = {
     extraProposals,
     ratchetTreeExtension: true,
-    authenticatedData: encodeCommitData(change),
+    authenticatedData: encodeCommitData(isMovable(state) ? change : { ...change, madeAtMs: 0 }),
     groupInfoExtensions: [
       ...(roles ? [{ extensionType: rolesType, extensionData: encodeRoles(roles) }] : []),
       ...(change.founder && hasMoved(Number(state.groupContext.epoch))

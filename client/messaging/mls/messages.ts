@@ -71,6 +71,8 @@ export type ReceiveResult =
       readonly removed: readonly Member[]
       /** Leaf indices that the committer says it removed only because their names no longer list them. */
       readonly unlistedLeaves: readonly number[]
+      /** The time that the committer states, if any. */
+      readonly madeAtMs?: number
       readonly isSelfRemoved: boolean
       /** Whether the commit removed this device and added it again. A Welcome then brings it back. */
       readonly isSelfRenewed: boolean
@@ -361,9 +363,13 @@ async function receiveCommit(
     proposal.proposalType === 'add' ? [memberFromLeaf(0, proposal.add.keyPackage.leafNode)] : [],
   )
   const mayMove = proposals.length === 0 && isMovable(state)
-  const { claim, unlistedLeaves, sequencer } = decodeCommitData(message.authenticatedData, {
-    mayMove,
-  })
+  const { claim, unlistedLeaves, sequencer, madeAtMs } = decodeCommitData(
+    message.authenticatedData,
+    {
+      mayMove,
+      mayHaveTime: isMovable(state),
+    },
+  )
   const summary: CommitSummary = {
     sender: committer.name,
     added: proposed,
@@ -381,6 +387,7 @@ async function receiveCommit(
       added: [],
       removed,
       unlistedLeaves,
+      ...(madeAtMs && { madeAtMs }),
       isSelfRemoved,
       isSelfRenewed,
       summary,
@@ -408,6 +415,7 @@ async function receiveCommit(
     added,
     removed,
     unlistedLeaves,
+    ...(madeAtMs && { madeAtMs }),
     isSelfRemoved,
     isSelfRenewed: false,
   }

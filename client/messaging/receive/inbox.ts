@@ -26,7 +26,11 @@ import { handleRemovalNotice } from '../groups/own-removal.js'
 import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
 import { requestWelcomeFromSender } from '../groups/resync/lost-welcomes.js'
 import { isMissingCommits } from '../groups/resync/missed-commits.js'
-import { LogReadNeeded, mayHaveMissedRemoval } from '../groups/resync/missed-removals.js'
+import {
+  LogReadNeeded,
+  mayHaveMissedRemoval,
+  mustWaitBehindChange,
+} from '../groups/resync/missed-removals.js'
 import { handleRejoinRequest } from '../groups/resync/rejoin-requests.js'
 import { resyncAfterUndecryptable, seekCommitsWithoutLog } from '../groups/resync/stale-groups.js'
 import { requestRejoinFromOwnDevices } from '../groups/resync/unknown-groups.js'
@@ -177,6 +181,8 @@ async function handlePrivateMessage(
 ): Promise<void> {
   const isCommit = incoming.facts.kind === 'private' && incoming.facts.contentType === 'commit'
   const epoch = incoming.facts.kind === 'private' ? incoming.facts.epoch : 0
+  if (epoch <= row.epoch && mustWaitBehindChange(deps, transaction, row.key))
+    return deferMessage(deps, transaction, incoming, 'unread-log')
   if (isCommit && epoch === row.epoch && mustDeferNextCommit(transaction, row.key)) {
     return deferMessage(deps, transaction, incoming, 'unproven')
   }

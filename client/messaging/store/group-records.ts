@@ -151,3 +151,6 @@ export const logCopyReads: GroupRecords<{ readonly epoch: number; readonly node:
 
 /** When an undecryptable message last started a resync. */
 export const forkChecks: GroupRecords = recordsOfKind('fork-check')
+
+/** When a read of the log reached the commits that the mailbox has too. */
+export const reachedMailboxes: GroupRecords = recordsOfKind('reached-mailbox')

@@ -1,37 +1,40 @@
 /** Tests that a removed member cannot change a group through a device that was away during the removal. */
 import t from 'tap'
 import { day, hour, minute } from './gaps.js'
-import { takeOver } from './hostile.js'
+import { forgeCommit, takeOver } from './hostile.js'
 import { createWalks, settings } from './walks.js'
 
-t.test(
-  'a removed admin changes nothing through a device that has missed the removal',
-  async (t) => {
-    const { clock, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
-    await alice.messenger.changeRoles(key, { promote: ['bob'] })
-    await clock.pass(hour)
-    for (const { messenger } of [phone, laptop]) await messenger.close()
-    const forge = await takeOver(bob, key, { isPosted: true })
-    await alice.messenger.remove(key, 'bob')
-    await clock.pass(20 * day)
-    const { random } = phone.world
-    const nowMs = clock.nowMs()
-    const lifetime = { seconds: 3_600, setAtMs: nowMs }
-    await forge(phone, { kind: 'group-note', note: 'renamed', text: 'Forged' })
-    await forge(phone, { kind: 'text', id: random(16), text: 'Timed', sentAtMs: nowMs, lifetime })
-    await forge(phone, { kind: 'group-note', note: 'removed', text: '', name: 'alice' })
-    await forge(phone, { kind: 'group-note', note: 'left', text: '' })
-    await phone.open()
-    await clock.pass(3 * day)
-    for (const { messenger } of [alice, phone]) {
-      const { title, lifetimeMs } = messenger.conversation(key) ?? {}
-      t.strictSame([title, lifetimeMs], ['Walks', 0])
-    }
-    const timed = (await phone.messenger.history(key)).find(({ text }) => text === 'Timed')
-    t.equal(timed?.isAfterRemoval, true)
-    await expectAllRead('Still here', phone, alice)
-  },
-)
+for (const hasCommit of [false, true]) {
+  t.test(
+    `a removed admin changes nothing through an absent device, ${hasCommit ? 'with' : 'without'} a rival commit`,
+    async (t) => {
+      const { clock, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+      await alice.messenger.changeRoles(key, { promote: ['bob'] })
+      await clock.pass(hour)
+      for (const { messenger } of [phone, laptop]) await messenger.close()
+      const forge = await takeOver(bob, key, { isPosted: true })
+      await alice.messenger.remove(key, 'bob')
+      await clock.pass(20 * day)
+      const { random } = phone.world
+      const nowMs = clock.nowMs()
+      const lifetime = { seconds: 3_600, setAtMs: nowMs }
+      await forge(phone, { kind: 'group-note', note: 'renamed', text: 'Forged' })
+      await forge(phone, { kind: 'text', id: random(16), text: 'Timed', sentAtMs: nowMs, lifetime })
+      await forge(phone, { kind: 'group-note', note: 'removed', text: '', name: 'alice' })
+      await forge(phone, { kind: 'group-note', note: 'left', text: '' })
+      if (hasCommit) await forgeCommit(bob, key, [], { isPosted: true })
+      await phone.open()
+      await clock.pass(3 * day)
+      for (const { messenger } of [alice, phone]) {
+        const { title, lifetimeMs } = messenger.conversation(key) ?? {}
+        t.strictSame([title, lifetimeMs], ['Walks', 0])
+      }
+      const timed = (await phone.messenger.history(key)).find(({ text }) => text === 'Timed')
+      t.equal(timed?.isAfterRemoval, true)
+      await expectAllRead('Still here', phone, alice)
+    },
+  )
+}
 
 for (const isRemoved of [false, true]) {
   t.test(
@@ -55,3 +58,23 @@ for (const isRemoved of [false, true]) {
     },
   )
 }
+
+t.test(
+  'a returning member applies a deletion by an admin who has stepped down since',
+  async (t) => {
+    const { clock, alice, bob, phone, laptop, key } = await createWalks(t)
+    const sent = await phone.messenger.sendGroup(key, 'Spam')
+    await clock.pass(hour)
+    await bob.messenger.close()
+    await clock.pass(13 * day)
+    await alice.messenger.deleteForAll(sent.key)
+    await clock.pass(hour)
+    await alice.messenger.changeRoles(key, { promote: ['carol'], demote: ['alice'] })
+    await clock.pass(hour)
+    for (const { messenger } of [alice, phone, laptop]) await messenger.close()
+    await bob.open()
+    await clock.pass(2 * minute)
+    t.strictSame(bob.messenger.conversation(key)?.roles?.admins, ['carol'])
+    t.strictSame(await bob.texts(key), [])
+  },
+)

@@ -34,7 +34,6 @@ import type { OutboxRow } from '../../store/rows/queue-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { isOnlyUnlisted } from '../departures.js'
 import { deviceKeysByName } from '../new-group.js'
-import { hasMessagesWaitingForLog } from '../resync/missed-removals.js'
 import { markStateStale } from '../resync/stale-groups.js'
 import { retryWaitingMessages } from './after-commit.js'
 import { isSlotForgotten, openWinningCommit } from './commit-order.js'
@@ -189,11 +188,6 @@ async function confirmAndApplyCommit(
 ): Promise<void> {
   const group = groupIfStillUnconfirmed(transaction, row)
   if (group === undefined) return
-  // Our removal would delete the keys of those messages. A failed attempt ends their wait.
-  if (row.isHeld && hasMessagesWaitingForLog(transaction, row.key)) {
-    const current = transaction.find('unproven', row.key) ?? row
-    return transaction.put('unproven', { ...current, attempts: 1, dueAtMs: retryAtMs(deps, 1) })
-  }
   const [next, ...later] = transaction.find('unproven', row.key)?.later ?? []
   if (next === undefined) transaction.remove('unproven', row.key)
   else transaction.put('unproven', { ...next, ...(later.length > 0 && { later }) })

@@ -112,6 +112,7 @@ export async function createPendingCommit(
     ...(remove.length > 0 && { remove: removed, unlisted }),
     claim,
     founder: founderOf(transaction, row),
+    madeAtMs: Math.floor(deps.timeMs()),
   }
   const made = await createPendingMlsCommit(deps.engine, group, contents)
   for (const { name } of added) pinOwnerKeyIfNewContact(deps, transaction, name)

@@ -40,6 +40,7 @@ import { deviceRemovalReasonOf } from '../departures.js'
 import { removeMlsGroupRows } from '../group-removal.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
 import { applyOwnRemoval } from '../own-removal.js'
+import { isExpiredCommit } from '../resync/missed-removals.js'
 import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { markStateStale, postponeResync, resyncIfRestored } from '../resync/stale-groups.js'
 import { sendMissedRoles } from '../roles/role-effects.js'
@@ -98,7 +99,7 @@ export async function applyCommit(
   await closeEpoch(deps, transaction, before.key, received.group, arrivedAtMs)
   if (isFromLog && before.roles === undefined && received.group.mls.roles)
     deps.nameCache.requireRecentLookup(received.committer.name)
-  // The log has no times. A commit from our absence has probably preceded the unlisting of its device.
+  // The log has no times of arrival. A commit from our absence has probably preceded the unlisting of its device.
   const isUndated = isFromLog && wasUnlistedDuringAbsence(transaction, before, received.committer)
   const after = saveMlsStateAndRow(
     transaction,
@@ -148,7 +149,9 @@ export async function applyCommit(
     (one) => !hasKey(memberDevicesOf(after, one.name), one.deviceKey),
   )
   recordRemovedDevices(transaction, after.key, removed, arrivedAtMs, {
-    isUndated: isFromLog === true && transaction.find('doubts', after.key) !== undefined,
+    isUndated:
+      isExpiredCommit(deps, received.madeAtMs) ||
+      (isFromLog === true && transaction.find('doubts', after.key) !== undefined),
   })
   const sinceMs = behindSinceMs(transaction, after.key, arrivedAtMs)
   await resendOutdatedSettings(deps, transaction, after.key, sinceMs)

@@ -67,6 +67,7 @@ export async function moveSequencer(
   const { commit, current, next } = await createPendingMlsCommit(engine, state, {
     claim,
     sequencer,
+    madeAtMs: Math.floor(deps.timeMs()),
   })
   const sealed = await sealForSequencer(deps, transaction, row, current, commit)
   saveMlsStateAndRow(transaction, current, row)

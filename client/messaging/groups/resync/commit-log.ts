@@ -34,6 +34,7 @@ import { applyCommit } from '../commits/incoming-commits.js'
 import { isLogLost, silentSinceMs } from '../commits/sequencer-failover.js'
 import { dueAfterFetch, isAboutToBeRead } from './fetch-progress.js'
 import { isMissingCommits } from './missed-commits.js'
+import { releaseEarlierMessages } from './missed-removals.js'
 import { resyncStateOf } from './resync-state.js'
 import { resyncIfRestored, seekCommitsWithoutLog } from './stale-groups.js'
 
@@ -178,7 +179,7 @@ async function readNextCommit(
         applyFromLog(deps, transaction, group, content, options),
       )
     let outcome = await apply({ isLastSlot: false })
-    // The log has no times. A conditional commit may have been premature, and then the members have used the next slot.
+    // The log has no times of arrival. A conditional commit may have been premature, and then the members have used the next slot.
     if (outcome === 'conditional' && (await read(nextSlot(slot), node)) === 'free')
       outcome = await apply({ isLastSlot: true })
     if (outcome === 'conditional') return 'incomplete'
@@ -243,6 +244,9 @@ async function applyFromLog(
   if (received?.kind === 'own') await resyncIfRestored(deps, transaction, key, message)
   if (received?.kind !== 'commit' || (copyAt && received.isSelfRemoved)) return 'incomplete'
   const isAllowed = isCommitAllowed(deps, transaction, row, received.summary)
+  // A waiting leave note may justify the commit, whatever its time.
+  if (releaseEarlierMessages(deps, transaction, key, isAllowed ? received.madeAtMs : undefined))
+    return undefined
   // The note or registration that justified a commit may be gone, and passing over the commit would then split the group.
   if (isConditionalCommit(deps, row, received.summary) && !(isAllowed && isLastSlot))
     return 'conditional'

@@ -77,7 +77,7 @@ export interface WaitingRow extends Row {
    * - `unproven`: the group's last commit may not hold its slot.
    * - `in-order`: earlier messages have just become readable, and go first.
    * - `no-room`: there are too many conversations.
-   * - `unread-log`: it changes the group, and the log may show that its sender was removed.
+   * - `unread-log`: it or an earlier message changes the group, and the log may show that its sender was removed.
    */
   readonly why:
     | 'unknown-group'
