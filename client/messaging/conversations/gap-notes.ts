@@ -5,6 +5,7 @@ import { dayMs } from '../../../proto/basics/days.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { NumberRange } from '../content/content-extensions.js'
+import { hasKey } from '../membership/group-states.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs } from '../runtime/timings.js'
 import type { Transaction } from '../store/transactions.js'
@@ -77,6 +78,7 @@ export function recordCompleteAnswer(
 /**
  * Marks the place of a message that this device will never decrypt. Its author is unknown, and anyone who knows the
  * group's id can forge it. So the losses of one day share a note, and so do losses with no message between them.
+ * @param epoch The message's epoch, if its keys are deleted.
  * @returns Whether a note was added.
  */
 export async function noteUnreadableMessage(
@@ -84,13 +86,20 @@ export async function noteUnreadableMessage(
   transaction: Transaction,
   conversation: string,
   arrivedAtMs: number,
+  epoch = Infinity,
 ): Promise<boolean> {
   if (transaction.find('conversations', conversation) === undefined) return false
   const { key, isNew } = await findOrAddNote(deps, transaction, conversation, arrivedAtMs)
   const { readers, unreadable } = streamsRowOf(transaction, conversation)
   const notes = [...new Set([...(unreadable?.notes ?? []), key])].slice(-removableNotesMax)
+  const authors = readers.filter(
+    ({ device, reportedEpoch = 0 }) =>
+      reportedEpoch <= epoch || hasKey(unreadable?.devices ?? [], device),
+  )
+  // If no device is left, a restored one has gone back to that epoch.
+  const awaited = authors.length > 0 ? authors : readers
   updateStreamsRow(transaction, conversation, {
-    unreadable: { notes, devices: readers.map(({ device }) => device) },
+    unreadable: { notes, devices: awaited.map(({ device }) => device) },
   })
   probeAfterSignOfLoss(deps, transaction, conversation)
   return isNew

@@ -187,9 +187,15 @@ async function handlePrivateMessage(
     return deferMessage(deps, transaction, incoming, 'unproven')
   }
   const received = await decryptInAnyEpoch(deps, transaction, row.key, epoch, incoming.message)
-  const noteLoss = async (): Promise<void> => {
+  const noteLoss = async (oldEpoch?: number): Promise<void> => {
     if (!isCommit)
-      await noteUnreadableMessage(deps, transaction, row.conversation, incoming.arrivedAtMs)
+      await noteUnreadableMessage(
+        deps,
+        transaction,
+        row.conversation,
+        incoming.arrivedAtMs,
+        oldEpoch,
+      )
   }
   switch (received.kind) {
     case 'application':
@@ -235,7 +241,7 @@ async function handlePrivateMessage(
     }
     case 'old-epoch':
       if (isCommit) recheckOwnCommit(transaction, row.key)
-      return noteLoss()
+      return noteLoss(epoch)
     case 'replayed':
       if (received.mayBeNew) return noteLoss()
       return scheduleRequest(deps, transaction, row.conversation, received.sender.name, {

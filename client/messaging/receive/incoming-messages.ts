@@ -67,7 +67,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { recordArrival, recordHead, scheduleRequest } from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
-import { hasRejoinedSince, updateReaders } from '../streams/readers.js'
+import { hasRejoinedSince, recordReportedEpoch, updateReaders } from '../streams/readers.js'
 import { handleReport, informLaterDevices } from '../sync/reports.js'
 import { recordMemberActive } from './active-members.js'
 import type { Verdict } from './authority.js'
@@ -149,6 +149,8 @@ export async function handleApplicationMessage(
     await handleReport(deps, transaction, group, sender, report, {
       isAnswer: content.kind === 'gap-answer',
     })
+  if (report && outcome === 'accepted')
+    recordReportedEpoch(transaction, key, sender, received.epoch)
   await reviewGaps(deps, transaction, key)
 }
 

@@ -107,3 +107,19 @@ export function endRecovery(transaction: Transaction, key: string, name: string)
   if (names.includes(name))
     updateStreamsRow(transaction, key, { recoveringNames: names.filter((one) => one !== name) })
 }
+
+/** Records that a device has stated its last number, which covers all that it has written in earlier epochs. */
+export function recordReportedEpoch(
+  transaction: Transaction,
+  key: string,
+  { deviceKey }: Member,
+  reportedEpoch: number,
+): void {
+  const { readers } = streamsRowOf(transaction, key)
+  const reader = findByDevice(readers, deviceKey)
+  // A direct conversation has several MLS groups, whose epochs cannot be compared.
+  if (key.startsWith('@') || !reader || reportedEpoch <= (reader.reportedEpoch ?? 0)) return
+  updateStreamsRow(transaction, key, {
+    readers: readers.map((one) => (one === reader ? { ...one, reportedEpoch } : one)),
+  })
+}

@@ -1,7 +1,15 @@
 /** Tests repairs that cross another event: a holiday, a departure, a removal or a restore. */
 import t from 'tap'
-import { backUpWithPositions, day, hour, minute, unreadTextsOf, whileLosing } from './gaps.js'
-import { closeAtEnd } from './hostile.js'
+import {
+  backUpWithPositions,
+  countGapNotes,
+  day,
+  hour,
+  minute,
+  unreadTextsOf,
+  whileLosing,
+} from './gaps.js'
+import { closeAtEnd, takeOver } from './hostile.js'
 import { Device, openUser, register } from './people.js'
 import { createWalks } from './walks.js'
 
@@ -99,3 +107,27 @@ t.test('a member who was removed while recovering may not request the time outsi
     )
   }
 })
+
+t.test(
+  'the note for a message of an old epoch does not wait for a laptop that was past it',
+  async (t) => {
+    const { world, clock, alice, bob, laptop, key, expectAllRead } = await createWalks(t)
+    const sendAsBob = await takeOver(bob, key)
+    for (let round = 0; round < 8; round++) {
+      await alice.messenger.changeRoles(
+        key,
+        round % 2 ? { demote: ['carol'] } : { promote: ['carol'] },
+      )
+      await clock.pass(hour)
+    }
+    await expectAllRead('Hello', alice, laptop)
+    await laptop.messenger.close()
+    await clock.pass(3 * day)
+    await sendAsBob(alice, { kind: 'receipt', ids: [world.random(16)] })
+    await clock.pass(3 * hour)
+    t.equal(await countGapNotes(alice, key), 1)
+    await bob.open()
+    await clock.pass(3 * hour)
+    t.equal(await countGapNotes(alice, key), 0)
+  },
+)

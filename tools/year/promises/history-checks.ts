@@ -18,10 +18,15 @@ interface Gaps {
   noticeable?: WrittenMessage | undefined
 }
 
+/** The time since which a chat of a device has had too few or too many notes, and the parties that can correct that. */
+interface WrongCount {
+  readonly sinceMs: number
+  readonly ids: readonly string[]
+}
+
 export class HistoryChecks {
   readonly #streams = new Map<string, WrittenMessage[]>()
-  /** The time since which each chat of a device has had too few or too many notes. */
-  #wrongSinceMs = new Map<string, number>()
+  #wrongCounts = new Map<string, WrongCount>()
 
   constructor(
     private readonly facts: Facts,
@@ -42,8 +47,8 @@ export class HistoryChecks {
 
   check(): void {
     const { facts } = this
-    const before = this.#wrongSinceMs
-    this.#wrongSinceMs = new Map()
+    const before = this.#wrongCounts
+    this.#wrongCounts = new Map()
     for (const device of facts.devices.filter(({ isReleased, isOpen }) => isOpen && !isReleased)) {
       const gaps = new Map<string, Gaps>()
       for (const stream of this.#streams.values()) {
@@ -129,14 +134,16 @@ export class HistoryChecks {
     device: Device,
     chat: string,
     { count, noticeable }: Gaps,
-    before: ReadonlyMap<string, number>,
+    before: ReadonlyMap<string, WrongCount>,
   ): void {
     const { facts, verdicts } = this
     const scope = `${device.id} ${chat}`
     const isOverdue = (kind: string, parties: readonly Device[], ms: number): boolean => {
-      const sinceMs = before.get(`${kind} ${scope}`) ?? facts.nowMs
-      this.#wrongSinceMs.set(`${kind} ${scope}`, sinceMs)
       const ids = [running, ...parties.map(({ id }) => id)]
+      const earlier = before.get(`${kind} ${scope}`)
+      // The note may rightly have waited for a device that has just been removed.
+      const sinceMs = earlier?.ids.every((id) => ids.includes(id)) ? earlier.sinceMs : facts.nowMs
+      this.#wrongCounts.set(`${kind} ${scope}`, { sinceMs, ids })
       return verdicts.isOverdue(facts.online.afterTogether(ids, sinceMs, ms))
     }
     const noted = [...facts.viewOf(device).gapNotes.values()]

@@ -26,6 +26,8 @@ export interface Reader {
   readonly fromIndex: number
   /** The epoch in which the device joined, unless it joined before this one. */
   readonly joinedEpoch?: number
+  /** The latest epoch in which the device has stated the last number of its stream. */
+  readonly reportedEpoch?: number
   /** An earlier time since which the device may request contents, because we have learned late that it belongs to a member. */
   readonly listedAtMs?: number
   /** The time at which the device has paid for our answers, at the allowed rate. It gets no answer before then. */
