@@ -78,3 +78,26 @@ t.test(
     t.strictSame(await bob.texts(key), [])
   },
 )
+
+t.test(
+  'a returning device honours a removal that was announced hours before its commit',
+  async (t) => {
+    const { clock, office, alice, bob, phone, laptop, key } = await createWalks(t)
+    for (const { messenger } of [phone, laptop]) await messenger.close()
+    await clock.pass(20 * day)
+    await alice.messenger.changeRoles(key, { allow: ['rename'] })
+    await clock.pass(hour)
+    const forge = await takeOver(bob, key, { isPosted: true })
+    office.silent.add('alice')
+    await alice.messenger.remove(key, 'bob')
+    await clock.pass(hour)
+    await forge(phone, { kind: 'group-note', note: 'renamed', text: 'Forged' })
+    await clock.pass(hour)
+    office.silent.clear()
+    await clock.pass(day)
+    await phone.open()
+    await clock.pass(hour)
+    const { title, members } = phone.messenger.conversation(key) ?? {}
+    t.strictSame([title, members], ['Walks', ['alice']])
+  },
+)
