@@ -28,12 +28,16 @@ t.test('the first load is small, because rarely used parts are loaded on demand'
   const [, shared = ''] = scriptOf('worker.js').match(/importScripts\(["`]([^"`]+)/) ?? []
   t.ok(names.includes(shared), 'the script that the worker shares with the page is counted')
   const advice = 'fetch something later, as client/web/page/views/lazy-component.tsx does'
-  const sizeKB = sizeKBOf(names)
+  const files = readdirSync(repositoryFile('dist/client/web/site'))
+  const addedKBOf = (part: string) => {
+    const further = scriptsFrom(files.find((name) => name.startsWith(`${part}-`)) ?? '')
+    return sizeKBOf([...further].filter((name) => !names.includes(name)))
+  }
+  const startKB = sizeKBOf(names)
+  const sizeKB = startKB + addedKBOf('registration-screen')
   t.ok(sizeKB <= limitKB, `${sizeKB.toFixed(1)} KB of ${limitKB} KB: ${advice}`)
 
-  const files = readdirSync(repositoryFile('dist/client/web/site'))
-  const messenger = scriptsFrom(files.find((name) => name.startsWith('messaging-')) ?? '')
-  const chatKB = sizeKB + sizeKBOf([...messenger].filter((name) => !names.includes(name)))
+  const chatKB = startKB + addedKBOf('messaging')
   t.ok(chatKB <= chatLimitKB, `${chatKB.toFixed(1)} KB of ${chatLimitKB} KB for chats: ${advice}`)
 })
 

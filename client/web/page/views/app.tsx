@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks'
 import { language, translations } from '../i18n/translations.js'
 import type { PageController } from '../page.js'
 import { ChatScreen } from './chat-screen.js'
-import { RegistrationScreen } from './registration-screen.js'
+import { lazyComponent } from './lazy-component.js'
 import {
   DataLostScreen,
   EnterInviteScreen,
@@ -11,6 +11,10 @@ import {
   ReencryptionProgressScreen,
   UnlockScreen,
 } from './startup-screens.js'
+
+const RegistrationScreen = lazyComponent(
+  async () => (await import('./registration-screen.js')).RegistrationScreen,
+)
 
 export function App({ page }: { readonly page: PageController }) {
   const screen = page.screen.value
