@@ -33,9 +33,14 @@ export class DisasterOperators {
     condition: (status: JsonObject) => boolean,
   ): Promise<void> {
     for (const node of nodes) {
+      let status: JsonObject | undefined
       await pollUntil(`${node}: ${what}`, async () => {
-        const status = await fetchNodeStatus(this.#options.cluster.paths.node(node))
+        status = await fetchNodeStatus(this.#options.cluster.paths.node(node))
         return status !== undefined && condition(status)
+      }).catch((error: unknown) => {
+        const { summary = 'It does not answer.', peers = [] } = status ?? {}
+        this.#options.narrator.tell(node, `${summary} Peers: ${JSON.stringify(peers)}`)
+        throw error
       })
     }
   }
