@@ -5,6 +5,7 @@ import { Buffer } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
 import type { Test } from 'tap'
 import type { IncomingMessage } from '../../../client/library/index.js'
+import { autoLoadBytesMax } from '../../../client/web/page/limits.js'
 import { matches } from '../../support/matches.js'
 import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
@@ -135,7 +136,9 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
     async (t) => {
       const { page } = fay
       const facts = { name: 'sea.exe', width: 1800, height: 2400, keepDetails: true }
-      await fred.sendFile('fay', photo, facts)
+      // A smaller picture could be downloaded automatically before the tap.
+      const large = Buffer.concat([photo], Math.max(photo.length, autoLoadBytesMax + 1))
+      await fred.sendFile('fay', large, facts)
       await page.getByRole('button', { name: /^Download the picture/ }).click()
       const picture = page.locator('.message.in').getByRole('button', { name: 'Open the picture' })
       await picture.click()
@@ -145,7 +148,7 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
       await dialog().getByRole('button', { name: 'Save' }).click()
       const saved = await saving
       t.equal(saved.suggestedFilename(), 'sea.exe.jpg')
-      t.ok(photo.equals(await readFile(await saved.path())))
+      t.ok(large.equals(await readFile(await saved.path())))
       await fay.button('Close')
     },
   )
