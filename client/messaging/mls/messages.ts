@@ -362,12 +362,12 @@ async function receiveCommit(
   const proposed = proposals.flatMap(({ proposal }) =>
     proposal.proposalType === 'add' ? [memberFromLeaf(0, proposal.add.keyPackage.leafNode)] : [],
   )
-  const mayMove = proposals.length === 0 && isMovable(state)
+  const isGroupMovable = isMovable(state)
   const { claim, unlistedLeaves, sequencer, madeAtMs } = decodeCommitData(
     message.authenticatedData,
     {
-      mayMove,
-      mayHaveTime: isMovable(state),
+      mayMove: isGroupMovable && proposals.length === 0,
+      mayHaveTime: isGroupMovable,
     },
   )
   const summary: CommitSummary = {

@@ -145,12 +145,12 @@ export async function handleApplicationMessage(
   }
   if (position && outcome === 'refused' && mayBeLost(transaction, sender))
     scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
-  if (report && outcome === 'accepted')
+  if (report && outcome === 'accepted') {
     await handleReport(deps, transaction, group, sender, report, {
       isAnswer: content.kind === 'gap-answer',
     })
-  if (report && outcome === 'accepted')
     recordReportedEpoch(transaction, key, sender, received.epoch)
+  }
   await reviewGaps(deps, transaction, key)
 }
 

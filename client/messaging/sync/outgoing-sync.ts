@@ -261,12 +261,12 @@ async function sendAnswer(
   const groupIds = listsGroups ? groupsSharedWith(transaction, reader, askedIn) : []
   const split = streams && splitByRetention(parts)
   const carrier = transaction.find('groups', askedIn) ?? group
-  await queueContents(
-    deps,
-    transaction,
-    carrier,
-    reader.name,
-    [device],
+  const queueForReader = (
+    contents: readonly Content[],
+    { isLasting = false } = {},
+  ): Promise<void> =>
+    queueContents(deps, transaction, carrier, reader.name, [device], contents, { isLasting })
+  await queueForReader(
     [
       ...(streams ? takeLossNoteFor(transaction, row.key, reader, stale) : []),
       ...earlier.map(
@@ -284,14 +284,7 @@ async function sendAnswer(
     { isLasting: split?.isLasting === true },
   )
   if (split?.apart.length)
-    await queueContents(
-      deps,
-      transaction,
-      carrier,
-      reader.name,
-      [device],
-      [{ kind: 'gap-answer', parts: split.apart, snapshot: [], hasMore: false }],
-    )
+    await queueForReader([{ kind: 'gap-answer', parts: split.apart, snapshot: [], hasMore: false }])
   // After a reset, that device has an orphan stream with the contents that we have lost.
   if (isOwn && isReset) scheduleRequest(deps, transaction, row.key, deps.name, { isProbe: true })
   if (isOwn) return

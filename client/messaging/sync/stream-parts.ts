@@ -271,7 +271,9 @@ export function splitByRetention(all: readonly StreamPart[]): {
     all
       .map((part) => ({ ...part, entries: part.entries.filter(matches) }))
       .filter(({ entries }) => entries.length > 0)
-  const [parts, apart] = [only((entry) => !isDisappearing(entry)), only(isDisappearing)]
+  const disappearing = new Set(all.flatMap(({ entries }) => entries.filter(isDisappearing)))
+  const parts = only((entry) => !disappearing.has(entry))
+  const apart = only((entry) => disappearing.has(entry))
   const isLasting = parts.some(({ entries }) => entries.some(({ content }) => content))
   if (apart.length === 0) return { parts: all, apart, isLasting }
   return isLasting && !all.some(({ isReset }) => isReset)
