@@ -27,7 +27,6 @@ import { benchMessages } from './messages.js'
 import { benchNames } from './names.js'
 import { benchNode } from './node.js'
 import { benchNymchat } from './nymchat.js'
-import { benchOrbitDb } from './orbitdb.js'
 import { benchOutage } from './outage.js'
 import { benchPictures } from './pictures.js'
 import { benchOnPublicLikeMixnet, publicParts } from './public/index.js'
@@ -59,7 +58,6 @@ const sections = {
   'catch-up': benchCatchUp,
   checkpoints: benchCheckpoints,
   recovery: benchRecovery,
-  orbitdb: benchOrbitDb,
   growth: benchGrowth,
 } as const
 type Section = keyof typeof sections
