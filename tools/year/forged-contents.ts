@@ -5,7 +5,7 @@
 import type { Content } from '../../client/messaging/content/content.js'
 import { openPollText } from '../../client/messaging/conversations/open-poll.js'
 import type { Message } from '../../client/messaging/events.js'
-import { sequencerGoneReason } from '../../client/messaging/legacy/successors.js'
+import { sequencerGoneReason } from '../../client/messaging/legacy/recreation-reasons.js'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import { random } from './forger.js'
 import type { SeededRandom } from './seeded-random.js'

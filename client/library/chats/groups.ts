@@ -5,6 +5,7 @@ import { throwIfAborted } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { normalizeName } from '../../core/names/lookup.js'
 import type { Conversation } from '../../messaging/events.js'
+import { asManualReason } from '../../messaging/legacy/recreation-reasons.js'
 import type { Messenger } from '../../messaging/messenger.js'
 import type { Groups } from '../interface/groups.js'
 import { withMessengerWithin } from '../messenger/call-limits.js'
@@ -120,7 +121,10 @@ export function createGroupsApi({
       const activeMessenger = await messenger()
       return requireGroup(
         activeMessenger,
-        await activeMessenger.recreate(requireGroup(activeMessenger, key).key, reason),
+        await activeMessenger.recreate(
+          requireGroup(activeMessenger, key).key,
+          asManualReason(reason),
+        ),
       )
     },
   }

@@ -163,7 +163,7 @@ function importFormerMembers(
 async function scheduleExpiryCheck(transaction: Transaction, key: string): Promise<void> {
   const known = transaction.find('conversations', key)
   if (known === undefined || known.nextEndMs !== undefined) return
-  const endings = await transaction.readPage('endings', key, Number.MAX_SAFE_INTEGER, 1)
+  const endings = await transaction.readPage('expiries', key, Number.MAX_SAFE_INTEGER, 1)
   if (endings.length > 0) transaction.put('conversations', { ...known, nextEndMs: 0 })
 }
 
@@ -178,7 +178,7 @@ async function removeJoinedLaterNotes(
   const last = await transaction.readNewestHistory(conversation)
   for (const { key, note, names } of last) {
     if (note !== 'joined-later' || !names?.includes(name)) continue
-    for (const table of ['history', 'news'] as const) transaction.remove(table, key)
+    for (const table of ['history', 'unread'] as const) transaction.remove(table, key)
   }
 }
 

@@ -148,7 +148,7 @@ async function groupsReachingOwnDevice(
   const leafIn = ({ members }: GroupRow) =>
     members.find(({ deviceKey }) => equalBytes(deviceKey, device))
   const shared = transaction.list('groups').filter((group) => {
-    const isSure = !group.isSuperseded && transaction.find('doubts', group.key) === undefined
+    const isSure = !group.isSuperseded && transaction.find('resyncs', group.key) === undefined
     return isSure && leafIn(group) !== undefined
   })
   if (shared.length === 0) return 'absent'

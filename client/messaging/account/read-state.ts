@@ -39,7 +39,7 @@ export async function recordRead(deps: MessengerDeps, keys: readonly string[]): 
       const row = await transaction.get('history', key)
       if (row === undefined) continue
       const isNewlyRead =
-        startExpiryTimer(transaction, row, timeMs()) || (await transaction.get('news', key))
+        startExpiryTimer(transaction, row, timeMs()) || (await transaction.get('unread', key))
       if (!isNewlyRead || row.direction === 'out' || !hasOtherDevices) continue
       storeReadReceipt(transaction, bytesToHex(readIdOfRow(row)), timeMs())
       scheduleReadReceipt(deps, transaction, row, nextCopyDueAtMs(deps, transaction))
@@ -100,7 +100,7 @@ async function markAsRead(
     if (missing.delete(bytesToHex(readIdOfRow(row))) || (row.place ?? 0) < lastPlace) read.push(row)
   }
   for (const row of read) {
-    transaction.remove('news', row.key)
+    transaction.remove('unread', row.key)
     startExpiryTimer(transaction, (await transaction.get('history', row.key)) ?? row, readAtMs)
   }
   if (read.length > 0) emitUnreadChanged(deps, transaction, conversation.key)
@@ -116,7 +116,7 @@ export async function applyEarlyRead(
   const row = readAtMs !== undefined && (await transaction.get('history', key))
   if (!row) return
   startExpiryTimer(transaction, row, readAtMs)
-  transaction.remove('news', key)
+  transaction.remove('unread', key)
   emitUnreadChanged(deps, transaction, row.conversation)
 }
 
@@ -134,7 +134,7 @@ function readUnreadRows(
   transaction: Transaction,
   conversation: string,
 ): Promise<readonly UnreadRow[]> {
-  return transaction.readPage('news', conversation, Number.MAX_SAFE_INTEGER, syncedUnreadMax)
+  return transaction.readPage('unread', conversation, Number.MAX_SAFE_INTEGER, syncedUnreadMax)
 }
 
 /** Returns the contents that ask our other devices about our unread messages, whose read receipts may have expired. */
@@ -183,7 +183,7 @@ export async function repeatReadReceipt(
 ): Promise<void> {
   if (row.direction === 'out') return
   const isRead =
-    (!row.isBrought && !(await transaction.get('news', row.key))) ||
+    (!row.isBrought && !(await transaction.get('unread', row.key))) ||
     (await findReadAtMs(transaction, row.key)) !== undefined
   if (isRead) scheduleReadReceipt(deps, transaction, row, atMs)
 }

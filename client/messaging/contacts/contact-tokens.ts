@@ -32,7 +32,7 @@ export function createEnvelopeId(
   recipient: string,
   receiptKey: Uint8Array,
 ): Uint8Array {
-  const [known] = transactions.find('words', recipient)?.words ?? []
+  const [known] = transactions.find('contactTokens', recipient)?.words ?? []
   if (known === undefined) return random(messageIdBytes)
   return contactMessageId(known.word, recipient, sha256(receiptKey))
 }
@@ -53,12 +53,12 @@ export function storeContactToken(
   }
   const ownerKey = transaction.find('contacts', name)?.ownerKey
   if (ownerKey === undefined) return
-  const before = transaction.find('words', name)
+  const before = transaction.find('contactTokens', name)
   const [known] = before?.words ?? []
   // A new owner of the name may number its tokens from the beginning.
   const isSameOwner = before?.ownerKey !== undefined && equalBytes(before.ownerKey, ownerKey)
   if (known && isSameOwner && compareLatestFirst(known, token) <= 0) return
-  transaction.put('words', { key: name, words: [token], ownerKey, sinceMs: deps.timeMs() })
+  transaction.put('contactTokens', { key: name, words: [token], ownerKey, sinceMs: deps.timeMs() })
 }
 
 /**
@@ -67,7 +67,7 @@ export function storeContactToken(
  */
 export function createOwnTokenStore(deps: MessengerDeps): OwnContactTokens {
   const { transactions, name, timeMs } = deps
-  const find = () => transactions.find('words', name)
+  const find = () => transactions.find('contactTokens', name)
   return {
     present: () => find()?.words ?? [],
     isLeftAt(node) {
@@ -81,10 +81,10 @@ export function createOwnTokenStore(deps: MessengerDeps): OwnContactTokens {
     take: (node, known, { isFlooded }) =>
       transactions.step(async (transaction) => {
         mergeOwnTokens(deps, transaction, known)
-        const [newest] = transaction.find('words', name)?.words ?? []
+        const [newest] = transaction.find('contactTokens', name)?.words ?? []
         const isOld = !isWithinAgeOfNow(
           timeMs(),
-          transaction.find('words', name)?.sinceMs,
+          transaction.find('contactTokens', name)?.sinceMs,
           contactTokenRenewalIntervalMs,
         )
         const isCompromised =
@@ -103,13 +103,13 @@ function mergeOwnTokens(
   transaction: Transaction,
   given: readonly ContactToken[],
 ): void {
-  const before = transaction.find('words', name)
+  const before = transaction.find('contactTokens', name)
   const known = before?.words ?? []
   const words = selectValidTokens([...known, ...given])
   if (areSameTokens(words, known)) return
   const isNewest = areSameTokens(words.slice(0, 1), known.slice(0, 1))
   const sinceMs = isNewest ? (before?.sinceMs ?? 0) : timeMs()
-  transaction.put('words', { ...before, key: name, words, sinceMs })
+  transaction.put('contactTokens', { ...before, key: name, words, sinceMs })
 }
 
 /**
@@ -122,7 +122,7 @@ function recordTokensRegistered(
   node: Uint8Array,
   known: readonly ContactToken[],
 ): readonly ContactToken[] {
-  const row = transaction.find('words', name)
+  const row = transaction.find('contactTokens', name)
   if (row === undefined || !areSameTokens(row.words, known)) return row?.words ?? []
   const key = bytesToHex(node)
   const number = known[0]?.number ?? 0
@@ -136,7 +136,7 @@ function recordTokensRegistered(
   const present = new Set(homes().map((home) => bytesToHex(home.node)))
   const kept = Object.entries(row.leftAt ?? {}).filter(([one]) => present.has(one))
   const leftAt = { ...Object.fromEntries(kept), [key]: { number, atMs: timeMs() } }
-  transaction.put('words', { ...row, leftAt } satisfies ContactTokensRow)
+  transaction.put('contactTokens', { ...row, leftAt } satisfies ContactTokensRow)
   return row.words
 }
 

@@ -9,6 +9,7 @@ import { ClientError } from '../../core/errors.js'
 import { safetyNumber } from '../content/safety-number.js'
 import { addSystemMessage } from '../conversations/history.js'
 import type { Contact } from '../events.js'
+import { pruneUpdateSupport } from '../legacy/update-support.js'
 import type { RecipientInfo } from '../mail/mail.js'
 import { isLaterRegistration, positionOf } from '../mail/registration-order.js'
 import { syncGroupsWithRegistration } from '../membership/pending-changes.js'
@@ -20,7 +21,6 @@ import { deleteDisplayNameAndPicture } from './drop-profile.js'
 import { classifyKeyChange } from './key-changes.js'
 import { markMessagesOfRemovedDevices } from './late-removals.js'
 import { suspensionFieldsOf } from './suspended-names.js'
-import { pruneUpdateSupport } from './update-support.js'
 
 /**
  * Creates a contact and pins its owner key, if the name is registered and not a contact yet.

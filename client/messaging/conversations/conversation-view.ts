@@ -21,7 +21,7 @@ export function conversationOf(
   const continuedIn = latestSuccessorKeyOf(reading, key)
   const group = activeGroupOf(reading, row)
   const members = group === undefined ? [] : memberNamesOf(group).filter((name) => name !== ownName)
-  const changes = reading.list('wishes').filter((change) => change.group === group?.key)
+  const changes = reading.list('pendingChanges').filter((change) => change.group === group?.key)
   const isBeingAdded = (name: string) =>
     changes.some((one) => one.want === 'add' && one.name === name)
   const knocks = (standing === 'open' ? (door?.knocks ?? []) : [])

@@ -9,8 +9,8 @@ import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { DeletedMessage } from '../content/own-device-content.js'
 import { deletedMessageIdsMax } from '../runtime/limits.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
-import type { MessageStore } from '../store/message-store.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
+import type { SeenReader } from '../store/seen-records.js'
 import { deletedForMe, earlyUpdates } from '../store/seen-records.js'
 import type { Transaction } from '../store/transactions.js'
 
@@ -52,12 +52,12 @@ export function messageFromKey(key: string): DeletedMessage {
 }
 
 /** Whether a row that comes from another store is a message or system message that was deleted in this one. */
-export function wasDeleted(store: Pick<MessageStore, 'get'>, row: HistoryRow): Promise<boolean> {
+export function wasDeleted(store: SeenReader, row: HistoryRow): Promise<boolean> {
   return isRememberedAsDeleted(store, row.conversation, deletedMessageOf(row))
 }
 
 export async function isRememberedAsDeleted(
-  store: Pick<MessageStore, 'get'>,
+  store: SeenReader,
   conversation: string,
   message: DeletedMessage,
 ): Promise<boolean> {

@@ -263,7 +263,7 @@ export async function addMessageToHistory(
 
 function putNewRowAndEmit(transaction: Transaction, row: HistoryRow): void {
   transaction.put('history', row)
-  if (row.direction === 'in') transaction.put('news', unreadRowOf(row))
+  if (row.direction === 'in') transaction.put('unread', unreadRowOf(row))
   transaction.emitAfterCommit({ kind: 'message', message: messageFromRow(row) })
 }
 

@@ -1,7 +1,7 @@
 /**
  * Expires disappearing messages. The timer of our own message starts when a node has accepted it. That of a received
  * message starts when the user reads it on any device (`read-receipts.ts`). Its sender is not told about that, so an
- * unread message eventually expires too. The table `endings` holds the expiry times.
+ * unread message eventually expires too. The table `expiries` holds the expiry times.
  *
  * Messages are deleted only by the nodes' time, because the local clock may be wrong. Until a node has reported the
  * time, messages that seem expired are only hidden. A client that is online soon learns whether the clock was changed
@@ -77,7 +77,7 @@ export function lifetimeMsOf({ seconds }: MessageLifetime): number {
 /** Stores a history row and schedules it to expire at `endsAtMs`. */
 export function putWithExpiry(transaction: Transaction, row: HistoryRow, endsAtMs: number): void {
   transaction.put('history', { ...row, endsAtMs })
-  transaction.put('endings', expiryRowOf(row, endsAtMs))
+  transaction.put('expiries', expiryRowOf(row, endsAtMs))
   const conversation = transaction.find('conversations', row.conversation)
   if (
     conversation === undefined ||
@@ -140,7 +140,7 @@ async function storedExpiryMs(
     const isUnsent = Object.values(row.deliveries ?? {}).some(({ state }) => state === 'waiting')
     return isUnsent ? undefined : copyExpiryMs(deps, row)
   }
-  const isUnread = (await transaction.get('news', row.key)) !== undefined
+  const isUnread = (await transaction.get('unread', row.key)) !== undefined
   return isUnread ? unreadExpiryMs(deps, row) : deps.timeMs() + lifetimeMsOf(row.lifetime)
 }
 
@@ -215,33 +215,6 @@ export async function startExpiryFromReadReceipt(
 }
 
 /**
- * Starts the timers of the messages before a reply that the user wrote on an older client. The reply suggests that they
- * were read there.
- */
-export async function startExpiryOnReply(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  { conversation, place = 0, sentAtMs }: Pick<HistoryRow, 'conversation' | 'place' | 'sentAtMs'>,
-): Promise<void> {
-  if (transaction.find('conversations', conversation)?.nextEndMs === undefined) return
-  const readAtMs = Math.min(sentAtMs, deps.timeMs())
-  // Paging stops when a page changes nothing: if its messages were read already, so were the older ones.
-  for (let before = place, isMore = true; isMore; ) {
-    const page = await transaction.readHistoryPage(conversation, before, pageRows)
-    before = page.at(-1)?.place ?? 0
-    isMore = false
-    for (const row of page) {
-      const { direction, lifetime, endsAtMs, arrivedAtMs } = row
-      if (direction === 'out' || lifetime === undefined || arrivedAtMs > readAtMs) continue
-      const endMs = readAtMs + lifetimeMsOf(lifetime)
-      if (endMs >= (endsAtMs ?? 0)) continue
-      putWithExpiry(transaction, row, endMs)
-      isMore = page.length === pageRows
-    }
-  }
-}
-
-/**
  * Returns the current time for expiring messages. If `isSure` is false, messages that have expired by that time may be
  * hidden but not deleted.
  */
@@ -276,12 +249,17 @@ export function makeAllExpiryChecksDue(transaction: Transaction): void {
 export async function runDueMessageExpiry(deps: MessengerDeps, key: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     const { nowMs, isSure } = currentTimeForExpiry(deps)
-    const rows = await transaction.readPage('endings', key, Number.MAX_SAFE_INTEGER, historyPageMax)
+    const rows = await transaction.readPage(
+      'expiries',
+      key,
+      Number.MAX_SAFE_INTEGER,
+      historyPageMax,
+    )
     const over = rows.filter((row) => expiryOf(row) <= nowMs)
     const expired = await messagesOfExpiryRows(transaction, over)
     if (isSure) await removeExpired(deps, transaction, over, expired)
     for (const message of expired) emitRemoved(transaction, message)
-    const [next] = await transaction.readPage('endings', key, positionMax - nowMs, 1)
+    const [next] = await transaction.readPage('expiries', key, positionMax - nowMs, 1)
     const conversation = transaction.find('conversations', key)
     if (conversation === undefined) return
     const { nextEndMs: _, ...others } = conversation

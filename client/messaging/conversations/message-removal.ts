@@ -12,7 +12,7 @@ const positionsPerMs = 1_000
 
 /** Removes the rows that have this key. Envelopes that are encrypted already are still sent. */
 export function removeRowsWithMessageKey(transaction: Transaction, key: string): void {
-  for (const table of ['history', 'news', 'endings', 'drafts'] as const) {
+  for (const table of ['history', 'unread', 'expiries', 'drafts'] as const) {
     transaction.remove(table, key)
   }
 }
@@ -57,7 +57,7 @@ export async function eraseDeletedMessage(
   row: HistoryRow,
 ): Promise<void> {
   const keys = new Set([row.key, ...(await removeFilesAndOwnUpdates(deps, transaction, [row]))])
-  transaction.remove('news', row.key)
+  transaction.remove('unread', row.key)
   dropDraftsAndOutboxRows(transaction, (key) => keys.has(key))
 }
 
@@ -111,7 +111,7 @@ export async function clearHistory(
     if (target === undefined ? isLater : kept.has(target)) kept.add(row.key)
     else transaction.remove('history', row.key)
   }
-  for (const table of ['news', 'endings'] as const) {
+  for (const table of ['unread', 'expiries'] as const) {
     const rows = await Promise.all([...kept].map((key) => transaction.get(table, key)))
     transaction.removeBelowPosition(table, conversation, allPositions)
     for (const row of rows) if (row !== undefined) transaction.put(table, row)
@@ -125,7 +125,7 @@ export function emitRemoved(transaction: Transaction, { key, id, conversation }:
 
 function removeFile(transaction: Transaction, message: string): void {
   transaction.remove('files', message)
-  transaction.removeBelowPosition('pieces', message, allPositions)
+  transaction.removeBelowPosition('chunks', message, allPositions)
 }
 
 function dropDraftsAndOutboxRows(

@@ -38,19 +38,19 @@ export function scheduleReadReceipt(
   const { conversation } = row
   if ((transaction.find('contacts', name)?.devices.length ?? 0) < 2) return
   const key = `${conversation}/${name}/read`
-  const before = transaction.find('owed', key)
+  const before = transaction.find('pendingReceipts', key)
   const dueAtMs = before?.dueAtMs ?? atMs
   const id = readIdOfRow(row)
   // A receipt that lists an id twice is malformed.
   if (before?.ids.some((one) => equalBytes(one, id))) return
   const ids = [...(before?.ids ?? []), id]
-  transaction.put('owed', { key, conversation, name, ids, dueAtMs, about: 'read' })
+  transaction.put('pendingReceipts', { key, conversation, name, ids, dueAtMs, about: 'read' })
 }
 
 /** Makes all pending read receipts due. */
 export function flushReadReceipts(transaction: Transaction): void {
-  for (const row of transaction.list('owed')) {
-    if (row.about === 'read') transaction.put('owed', { ...row, dueAtMs: 0 })
+  for (const row of transaction.list('pendingReceipts')) {
+    if (row.about === 'read') transaction.put('pendingReceipts', { ...row, dueAtMs: 0 })
   }
 }
 

@@ -24,5 +24,5 @@ export function isBackAfterAbsence(
   { timeMs, timings }: MessengerDeps,
   reading: RowReader,
 ): boolean {
-  return reading.list('homes').every(({ readAtMs }) => timeMs() - readAtMs > timings.awayMs)
+  return reading.list('homeNodes').every(({ readAtMs }) => timeMs() - readAtMs > timings.awayMs)
 }

@@ -1,5 +1,5 @@
 /**
- * Tracks the received messages that have not been shown yet. Each has a row in the table `news`, stored in the same
+ * Tracks the received messages that have not been shown yet. Each has a row in the table `unread`, stored in the same
  * transaction as the message, so unread messages are found without scanning the history.
  */
 

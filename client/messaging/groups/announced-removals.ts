@@ -82,7 +82,9 @@ export async function recordAnnouncedRemoval(
   if (isMemberWithoutDevice(group, name)) {
     stopAwaiting(transaction, key, name)
     // A commit that may have reached the sequencer cannot be withdrawn.
-    const isBeingAdded = transaction.find('pendings', key)?.added.some((one) => one.name === name)
+    const isBeingAdded = transaction
+      .find('pendingCommits', key)
+      ?.added.some((one) => one.name === name)
     if (isBeingAdded) queueGroupChange(deps, transaction, key, { want: 'remove', name })
     // An admin's commit ends the right of the other members to add that name again.
     if (by === deps.name && group.roles?.seniority.includes(name))
@@ -190,7 +192,10 @@ function dropQueuedRemoval(
   { key, removals = [] }: GroupRow,
   name: string,
 ): void {
-  const change = transaction.find('wishes', pendingChangeRowKey(key, { want: 'remove', name }))
+  const change = transaction.find(
+    'pendingChanges',
+    pendingChangeRowKey(key, { want: 'remove', name }),
+  )
   if (change === undefined) return
   if (removals.some((one) => one.name === name && one.by === deps.name))
     giveUpChange(
@@ -199,7 +204,7 @@ function dropQueuedRemoval(
       change,
       describeReason({ code: 'admins-only', action: 'do that' }),
     )
-  else transaction.remove('wishes', change.key)
+  else transaction.remove('pendingChanges', change.key)
 }
 
 /** Announces our removals again after a commit that did not include them. */

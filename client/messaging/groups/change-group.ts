@@ -172,7 +172,7 @@ async function leaveOneGroup(
 
 /** Drops our changes to a group that we leave, with a warning for each invitation that no commit contains yet. */
 function abandonPendingChanges(deps: MessengerDeps, transaction: Transaction, key: string): void {
-  const { added = [] } = transaction.find('pendings', key) ?? {}
+  const { added = [] } = transaction.find('pendingCommits', key) ?? {}
   for (const change of pendingChangesOf(transaction, key)) {
     if (
       change.want === 'add' &&

@@ -113,7 +113,7 @@ export function handleNamesWithoutDevices(
       dropDeviceAdditions(transaction, after.key, name)
       if (isDepartureAlreadyShown(transaction, before, name)) explained.push(name)
       // The next commit may invite the name again, before this device gets to its own removal of it.
-      transaction.remove('wishes', pendingChangeRowKey(after.key, { want: 'remove', name }))
+      transaction.remove('pendingChanges', pendingChangeRowKey(after.key, { want: 'remove', name }))
       continue
     }
     explained.push(name)

@@ -15,9 +15,9 @@ export function removeMlsGroupRows(transaction: Transaction, key: string): void 
   dropPendingChanges(transaction, key)
   for (const row of transaction.list('waiting'))
     if (row.group === key) transaction.remove('waiting', row.key)
-  transaction.remove('doubts', key)
-  for (const row of transaction.list('returns'))
-    if (row.shelf === key) transaction.remove('returns', row.key)
+  transaction.remove('resyncs', key)
+  for (const row of transaction.list('groupRecords'))
+    if (row.shelf === key) transaction.remove('groupRecords', row.key)
   if (
     group &&
     !transaction.list('groups').some((other) => other.conversation === group.conversation)

@@ -142,10 +142,10 @@ function putKeyPackage(
  * that a Welcome still needs.
  */
 function pruneKeyPackages({ clock, homes }: MessengerDeps, transaction: Transaction): void {
-  const reads = transaction.list('homes').map(({ readAtMs }) => readAtMs)
+  const reads = transaction.list('homeNodes').map(({ readAtMs }) => readAtMs)
   const nowMs = Math.min(clock.nowMs(), Math.max(0, ...reads))
   const readAtMsOf = (node: Uint8Array) =>
-    transaction.find('homes', bytesToHex(node))?.readAtMs ?? 0
+    transaction.find('homeNodes', bytesToHex(node))?.readAtMs ?? 0
   const allReadMs = Math.min(nowMs, ...homes().map(({ node }) => readAtMsOf(node)))
   // A home node that has not been read since an absence may hold an old Welcome.
   const expiredBeforeMs = Math.max(allReadMs, nowMs - welcomeRetentionMs)

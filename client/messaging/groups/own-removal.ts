@@ -41,7 +41,7 @@ export async function applyOwnRemoval(
     .filter((row) => row.group === group.key && row.epoch > group.epoch + 1)
   removeMlsGroupRows(transaction, group.key)
   for (const row of later) transaction.put('waiting', { ...row, why: 'unknown-group' })
-  transaction.remove('doubts', group.key)
+  transaction.remove('resyncs', group.key)
   const current = transaction.find('conversations', group.conversation)
   if (current === undefined || current.groups.length > 0) return
   // The user has deleted the conversation, which was kept only until this removal.
@@ -98,7 +98,7 @@ export async function handleRemovalNotice(deps: MessengerDeps, message: Uint8Arr
   }
   await transactions.step(async (transaction) => {
     const group = transaction.find('groups', bytesToHex(notice.groupId))
-    const doubt = transaction.find('doubts', bytesToHex(notice.groupId))
+    const doubt = transaction.find('resyncs', bytesToHex(notice.groupId))
     const isAnswer = doubt?.asked.some((id) => equalBytes(id, notice.request))
     // The member may have changed its devices in the commits that we have missed.
     const member =
@@ -118,9 +118,9 @@ export async function handleRemovalNotice(deps: MessengerDeps, message: Uint8Arr
 
 /** Whether no admin has answered for a day after an absence, or after a restore, which can erase our own leave note. */
 function mayHaveMissedTakeover(deps: MessengerDeps, reading: RowReader, key: string): boolean {
-  const { sinceMs = 0, isAfterAbsence } = reading.find('doubts', key) ?? {}
+  const { sinceMs = 0, isAfterAbsence } = reading.find('resyncs', key) ?? {}
   const wasRestored = reading
-    .list('homes')
+    .list('homeNodes')
     .some(({ resyncedAtMs = 0 }) => Math.abs(sinceMs - resyncedAtMs) < deps.timings.awayMs)
   const isOnlyAdmin = reading.find('groups', key)?.roles?.admins.join() === deps.name
   return (isAfterAbsence || (wasRestored && isOnlyAdmin)) && isResyncUnanswered(deps, reading, key)

@@ -1,8 +1,8 @@
 /** States the title, lifetime and join link of a conversation as ordinary contents, for devices that may lack them. */
 
 import { messageIdBytes } from '../../../proto/limits.js'
-import { supportsMessageUpdates } from '../contacts/update-support.js'
 import type { Content } from '../content/content.js'
+import { supportsMessageUpdates } from '../legacy/update-support.js'
 import { hasKey, memberNamesOf, peekMlsState } from '../membership/group-states.js'
 import { hasPermission, isAdmin } from '../membership/permissions.js'
 import { signIfAdminSetting, withStoredSignature } from '../membership/relayed-settings.js'

@@ -67,7 +67,7 @@ export function responseToUnwantedWelcome(
   const mayHaveMissedDecision =
     timeMs() - arrivedAtMs > timings.awayMs ||
     reading
-      .list('homes')
+      .list('homeNodes')
       .some(
         ({ returnedAtMs = 0, resyncedAtMs = 0 }) =>
           timeMs() - Math.max(returnedAtMs, resyncedAtMs) < timings.awayMs,

@@ -45,7 +45,7 @@ export function trustInWelcome(
   const isOpen = reading.find('conversations', known.conversation)?.standing === 'open'
   const isMove = known.upkeep && isOpen && isOnLaterBranch(welcome.epoch, known.epoch)
   if (isMove && mayRecreateGroup(deps, reading, known, sender)) return 'full'
-  const resync = reading.find('doubts', known.key)
+  const resync = reading.find('resyncs', known.key)
   // An admin adds a device again to give it the roles that it has missed.
   const bringsRoles = known.roles === undefined && isAdmin(welcome, sender)
   // Until another member has written, a second Welcome is plausible: the commit of our first one may have lost its

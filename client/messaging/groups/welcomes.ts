@@ -120,8 +120,8 @@ function waitForRemoval(
   const known = transaction.find('groups', key)
   if (known === undefined || description.epoch <= known.epoch) return false
   if (trustInWelcome(deps, transaction, known, description, inviter.name) !== 'none') return false
-  if (transaction.find('unproven', key)?.isHeld) return true
-  if (!hasWaited && !transaction.find('doubts', key))
+  if (transaction.find('unconfirmedCommits', key)?.isHeld) return true
+  if (!hasWaited && !transaction.find('resyncs', key))
     startResync(deps, transaction, key, deps.timeMs())
   return !hasWaited || resyncStateOf(transaction, key) === 'reading-log'
 }
@@ -136,7 +136,7 @@ async function acceptWelcome(
   const arrivedAtMs = clampedArrivalTimeMs(deps, storedAtMs)
   const key = bytesToHex(description.groupId)
   const known = transaction.find('groups', key)
-  const isResyncing = transaction.find('doubts', key) !== undefined
+  const isResyncing = transaction.find('resyncs', key) !== undefined
   const wasAbsent = isUnconfirmedAfterAbsence(transaction, key)
   const trust = known
     ? trustInWelcome(deps, transaction, known, description, joined.inviter.name)
@@ -180,7 +180,7 @@ async function acceptWelcome(
       : declineInvitation(deps, transaction, key)
   }
   // A Welcome from before our resync is a new invitation, which another of our devices may have accepted.
-  const isAnswer = (transaction.find('doubts', key)?.sinceMs ?? Infinity) <= storedAtMs
+  const isAnswer = (transaction.find('resyncs', key)?.sinceMs ?? Infinity) <= storedAtMs
   if (before?.standing === 'left' && isAnswer && !wasRequested) {
     // This Welcome answers our rejoin request. The members have not read our leave note, so it is sent again.
     dropUnsettledCommitRows(transaction, key)

@@ -12,7 +12,7 @@ export async function queuePendingReactions(
   transaction: Transaction,
   { key, conversation, ids }: PendingReceiptRow,
 ): Promise<void> {
-  transaction.remove('owed', key)
+  transaction.remove('pendingReceipts', key)
   for (const id of ids) {
     const row = await transaction.get('history', messageKeyOf(conversation, deps.name, id))
     if (row !== undefined) await queueMessageUpdate(deps, transaction, row)

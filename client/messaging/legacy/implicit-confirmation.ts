@@ -26,7 +26,7 @@ export function confirmsStateImplicitly(
   group: GroupRow,
   { sender, content, epoch, answersRejoinRequests, arrivedAtMs }: MemberMessage,
 ): boolean {
-  const resync = reading.find('doubts', group.key)
+  const resync = reading.find('resyncs', group.key)
   if (!resync || answersRejoinRequests || epoch !== group.epoch || sender.name === name)
     return false
   return content.kind === 'text'

@@ -62,7 +62,7 @@ export function takeSuccessorAnswer(
     const expected = groupReplacedReceiptIdOf(request)
     return ids.some((id) => equalBytes(id, expected))
   }
-  for (const { key, asked, isAfterAbsence } of transaction.list('doubts')) {
+  for (const { key, asked, isAfterAbsence } of transaction.list('resyncs')) {
     const old = transaction.find('groups', key)
     if (old === undefined || !asked.some(isAnswered)) continue
     if (isAfterAbsence || hasPermission(old, sender, 'manage'))

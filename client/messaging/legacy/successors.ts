@@ -46,9 +46,7 @@ import type { Transaction } from '../store/transactions.js'
 import { findOwnPosition } from '../streams/journal.js'
 import { refreshReaders } from '../streams/readers.js'
 import { streamsRowOf, supportingDevicesOf } from '../streams/streams.js'
-
-/** The text of a `RECREATED` note that no user asked for. It is part of the protocol, and older clients show it as the reason. */
-export const sequencerGoneReason = 'its changes could no longer be confirmed'
+import { sequencerGoneReason } from './recreation-reasons.js'
 
 /** Records that a member has created a successor of the group `key`. Its Welcome may arrive before or after this. */
 export function recordSuccessorOffer(

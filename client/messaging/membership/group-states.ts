@@ -168,7 +168,8 @@ function isSameGroup(a: GroupRow, b: GroupRow): boolean {
 
 /** Removes the group's unconfirmed commits and our pending commit. */
 export function dropUnsettledCommitRows(transaction: Transaction, key: string): void {
-  for (const table of ['pendings', 'unproven'] as const) transaction.remove(table, key)
+  for (const table of ['pendingCommits', 'unconfirmedCommits'] as const)
+    transaction.remove(table, key)
 }
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Queues changes to groups in the table `wishes`. `../groups/commits/own-commits.ts` turns them into commits, one after the
+ * Queues changes to groups in the table `pendingChanges`. `../groups/commits/own-commits.ts` turns them into commits, one after the
  * other.
  */
 
@@ -53,12 +53,12 @@ export function queueGroupChange(
 ): void {
   const { want, name, deviceKey, request, delayMs = 0 } = requested
   const key = pendingChangeRowKey(group, requested)
-  if (transaction.find('wishes', key) !== undefined) return
+  if (transaction.find('pendingChanges', key) !== undefined) return
   const waiting = pendingChangesOf(transaction, group).filter((change) => isLimited(change))
   if (isLimited(requested) && waiting.length >= changesPerGroupMax) {
     throw new ClientError('refused', { code: 'too-many-group-changes' })
   }
-  transaction.put('wishes', {
+  transaction.put('pendingChanges', {
     key,
     shelf: group,
     group,
@@ -73,7 +73,10 @@ export function queueGroupChange(
 
 /** Whether this device is going to commit the removal of a whole name, which was removed or has left. */
 export function isRemovalQueued(reading: RowReader, group: string, name: string): boolean {
-  return reading.find('wishes', pendingChangeRowKey(group, { want: 'remove', name })) !== undefined
+  return (
+    reading.find('pendingChanges', pendingChangeRowKey(group, { want: 'remove', name })) !==
+    undefined
+  )
 }
 
 /**
@@ -81,7 +84,9 @@ export function isRemovalQueued(reading: RowReader, group: string, name: string)
  * depends on it.
  */
 export function isOnlyLeafUpdatePending(reading: RowReader, key: string): boolean {
-  return reading.list('wishes').every(({ group, want }) => group !== key || want === 'refresh')
+  return reading
+    .list('pendingChanges')
+    .every(({ group, want }) => group !== key || want === 'refresh')
 }
 
 /**
@@ -95,7 +100,7 @@ export function giveUpChange(
   reason: string,
 ): void {
   const { key, group, want, name, deviceKey } = change
-  transaction.remove('wishes', key)
+  transaction.remove('pendingChanges', key)
   // The user did not ask for these changes, so they fail silently. A typical cause is a device that is listed but never
   // used.
   if (want === 'renew') return
@@ -138,9 +143,10 @@ export function syncGroupsWithRegistration(
   if (contact.key === deps.name && !hasKey(contact.devices, deps.engine.deviceKey)) return
   const isTrusted = equalBytes(contact.pinnedKey, contact.ownerKey)
   const wasUnlisted = (key: Uint8Array) => contact.unlistedAtMs?.[bytesToHex(key)] !== undefined
-  for (const { key, want, name, deviceKey } of transaction.list('wishes')) {
+  for (const { key, want, name, deviceKey } of transaction.list('pendingChanges')) {
     const isUnlisted = deviceKey && wasUnlisted(deviceKey)
-    if (want === 'add' && name === contact.key && isUnlisted) transaction.remove('wishes', key)
+    if (want === 'add' && name === contact.key && isUnlisted)
+      transaction.remove('pendingChanges', key)
   }
   for (const group of joinedUnreplacedGroups(transaction)) {
     const leaves = memberDevicesOf(group, contact.key)
@@ -198,7 +204,7 @@ export function ownTurnIndex(group: GroupRow, name: string, gone: readonly Uint8
 }
 
 export function pendingChangesOf(reading: RowReader, group: string): GroupChangeRow[] {
-  return reading.list('wishes').filter((change) => change.group === group)
+  return reading.list('pendingChanges').filter((change) => change.group === group)
 }
 
 export function hasRoomForChange(reading: RowReader, group: string): boolean {
@@ -211,5 +217,5 @@ export function dropPendingChanges(
   matches: (change: GroupChangeRow) => boolean = () => true,
 ): void {
   for (const { key } of pendingChangesOf(transaction, group).filter(matches))
-    transaction.remove('wishes', key)
+    transaction.remove('pendingChanges', key)
 }

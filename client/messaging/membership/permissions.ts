@@ -68,7 +68,7 @@ export function assertPermission(
 
 /** Whether the resync of a group has lasted for more than a day without a member confirming our state. */
 export function isResyncUnanswered(deps: MessengerDeps, reading: RowReader, key: string): boolean {
-  const doubt = reading.find('doubts', key)
+  const doubt = reading.find('resyncs', key)
   return doubt !== undefined && deps.timeMs() - doubt.sinceMs > deps.timings.doubtMs / 2
 }
 
@@ -79,7 +79,7 @@ export function isUnansweredAfterAbsence(
   key: string,
 ): boolean {
   return (
-    reading.find('doubts', key)?.isAfterAbsence === true && isResyncUnanswered(deps, reading, key)
+    reading.find('resyncs', key)?.isAfterAbsence === true && isResyncUnanswered(deps, reading, key)
   )
 }
 

@@ -37,7 +37,7 @@ export function supportsMessageStates(group: MlsGroupHandle, leafIndex: number):
 /**
  * Whether a member's leaf announces support for reactions, edits, deletions, lifetimes and attachments. False is not
  * final: the leaf may be older than the client, which then signals its support in another way
- * (`../contacts/update-support.ts`).
+ * (`../legacy/update-support.ts`).
  */
 export function announcesMessageUpdates(group: MlsGroupHandle, leafIndex: number): boolean {
   return hasCapability(group, leafIndex, messageUpdatesType)

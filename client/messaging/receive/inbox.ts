@@ -219,7 +219,7 @@ async function handlePrivateMessage(
     case 'undecryptable': {
       // The message may be encrypted for a rival commit that won the slot of ours.
       recheckOwnCommit(transaction, row.key)
-      const unproven = transaction.find('unproven', row.key)
+      const unproven = transaction.find('unconfirmedCommits', row.key)
       if (unproven !== undefined) {
         // After a long silence, the sequencer may never decide between the two.
         const isOverdue =
@@ -265,13 +265,14 @@ async function handleUnconfirmedCommit(
   { message, arrivedAtMs }: OpenedMessage,
 ): Promise<void> {
   const isHeld = received.isSelfRemoved
-  const earlier = transaction.find('unproven', row.key)
+  const earlier = transaction.find('unconfirmedCommits', row.key)
   const unproven = appendUnconfirmedCommit(earlier, {
     ...(await unconfirmedCommitOf(deps, transaction, row, message, received)),
     arrivedAtMs,
   })
   if (!isHeld) await applyCommit(deps, transaction, row, received, { message, arrivedAtMs })
-  if (transaction.find('groups', row.key) !== undefined) transaction.put('unproven', unproven)
+  if (transaction.find('groups', row.key) !== undefined)
+    transaction.put('unconfirmedCommits', unproven)
 }
 
 // ---------------------------------------------------------------- Messages that cannot be decrypted yet

@@ -14,7 +14,6 @@ import { handleProfile } from '../account/receive-profile.js'
 import { applyOwnDeviceDecision } from '../account/requests-and-blocking.js'
 import { handleConversationCleared, handleGroupDeleted } from '../actions/delete-conversation.js'
 import { storeContactToken } from '../contacts/contact-tokens.js'
-import { recordUpdateSupport } from '../contacts/update-support.js'
 import {
   type Content,
   type DecisionContent,
@@ -46,8 +45,10 @@ import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
 import { isSenderVerified } from '../groups/unchecked-members.js'
 import { confirmLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { takeSuccessorAnswer } from '../legacy/missed-successors.js'
-import { recordSuccessorOffer, sequencerGoneReason } from '../legacy/successors.js'
+import { sequencerGoneReason } from '../legacy/recreation-reasons.js'
+import { recordSuccessorOffer } from '../legacy/successors.js'
 import { announceUpdateSupport } from '../legacy/update-signals.js'
+import { recordUpdateSupport } from '../legacy/update-support.js'
 import {
   memberDevicesOf,
   memberNamesOf,

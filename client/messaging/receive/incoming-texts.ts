@@ -21,13 +21,10 @@ import {
   positionFromTimestamps,
   putChangedMessage,
 } from '../conversations/history.js'
-import {
-  applicableLifetime,
-  copyExpiryMs,
-  startExpiryOnReply,
-} from '../conversations/message-expiry.js'
+import { applicableLifetime, copyExpiryMs } from '../conversations/message-expiry.js'
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
 import { isBackAfterAbsence } from '../conversations/unconfirmed-lifetime.js'
+import { startExpiryOnReply } from '../legacy/read-by-reply.js'
 import { hasPermission } from '../membership/permissions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { nextCopyDueAtMs, releaseCopiesAfterReply } from '../send/own-copies.js'

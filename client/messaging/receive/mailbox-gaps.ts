@@ -22,17 +22,17 @@ const sentence =
 export function createReadPositions(deps: MessengerDeps): ReadPositions {
   const { transactions, timeMs } = deps
   return {
-    lastAt: (node) => transactions.find('homes', bytesToHex(node))?.last?.position,
+    lastAt: (node) => transactions.find('homeNodes', bytesToHex(node))?.last?.position,
     async save(node, position, { hasGap }) {
       try {
         await transactions.step(async (transaction) => {
-          const row = transaction.find('homes', bytesToHex(node))
+          const row = transaction.find('homeNodes', bytesToHex(node))
           // The first complete read creates the row, and the position is saved again after it.
           if (row === undefined) return
           const atMs = timeMs()
           // One absence leaves a gap at each home node. An older node shows it only with its next envelope.
           const mustWarn = hasGap && !hasWarnedSince(transaction, row.last?.atMs ?? 0, atMs)
-          transaction.put('homes', {
+          transaction.put('homeNodes', {
             ...row,
             last: { position, atMs },
             ...(mustWarn && { gapWarnedAtMs: atMs }),
@@ -62,15 +62,15 @@ function resyncAfterRestore(
   home: HomeNodeRow,
 ): void {
   const nowMs = deps.timeMs()
-  const homes = transaction.list('homes')
+  const homes = transaction.list('homeNodes')
   if (homes.some(({ resyncedAtMs = 0 }) => Math.abs(nowMs - resyncedAtMs) < probeIntervalMs)) return
-  transaction.put('homes', {
-    ...(transaction.find('homes', home.key) ?? home),
+  transaction.put('homeNodes', {
+    ...(transaction.find('homeNodes', home.key) ?? home),
     resyncedAtMs: nowMs,
   })
   probeAfterAbsence(deps, transaction, home.last?.atMs ?? home.readAtMs)
   for (const { key } of joinedUnreplacedGroups(transaction)) {
-    if (!transaction.find('doubts', key))
+    if (!transaction.find('resyncs', key))
       startResync(deps, transaction, key, nowMs, { isAfterGap: true })
     restores.put(transaction, key, { ...restores.find(transaction, key), atMs: nowMs })
     // Any pending change replaces our keys too.
@@ -82,5 +82,5 @@ function resyncAfterRestore(
 /** Whether the user was warned after `sinceMs`, or within the last day. */
 function hasWarnedSince(transaction: Transaction, sinceMs: number, nowMs: number): boolean {
   const fromMs = Math.min(sinceMs, nowMs - dayMs)
-  return transaction.list('homes').some(({ gapWarnedAtMs = 0 }) => gapWarnedAtMs > fromMs)
+  return transaction.list('homeNodes').some(({ gapWarnedAtMs = 0 }) => gapWarnedAtMs > fromMs)
 }

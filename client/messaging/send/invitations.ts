@@ -7,6 +7,7 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { describeReason } from '../../../proto/reasons.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
+import { hasReceipt } from '../conversations/delivery-states.js'
 import { mayLackWelcome } from '../membership/device-upkeep.js'
 import { hasKey, loadMlsState, memberDevicesOf } from '../membership/group-states.js'
 import {
@@ -164,7 +165,7 @@ export async function hasHeardFrom(
   return newest.some(({ kind, sender, deliveries, arrivedAtMs, isAfterRemoval }) => {
     if (arrivedAtMs < sinceMs || isAfterRemoval) return false
     const delivery = deliveries?.[name]
-    const isConfirmed = delivery?.state === 'delivered' && delivery.reason === undefined
+    const isConfirmed = delivery !== undefined && hasReceipt(delivery)
     return isConfirmed || (kind === 'text' && sender === name)
   })
 }

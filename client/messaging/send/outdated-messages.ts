@@ -12,7 +12,7 @@ import { queueHistoryRow } from './outgoing-messages.js'
  * @param arrivedAtMs When the commit reached our mailbox.
  */
 export function behindSinceMs(reading: RowReader, group: string, arrivedAtMs: number): number {
-  const resync = reading.find('doubts', group)
+  const resync = reading.find('resyncs', group)
   return resync ? Math.min(arrivedAtMs, resync.sinceMs - outdatedBeforeResyncMs) : arrivedAtMs
 }
 

@@ -6,7 +6,6 @@
 import { textLengthMax } from '../../../proto/limits.js'
 import { explain } from '../../../proto/reasons.js'
 import { ClientError } from '../../core/errors.js'
-import { namesSupportingUpdates, supportsMessageUpdates } from '../contacts/update-support.js'
 import { type Content, encodeContent, withoutExtensions } from '../content/content.js'
 import type { StreamPosition, StreamReport } from '../content/content-extensions.js'
 import type { StreamEntry } from '../content/sync-content.js'
@@ -15,6 +14,7 @@ import { removeDeliveryStates } from '../conversations/message-updates.js'
 import { fallbackTextForOlderClients, withoutPresentation } from '../legacy/fallback-content.js'
 import { repeatOwnLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { adaptContentForOlderClients } from '../legacy/older-client-text.js'
+import { namesSupportingUpdates, supportsMessageUpdates } from '../legacy/update-support.js'
 import {
   activeGroupOf,
   hasKey,
@@ -181,7 +181,7 @@ function withContactToken(
   { group, opened, names }: { group: GroupRow; opened: MlsGroupHandle; names: readonly string[] },
   content: Content,
 ): Content {
-  const [contactWord] = transaction.find('words', name)?.words ?? []
+  const [contactWord] = transaction.find('contactTokens', name)?.words ?? []
   if (content.kind !== 'text' || contactWord === undefined) return content
   const allSupportTokens = names.every((one) =>
     supportsMessageUpdates(transaction, group, opened, one),

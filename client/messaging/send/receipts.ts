@@ -1,7 +1,7 @@
 /**
  * Schedules and sends receipts, which tell a sender what became of its messages: they arrived, they are withheld
  * (`held`) because the user has not accepted the sender, or they cannot be shown (`refused`). Pending receipts are
- * stored in the table `owed`.
+ * stored in the table `pendingReceipts`.
  *
  * A receipt covers several messages and is delayed, so that nodes do not see one mailbox answer another. Receipts
  * themselves get no receipts.
@@ -67,12 +67,12 @@ export function scheduleReceipt(
       ? averageMs + randomBelow(longestDelayMs(averageMs) - averageMs, random)
       : randomDelayMs(averageMs, random)
   const randomDueAtMs = clock.nowMs() + delayMs
-  const before = transaction.find('owed', `${conversation}/${sender}`)
+  const before = transaction.find('pendingReceipts', `${conversation}/${sender}`)
   // The id joins a pending receipt and keeps its due time, unless the sender needs a quick answer.
   const earlierAtMs = before?.dueAtMs ?? randomDueAtMs
   const dueAtMs = isUrgent ? Math.min(earlierAtMs, randomDueAtMs) : earlierAtMs
   transaction.put(
-    'owed',
+    'pendingReceipts',
     receiptRowWithAddedId(before, target, { key: `${conversation}/${sender}`, dueAtMs }),
   )
   stopRequestingResend(transaction, target)
@@ -82,7 +82,7 @@ export function isReceiptPending(
   reading: RowReader,
   { conversation, sender, id }: ReceiptTarget,
 ): boolean {
-  return hasKey(reading.find('owed', `${conversation}/${sender}`)?.ids ?? [], id)
+  return hasKey(reading.find('pendingReceipts', `${conversation}/${sender}`)?.ids ?? [], id)
 }
 
 /**
@@ -93,11 +93,12 @@ export function stopRequestingResend(
   transaction: Transaction,
   { conversation, sender, id }: ReceiptTarget,
 ): void {
-  const row = transaction.find('owed', resendRequestRowKey(conversation, sender))
+  const row = transaction.find('pendingReceipts', resendRequestRowKey(conversation, sender))
   const ids = row?.ids.filter((one) => !equalBytes(one, id)) ?? []
   if (row === undefined || ids.length === row.ids.length) return
-  if (ids.length > 0 || row.about === 'wanted-later') transaction.put('owed', { ...row, ids })
-  else transaction.remove('owed', row.key)
+  if (ids.length > 0 || row.about === 'wanted-later')
+    transaction.put('pendingReceipts', { ...row, ids })
+  else transaction.remove('pendingReceipts', row.key)
 }
 
 /**
@@ -112,21 +113,21 @@ export function withholdMessage(
   const { conversation, sender: name } = target
   const { clock, random, timings } = deps
   const key = withheldReceiptRowKey(conversation, name)
-  const before = transaction.find('owed', key)
+  const before = transaction.find('pendingReceipts', key)
   const randomDueAtMs = clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
   const dueAtMs = before?.dueAtMs ?? randomDueAtMs
-  transaction.put('owed', {
+  transaction.put('pendingReceipts', {
     ...receiptRowWithAddedId(before, target, { key, dueAtMs }),
     about: 'held',
   })
   const laterKey = resendRequestRowKey(conversation, name)
-  const row = receiptRowWithAddedId(transaction.find('owed', laterKey), target, {
+  const row = receiptRowWithAddedId(transaction.find('pendingReceipts', laterKey), target, {
     key: laterKey,
     dueAtMs: 0,
   })
   const isDeleted = transaction.find('conversations', conversation) === undefined
   const about = isDeleted ? 'deleted' : 'wanted-later'
-  transaction.put('owed', { ...row, ids: row.ids.slice(-heldIdsMax), about })
+  transaction.put('pendingReceipts', { ...row, ids: row.ids.slice(-heldIdsMax), about })
 }
 
 /**
@@ -139,10 +140,10 @@ export function rememberForRequest(
   why: 'deleted' | 'suspended' = 'deleted',
 ): void {
   const key = resendRequestRowKey(target.conversation, target.sender)
-  const before = transaction.find('owed', key)
+  const before = transaction.find('pendingReceipts', key)
   const about = before?.about ?? why
   const row = receiptRowWithAddedId(before, target, { key, dueAtMs: 0 })
-  transaction.put('owed', { ...before, ...row, ids: row.ids.slice(-heldIdsMax), about })
+  transaction.put('pendingReceipts', { ...before, ...row, ids: row.ids.slice(-heldIdsMax), about })
 }
 
 /** Schedules a `refused` receipt for a message that this client cannot show. */
@@ -153,13 +154,13 @@ export function scheduleRefusedReceipt(
 ): void {
   const { clock, random, timings } = deps
   const key = `${target.conversation}/${target.sender}/refused`
-  const before = transaction.find('owed', key)
+  const before = transaction.find('pendingReceipts', key)
   const randomDueAtMs = clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
   const row = receiptRowWithAddedId(before, target, {
     key,
     dueAtMs: before?.dueAtMs ?? randomDueAtMs,
   })
-  transaction.put('owed', { ...row, about: 'refused' })
+  transaction.put('pendingReceipts', { ...row, about: 'refused' })
 }
 
 function receiptRowWithAddedId(
@@ -188,7 +189,10 @@ export function hasWithheldMessagesFrom(
   conversation: string,
   name: string,
 ): boolean {
-  return reading.find('owed', resendRequestRowKey(conversation, name))?.about === 'wanted-later'
+  return (
+    reading.find('pendingReceipts', resendRequestRowKey(conversation, name))?.about ===
+    'wanted-later'
+  )
 }
 
 /**
@@ -201,11 +205,11 @@ export function requestResendOfWithheld(
   conversation: string,
 ): void {
   const { clock, random, timings } = deps
-  for (const row of transaction.list('owed')) {
+  for (const row of transaction.list('pendingReceipts')) {
     if (row.conversation !== conversation || !isWithheldAwaitingAcceptance(row)) continue
     const dueAtMs = clock.nowMs() + randomDelayMs(timings.soonReceiptDelayMs, random)
-    transaction.put('owed', { ...row, about: 'wanted', attempts: 0, dueAtMs })
-    transaction.remove('owed', withheldReceiptRowKey(conversation, row.name))
+    transaction.put('pendingReceipts', { ...row, about: 'wanted', attempts: 0, dueAtMs })
+    transaction.remove('pendingReceipts', withheldReceiptRowKey(conversation, row.name))
   }
 }
 
@@ -235,16 +239,19 @@ function setWithheldRowsState(
   conversation: string,
   about: 'wanted-later' | 'deleted',
 ): void {
-  for (const row of transaction.list('owed')) {
+  for (const row of transaction.list('pendingReceipts')) {
     const isOfHeld = row.about === 'wanted' || isWithheldAwaitingAcceptance(row)
-    if (row.conversation === conversation && isOfHeld) transaction.put('owed', { ...row, about })
+    if (row.conversation === conversation && isOfHeld)
+      transaction.put('pendingReceipts', { ...row, about })
   }
 }
 
 export function receiptDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { receiptDelayMs, soonReceiptDelayMs, loginPatienceMs, wantedMaxMs } = deps.timings
   const delayMsMax = longestDelayMs(Math.max(receiptDelayMs, soonReceiptDelayMs))
-  const pending = deps.transactions.list('owed').filter((row) => !isWithheldAwaitingAcceptance(row))
+  const pending = deps.transactions
+    .list('pendingReceipts')
+    .filter((row) => !isWithheldAwaitingAcceptance(row))
   return pending.map(({ key, ids, dueAtMs, about }) => {
     if (about === 'reactions') return { queue: key, dueAtMs: 0 }
     const isWanted = about === 'wanted'
@@ -268,7 +275,7 @@ export async function flushReceipts(
   transaction: Transaction,
   conversation: string,
 ): Promise<void> {
-  for (const { key, ids, ...pending } of transaction.list('owed')) {
+  for (const { key, ids, ...pending } of transaction.list('pendingReceipts')) {
     if (pending.conversation !== conversation || pending.about === 'wanted') continue
     for (let sent = 0; sent < ids.length; sent += receiptIdsMax)
       await sendReceipt(deps, transaction, key)
@@ -294,15 +301,15 @@ async function sendReceipt(
   transaction: Transaction,
   key: string,
 ): Promise<void> {
-  const pending = transaction.find('owed', key)
+  const pending = transaction.find('pendingReceipts', key)
   if (pending === undefined || isWithheldAwaitingAcceptance(pending)) return
   if (pending.about === 'wanted') return sendResendRequest(deps, transaction, pending)
   if (pending.about === 'reactions') return queuePendingReactions(deps, transaction, pending)
-  transaction.remove('owed', key)
+  transaction.remove('pendingReceipts', key)
   const group = carrierOf(transaction, pending)
   if (group === undefined || !(await canReceiveReceipt(deps, transaction, group, pending))) return
   const rest = pending.ids.slice(receiptIdsMax)
-  if (rest.length > 0) transaction.put('owed', { ...pending, ids: rest })
+  if (rest.length > 0) transaction.put('pendingReceipts', { ...pending, ids: rest })
   const addressing = { names: [pending.name], isExpendable: true }
   const streams = streamsRowOf(transaction, pending.conversation)
   const report =
@@ -339,8 +346,8 @@ async function sendResendRequest(
   const { key, conversation, name, ids, attempts = 0 } = pending
   const delayMs = jitteredBackoffMs(attempts, timings.wantedAgainMs, timings.wantedMaxMs, random)
   const dueAtMs = clock.nowMs() + delayMs
-  if (ids.length === 0 || attempts >= resendRequestsMax) transaction.remove('owed', key)
-  else transaction.put('owed', { ...pending, attempts: attempts + 1, dueAtMs })
+  if (ids.length === 0 || attempts >= resendRequestsMax) transaction.remove('pendingReceipts', key)
+  else transaction.put('pendingReceipts', { ...pending, attempts: attempts + 1, dueAtMs })
   for (let asked = 0; asked === 0 || asked < ids.length; asked += receiptIdsMax) {
     const group = groupForSendingReceipts(transaction, conversation)
     if (group === undefined || !(await canReceiveReceipt(deps, transaction, group, pending))) return

@@ -38,11 +38,11 @@ export function makePostponedWorkDueNow(
     if (row.stage !== 'waiting' || !shouldRetry(row, conversationOf(row.group))) continue
     transaction.put('outbox', { ...row, ...resetBackoff(row) })
   }
-  for (const row of transaction.list('pendings')) {
+  for (const row of transaction.list('pendingCommits')) {
     // A leaf update is not retried early. While the sequencer is down, every command would wait for it before exiting.
     if (isOnlyLeafUpdatePending(transaction, row.key)) continue
     if (shouldRetry(row, conversationOf(row.key)))
-      transaction.put('pendings', { ...row, ...resetBackoff(row) })
+      transaction.put('pendingCommits', { ...row, ...resetBackoff(row) })
   }
 }
 

@@ -75,7 +75,7 @@ export async function sendToOwnDevices(
  */
 export function groupsForOwnDevices(reading: RowReader, about: string): GroupRow[] {
   const rankOf = ({ key, conversation }: GroupRow) =>
-    (reading.find('doubts', key) === undefined ? 0 : 4) +
+    (reading.find('resyncs', key) === undefined ? 0 : 4) +
     (conversation.startsWith('@') ? 0 : 2) +
     (conversation === about ? 0 : 1)
   const usable = reading.list('groups').filter(({ isSuperseded, conversation }) => {

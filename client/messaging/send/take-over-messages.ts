@@ -4,6 +4,7 @@
  * copies.
  */
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import { hasReceipt } from '../conversations/delivery-states.js'
 import type { RecipientInfo } from '../mail/mail.js'
 import { isLaterRegistration } from '../mail/registration-order.js'
 import { activeGroupOf, hasKey } from '../membership/group-states.js'
@@ -117,8 +118,9 @@ function recipientsPossiblyLacking(
  * Whether a delivery still needs a resend. A transferred message carries the state that it had on the other device, so
  * more states count for it.
  */
-function deliveryNeedsResend({ state, reason }: Delivery, isBrought: boolean): boolean {
-  if (state === 'delivered') return isBrought && reason !== undefined
+function deliveryNeedsResend(delivery: Delivery, isBrought: boolean): boolean {
+  const { state, reason } = delivery
+  if (state === 'delivered') return isBrought && !hasReceipt(delivery)
   return (
     ['waiting', 'sent', 'queued', 'stored'].includes(state) && (isBrought || reason === undefined)
   )

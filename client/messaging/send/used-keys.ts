@@ -21,7 +21,7 @@ export async function loadStateWithUnusedKeys(
   const state = await loadMlsState(deps, transaction, key)
   const restore = restores.find(transaction, key)
   if (restore === undefined || restore.skippedIn === epoch) return state
-  if (!transaction.find('doubts', key) && pendingChangesOf(transaction, key).length === 0) {
+  if (!transaction.find('resyncs', key) && pendingChangesOf(transaction, key).length === 0) {
     restores.remove(transaction, key)
     return state
   }

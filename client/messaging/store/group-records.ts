@@ -1,5 +1,5 @@
 /**
- * Typed access to the small records that belong to a group. They share one table, whose stored name is `returns`, and are
+ * Typed access to the small records that belong to a group. They share one table, and are
  * deleted with their group. A key is `group/kind/id`, without the parts that are empty. The kinds are stored names too.
  */
 import type { CommitOrder } from '../../../proto/requests/messages.js'
@@ -24,16 +24,16 @@ function recordsOfKind<Fields>(kind: string): GroupRecords<Fields> {
   const infix = `/${kind}`
   return {
     find: (reading, group, id) =>
-      reading.find('returns', keyOf(group, id)) as Dated<Fields> | undefined,
+      reading.find('groupRecords', keyOf(group, id)) as Dated<Fields> | undefined,
     put: (transaction, group, fields, id) =>
-      transaction.put('returns', { ...fields, key: keyOf(group, id), shelf: group }),
+      transaction.put('groupRecords', { ...fields, key: keyOf(group, id), shelf: group }),
     remove(transaction, group, id) {
-      if (transaction.find('returns', keyOf(group, id)))
-        transaction.remove('returns', keyOf(group, id))
+      if (transaction.find('groupRecords', keyOf(group, id)))
+        transaction.remove('groupRecords', keyOf(group, id))
     },
     list: (reading) =>
       reading
-        .list('returns')
+        .list('groupRecords')
         .filter(({ key }) => key.includes(infix))
         .flatMap(({ key, atMs }) => {
           const [group = '', found, id = ''] = key.split('/')

@@ -3,12 +3,16 @@
  * those of `deletedForMe`.
  */
 import { seenEnvelopesMax } from '../runtime/limits.js'
-import type { MessageStore } from './message-store.js'
 import type { SeenRow } from './rows/history-rows.js'
 import { seenPartition, type Transaction } from './transactions.js'
 
+/** A store or a transaction. */
+export interface SeenReader {
+  get(table: 'seen', key: string): Promise<SeenRow | undefined>
+}
+
 interface SeenRecords<Fields> {
-  get(store: Pick<MessageStore, 'get'>, id: string): Promise<Fields | undefined>
+  get(store: SeenReader, id: string): Promise<Fields | undefined>
   /** Stores a record, and returns its position. */
   put(transaction: Transaction, id: string, fields?: Fields): number
   remove(transaction: Transaction, id: string): void

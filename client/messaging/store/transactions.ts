@@ -7,34 +7,45 @@ import { ClientError } from '../../core/errors.js'
 import type { MessengerEvent } from '../events.js'
 import { historyPageMax } from '../runtime/limits.js'
 import type { TextPage } from './bare-texts.js'
-import {
-  type MessageStore,
-  NothingSavedError,
-  type RowChange,
-  type Table,
-  type Tables,
-} from './message-store.js'
+import { type MessageStore, NothingSavedError, type RowChange } from './message-store.js'
 import type { FileRow, HistoryRow } from './rows/history-rows.js'
 import type { Row } from './rows/row.js'
+import { type Rows, storedNameOf, type TableName } from './table-names.js'
 import { readTextPage } from './text-pages.js'
 
 /** The tables that are mirrored in memory. The others are large, and are read one row at a time. */
 const mirroredTables = [
-  ...(['conversations', 'groups', 'pendings', 'unproven', 'wishes', 'streams'] as const),
-  ...(['drafts', 'outbox', 'waiting', 'owed', 'packages', 'contacts'] as const),
-  ...(['homes', 'doubts', 'returns', 'profiles', 'transfers', 'joining', 'words'] as const),
-]
+  'conversations',
+  'groups',
+  'pendingCommits',
+  'unconfirmedCommits',
+  'pendingChanges',
+  'streams',
+  'drafts',
+  'outbox',
+  'waiting',
+  'pendingReceipts',
+  'packages',
+  'contacts',
+  'homeNodes',
+  'resyncs',
+  'groupRecords',
+  'profiles',
+  'transfers',
+  'joining',
+  'contactTokens',
+] as const
 export type MirroredTable = (typeof mirroredTables)[number]
 
 /** Reads the mirrored rows as the last completed step left them. */
 export interface RowReader {
-  find<T extends MirroredTable>(table: T, key: string): Tables[T] | undefined
-  list<T extends MirroredTable>(table: T): Tables[T][]
+  find<T extends MirroredTable>(table: T, key: string): Rows[T] | undefined
+  list<T extends MirroredTable>(table: T): Rows[T][]
 }
 
 /** Reads and changes rows within a step. Reads include the step's own changes, unless a method says otherwise. */
 export interface Transaction extends RowReader {
-  get<T extends Table>(table: T, key: string): Promise<Tables[T] | undefined>
+  get<T extends TableName>(table: T, key: string): Promise<Rows[T] | undefined>
   /** Returns a page of a conversation's history, newest first. */
   readHistoryPage(
     conversation: string,
@@ -44,12 +55,17 @@ export interface Transaction extends RowReader {
   /** Returns the last page of a conversation's history, newest first. */
   readNewestHistory(conversation: string): Promise<readonly HistoryRow[]>
   /** Returns a page of a partition as it was before the step, from the highest position. */
-  readPage: MessageStore['page']
+  readPage<T extends TableName>(
+    table: T,
+    shelf: string,
+    before: number,
+    limit: number,
+  ): Promise<readonly Rows[T][]>
   /** Returns the stored files as they were before the step. */
   readFileRows(): Promise<readonly FileRow[]>
-  put<T extends Table>(table: T, row: Tables[T]): void
-  remove(table: Table, key: string): void
-  removeBelowPosition(table: Table, shelf: string, place: number): void
+  put<T extends TableName>(table: T, row: Rows[T]): void
+  remove(table: TableName, key: string): void
+  removeBelowPosition(table: TableName, shelf: string, place: number): void
   /** Queues an event, which is emitted once the step is saved. */
   emitAfterCommit(event: MessengerEvent): void
   /** Returns the next value of a rising counter. No stored row has had that number. */
@@ -62,7 +78,8 @@ export class TransactionRunner implements RowReader {
   readonly #store: MessageStore
   readonly #emit: (event: MessengerEvent) => void
   readonly #onStep: () => void
-  readonly #rows = new Map<Table, Map<string, Row>>()
+  readonly #rows = new Map<TableName, Map<string, Row>>()
+  readonly #rowsByStoredName = new Map<string, Map<string, Row>>()
   #lastNumber = 0
   #tail: Promise<unknown> = Promise.resolve()
   #fault: unknown
@@ -80,8 +97,10 @@ export class TransactionRunner implements RowReader {
   ): Promise<TransactionRunner> {
     const transactions = new TransactionRunner(memory, emit, onStep)
     for (const table of mirroredTables) {
-      const rows = await memory.all(table)
-      transactions.#rows.set(table, new Map(rows.map((row) => [row.key, row])))
+      const rows = await memory.all(storedNameOf(table))
+      const mirror = new Map(rows.map((row) => [row.key, row]))
+      transactions.#rows.set(table, mirror)
+      transactions.#rowsByStoredName.set(storedNameOf(table), mirror)
     }
     const [newest] = await memory.page('seen', seenPartition, Number.MAX_SAFE_INTEGER, 1)
     const numbered = (['outbox', 'drafts', 'waiting', 'packages'] as const).flatMap((table) =>
@@ -101,12 +120,12 @@ export class TransactionRunner implements RowReader {
     this.#onStep = onStep
   }
 
-  find<T extends MirroredTable>(table: T, key: string): Tables[T] | undefined {
-    return this.#rows.get(table)?.get(key) as Tables[T] | undefined
+  find<T extends MirroredTable>(table: T, key: string): Rows[T] | undefined {
+    return this.#rows.get(table)?.get(key) as Rows[T] | undefined
   }
 
-  list<T extends MirroredTable>(table: T): Tables[T][] {
-    return [...(this.#rows.get(table)?.values() ?? [])] as Tables[T][]
+  list<T extends MirroredTable>(table: T): Rows[T][] {
+    return [...(this.#rows.get(table)?.values() ?? [])] as Rows[T][]
   }
 
   /** Returns a page of a conversation's history, newest first. */
@@ -160,7 +179,7 @@ export class TransactionRunner implements RowReader {
       throw storeFailedError(fault)
     }
     for (const change of changes) {
-      const rows = this.#rows.get(change.table)
+      const rows = this.#rowsByStoredName.get(change.table)
       if (rows === undefined) continue
       if ('put' in change) rows.set(change.put.key, change.put)
       else if ('remove' in change) rows.delete(change.remove)
@@ -171,7 +190,7 @@ export class TransactionRunner implements RowReader {
 class RunningTransaction implements Transaction {
   readonly changes: RowChange[] = []
   readonly events: MessengerEvent[] = []
-  readonly #overlay = new Map<Table, Map<string, Row | undefined>>()
+  readonly #overlay = new Map<TableName, Map<string, Row | undefined>>()
 
   constructor(
     readonly transactions: RowReader,
@@ -179,26 +198,26 @@ class RunningTransaction implements Transaction {
     readonly nextNumber: () => number,
   ) {}
 
-  find<T extends MirroredTable>(table: T, key: string): Tables[T] | undefined {
+  find<T extends MirroredTable>(table: T, key: string): Rows[T] | undefined {
     const changed = this.#overlay.get(table)
     return changed?.has(key)
-      ? (changed.get(key) as Tables[T] | undefined)
+      ? (changed.get(key) as Rows[T] | undefined)
       : this.transactions.find(table, key)
   }
 
-  list<T extends MirroredTable>(table: T): Tables[T][] {
+  list<T extends MirroredTable>(table: T): Rows[T][] {
     const changed = this.#overlay.get(table)
     if (changed === undefined) return this.transactions.list(table)
     const kept = this.transactions.list(table).filter(({ key }) => !changed.has(key))
     const put = [...changed.values()].filter((row) => row !== undefined)
-    return [...kept, ...(put as Tables[T][])]
+    return [...kept, ...(put as Rows[T][])]
   }
 
-  async get<T extends Table>(table: T, key: string): Promise<Tables[T] | undefined> {
+  async get<T extends TableName>(table: T, key: string): Promise<Rows[T] | undefined> {
     const changed = this.#overlay.get(table)
-    return changed?.has(key)
-      ? (changed.get(key) as Tables[T] | undefined)
-      : this.memory.get(table, key)
+    return (
+      changed?.has(key) ? changed.get(key) : await this.memory.get(storedNameOf(table), key)
+    ) as Rows[T] | undefined
   }
 
   async readHistoryPage(
@@ -221,44 +240,46 @@ class RunningTransaction implements Transaction {
     return this.readHistoryPage(conversation, Number.MAX_SAFE_INTEGER, historyPageMax)
   }
 
-  readPage<T extends Table>(
+  readPage<T extends TableName>(
     table: T,
     shelf: string,
     before: number,
     limit: number,
-  ): Promise<readonly Tables[T][]> {
-    return this.memory.page(table, shelf, before, limit)
+  ): Promise<readonly Rows[T][]> {
+    return this.memory.page(storedNameOf(table), shelf, before, limit) as Promise<
+      readonly Rows[T][]
+    >
   }
 
   readFileRows(): Promise<readonly FileRow[]> {
     return this.memory.all('files')
   }
 
-  put<T extends Table>(table: T, row: Tables[T]): void {
+  put<T extends TableName>(table: T, row: Rows[T]): void {
     // A step often changes these large rows several times, and only the last version needs to be saved.
     const earlier =
       table === 'streams' || table === 'groups' ? this.#overlay.get(table)?.get(row.key) : undefined
     const index = earlier
       ? this.changes.findLastIndex((one) => 'put' in one && one.put === earlier)
       : this.changes.length
-    this.changes[index] = { table, put: row } as RowChange
+    this.changes[index] = { table: storedNameOf(table), put: row } as RowChange
     this.#setOverlay(table, row.key, row)
   }
 
-  remove(table: Table, key: string): void {
-    this.changes.push({ table, remove: key })
+  remove(table: TableName, key: string): void {
+    this.changes.push({ table: storedNameOf(table), remove: key })
     this.#setOverlay(table, key, undefined)
   }
 
-  removeBelowPosition(table: Table, shelf: string, place: number): void {
-    this.changes.push({ table, shelf, removeBelow: place })
+  removeBelowPosition(table: TableName, shelf: string, place: number): void {
+    this.changes.push({ table: storedNameOf(table), shelf, removeBelow: place })
   }
 
   emitAfterCommit(event: MessengerEvent): void {
     this.events.push(event)
   }
 
-  #setOverlay(table: Table, key: string, row: Row | undefined): void {
+  #setOverlay(table: TableName, key: string, row: Row | undefined): void {
     const changed = this.#overlay.get(table) ?? new Map<string, Row | undefined>()
     this.#overlay.set(table, changed)
     changed.set(key, row)

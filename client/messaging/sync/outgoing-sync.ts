@@ -145,7 +145,7 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
  * our state for days. So a state that has no sign against it is used once they have had time to answer.
  */
 function isWorthSyncing(reading: RowReader, key: string): boolean {
-  const isUnanswered = (reading.find('doubts', key)?.asked.length ?? 0) > 1
+  const isUnanswered = (reading.find('resyncs', key)?.asked.length ?? 0) > 1
   return (
     isStateCurrent(reading, key) ||
     (isUnanswered && resyncStateOf(reading, key) === 'asking-members')

@@ -101,3 +101,24 @@ t.test(
     t.strictSame([title, members], ['Walks', ['alice']])
   },
 )
+
+t.test(
+  'a forbidden commit in the log does not end the wait for the removal behind it',
+  async (t) => {
+    const { clock, alice, bob, phone, laptop, key } = await createWalks(t)
+    await alice.messenger.changeRoles(key, { allow: ['rename'] })
+    await clock.pass(hour)
+    for (const { messenger } of [phone, laptop]) await messenger.close()
+    const forge = await takeOver(bob, key, { isPosted: true })
+    const claim = { admins: ['alice', 'bob'], rights: [], isFirst: false, requests: [] }
+    await forgeCommit(bob, key, [], { claim, isPosted: true })
+    await clock.pass(hour)
+    await alice.messenger.remove(key, 'bob')
+    await clock.pass(20 * day)
+    await forge(phone, { kind: 'group-note', note: 'renamed', text: 'Forged' })
+    await phone.open()
+    await clock.pass(hour)
+    const { title, members } = phone.messenger.conversation(key) ?? {}
+    t.strictSame([title, members], ['Walks', ['alice']])
+  },
+)

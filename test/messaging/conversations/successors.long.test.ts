@@ -1,7 +1,7 @@
 /** Tests that a group with a released client continues in a successor when its commits can no longer be ordered. */
 import t, { type Test } from 'tap'
 import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/missed-successors.js'
-import { sequencerGoneReason } from '../../../client/messaging/legacy/successors.js'
+import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
 import { matches } from '../../support/matches.js'
 import { takeOver } from './hostile.js'
 import { createWorld, Device, openUser, register } from './people.js'

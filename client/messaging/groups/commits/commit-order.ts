@@ -1,7 +1,7 @@
 /**
  * Shared helpers for the order of a group's commits. The sequencer gives the slot of each epoch to the first commit
  * that asks for it. These functions seal commits for the sequencer, open the ones that it returns, and track commits
- * that were applied before it confirmed them (the table `unproven`). See docs/protocol/messages.md, "Order of commits".
+ * that were applied before it confirmed them (the table `unconfirmedCommits`). See docs/protocol/messages.md, "Order of commits".
  */
 import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { devicesMax } from '../../../../proto/limits.js'
@@ -171,21 +171,22 @@ export function dropPendingChangesAndCommits(transaction: Transaction, key: stri
  * Makes the check of our last commit at the sequencer due at once, because a received message does not fit that commit.
  */
 export function recheckOwnCommit(transaction: Transaction, key: string): void {
-  const row = transaction.find('unproven', key)
-  if (row?.isOwn && row.attempts === 0) transaction.put('unproven', { ...row, dueAtMs: 0 })
+  const row = transaction.find('unconfirmedCommits', key)
+  if (row?.isOwn && row.attempts === 0)
+    transaction.put('unconfirmedCommits', { ...row, dueAtMs: 0 })
 }
 
 /** Whether this device must not commit yet, because the group's last commit may still lose its slot. */
 export function mustDeferOwnCommit(reading: Pick<Transaction, 'find'>, key: string): boolean {
   return (
     hasUnconfirmedCommit(reading, key) &&
-    reading.find('unproven', key)?.bypassedEpoch !== reading.find('groups', key)?.epoch
+    reading.find('unconfirmedCommits', key)?.bypassedEpoch !== reading.find('groups', key)?.epoch
   )
 }
 
 /** Whether this device has applied a commit without hearing from the sequencer. */
 export function hasUnconfirmedCommit(transaction: Pick<Transaction, 'find'>, key: string): boolean {
-  return transaction.find('unproven', key)?.isOwn === false
+  return transaction.find('unconfirmedCommits', key)?.isOwn === false
 }
 
 /**
@@ -194,7 +195,7 @@ export function hasUnconfirmedCommit(transaction: Pick<Transaction, 'find'>, key
  * meanwhile.
  */
 export function mustDeferNextCommit(transaction: Pick<Transaction, 'find'>, key: string): boolean {
-  const row = transaction.find('unproven', key)
+  const row = transaction.find('unconfirmedCommits', key)
   if (row === undefined || row.isOwn) return false
   return row.attempts === 0 || isChainFull(row) || hasHeldCommit(transaction, key)
 }
@@ -206,7 +207,7 @@ export function isChainFull({ later = [] }: UnprovenCommitRow): boolean {
 
 /** Whether a commit that removes this device waits for its confirmation. */
 export function hasHeldCommit(reading: Pick<Transaction, 'find'>, key: string): boolean {
-  const row = reading.find('unproven', key)
+  const row = reading.find('unconfirmedCommits', key)
   return [row, ...(row?.later ?? [])].some((one) => one?.isHeld)
 }
 

@@ -48,13 +48,13 @@ import { requeueUnorderedAdditions } from './unordered-commits.js'
 
 export function commitConfirmationDueTimes(deps: MessengerDeps): WorkQueue[] {
   const delayMsMax = longestRetryDelayMs(deps.timings)
-  return deps.transactions.list('unproven').map(({ key, dueAtMs }) => {
+  return deps.transactions.list('unconfirmedCommits').map(({ key, dueAtMs }) => {
     return { queue: key, dueAtMs: clampDueTime(deps, dueAtMs, delayMsMax) }
   })
 }
 
 export async function runCommitConfirmation(deps: MessengerDeps, key: string): Promise<void> {
-  const row = deps.transactions.find('unproven', key)
+  const row = deps.transactions.find('unconfirmedCommits', key)
   const group = deps.transactions.find('groups', key)
   if (row === undefined || group === undefined) return
   const { signal } = deps
@@ -125,7 +125,7 @@ async function handleSequencerAnswer(
     return confirmAndApplyCommit(deps, transaction, row)
   if (received?.kind === 'commit')
     return replaceLostCommitWithWinner(deps, transaction, row, group, received)
-  transaction.remove('unproven', row.key)
+  transaction.remove('unconfirmedCommits', row.key)
   // The winning commit belongs to another branch. A member on that branch can add this device again.
   markStateStale(deps, transaction, row.key)
 }
@@ -175,7 +175,7 @@ function groupIfStillUnconfirmed(
   transaction: Transaction,
   { key, messageId }: UnprovenCommitRow,
 ): GroupRow | undefined {
-  const current = transaction.find('unproven', key)
+  const current = transaction.find('unconfirmedCommits', key)
   const isSame = current !== undefined && equalBytes(current.messageId, messageId)
   return isSame ? transaction.find('groups', key) : undefined
 }
@@ -188,9 +188,9 @@ async function confirmAndApplyCommit(
 ): Promise<void> {
   const group = groupIfStillUnconfirmed(transaction, row)
   if (group === undefined) return
-  const [next, ...later] = transaction.find('unproven', row.key)?.later ?? []
-  if (next === undefined) transaction.remove('unproven', row.key)
-  else transaction.put('unproven', { ...next, ...(later.length > 0 && { later }) })
+  const [next, ...later] = transaction.find('unconfirmedCommits', row.key)?.later ?? []
+  if (next === undefined) transaction.remove('unconfirmedCommits', row.key)
+  else transaction.put('unconfirmedCommits', { ...next, ...(later.length > 0 && { later }) })
   retryWaitingMessages(transaction, row.key)
   if (!row.isHeld) return
   const received = await decryptAndVerifyMessage(
@@ -276,7 +276,7 @@ async function postponeConfirmation(
 ): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     const group = groupIfStillUnconfirmed(transaction, row)
-    const current = transaction.find('unproven', row.key)
+    const current = transaction.find('unconfirmedCommits', row.key)
     if (group === undefined || current === undefined) return
     // An unconfirmed leaf update is reported only once a change of the user waits for it.
     const isQuiet = row.isLeafUpdate && isOnlyLeafUpdatePending(transaction, row.key)
@@ -284,7 +284,12 @@ async function postponeConfirmation(
     const dueAtMs = isWorthRepeating
       ? retryAtMs(deps, attempts)
       : deps.clock.nowMs() + deps.timings.checkMaxMs
-    transaction.put('unproven', { ...current, attempts, dueAtMs, silentSinceMs: row.silentSinceMs })
+    transaction.put('unconfirmedCommits', {
+      ...current,
+      attempts,
+      dueAtMs,
+      silentSinceMs: row.silentSinceMs,
+    })
     // After the first failure, the next commit no longer waits for this confirmation.
     if (attempts === 1) retryWaitingMessages(transaction, row.key)
     if (isQuiet || (isWorthRepeating && attempts !== commitTriesMax)) return

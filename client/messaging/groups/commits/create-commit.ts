@@ -42,13 +42,13 @@ export async function createPendingCommit(
   gathered: readonly AddableDevice[],
 ): Promise<void> {
   const row = transaction.find('groups', key)
-  if (row === undefined || transaction.find('pendings', key) !== undefined) return
+  if (row === undefined || transaction.find('pendingCommits', key) !== undefined) return
   if (mustDeferOwnCommit(transaction, key)) return
   const isForked = await reviewRequestedRenewals(deps, transaction, row, wanted)
   // A Welcome ends a fork only if its branch ranks higher. The move needs a slot, because we may just be behind.
   if (isForked && (await moveSequencer(deps, transaction, row, { needsSlot: true }))) return
   // Changes may have been dropped while the key packages were fetched, and our role may have changed.
-  const queued = wanted.filter((change) => transaction.find('wishes', change.key))
+  const queued = wanted.filter((change) => transaction.find('pendingChanges', change.key))
   const changes = filterAllowedChanges(deps, transaction, row, queued)
   const addable = gathered.filter((one) =>
     changes.some(
@@ -82,7 +82,7 @@ export async function createPendingCommit(
     isRoleChange(change)
       ? isRoleChangeDone(row, deps.name, change)
       : needsNoCommit(change, added, remove)
-  for (const change of changes.filter(isIdle)) transaction.remove('wishes', change.key)
+  for (const change of changes.filter(isIdle)) transaction.remove('pendingChanges', change.key)
   if (added.length === 0 && hasUnconfirmedCommit(transaction, key))
     return endBypass(transaction, key)
   if (changes.every(isIdle)) return
@@ -117,7 +117,7 @@ export async function createPendingCommit(
   const made = await createPendingMlsCommit(deps.engine, group, contents)
   for (const { name } of added) pinOwnerKeyIfNewContact(deps, transaction, name)
   saveMlsStateAndRow(transaction, made.current, row)
-  transaction.put('pendings', {
+  transaction.put('pendingCommits', {
     key,
     epoch: row.epoch,
     commit: made.commit,

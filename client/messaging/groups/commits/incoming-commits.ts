@@ -151,7 +151,7 @@ export async function applyCommit(
   recordRemovedDevices(transaction, after.key, removed, arrivedAtMs, {
     isUndated:
       isExpiredCommit(deps, received.madeAtMs) ||
-      (isFromLog === true && transaction.find('doubts', after.key) !== undefined),
+      (isFromLog === true && transaction.find('resyncs', after.key) !== undefined),
   })
   const sinceMs = behindSinceMs(transaction, after.key, arrivedAtMs)
   await resendOutdatedSettings(deps, transaction, after.key, sinceMs)
@@ -231,7 +231,7 @@ export async function handleCommitConflict(
   envelope: Uint8Array,
 ): Promise<void> {
   const row = transaction.find('groups', pending.key)
-  if (row === undefined || transaction.find('pendings', pending.key) === undefined) return
+  if (row === undefined || transaction.find('pendingCommits', pending.key) === undefined) return
   const group = await loadMlsState(deps, transaction, pending.key)
   const winner = await openWinningCommit(deps, group, row.creator, envelope)
   const received = winner && (await decryptAndVerifyMessage(deps.engine, group, winner))
@@ -240,7 +240,7 @@ export async function handleCommitConflict(
     if (attempts >= commitTriesMax) {
       const sentence = describeReason({ code: 'concurrent-group-change' })
       giveUpChange(deps, transaction, change, sentence)
-    } else transaction.put('wishes', { ...change, attempts, dueAtMs: retryAtMs(deps, 0) })
+    } else transaction.put('pendingChanges', { ...change, attempts, dueAtMs: retryAtMs(deps, 0) })
   }
   if (received?.kind === 'commit')
     return applyCommit(deps, transaction, row, received, { message: winner })

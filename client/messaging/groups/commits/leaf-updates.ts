@@ -119,7 +119,7 @@ function mayUpdateOwnLeaf(reading: RowReader, group: GroupRow): boolean {
   if (conversation.isAssumed && group.encrypted === 0) return false
   const peer = conversation.kind === 'pair' ? conversation.key.slice(1) : undefined
   if (peer !== undefined && reading.find('contacts', peer)?.isBlocked) return false
-  if (reading.find('doubts', group.key) !== undefined) return false
+  if (reading.find('resyncs', group.key) !== undefined) return false
   if (activeGroupOf(reading, conversation)?.key !== group.key) return false
   // Another pending change goes first, because its commit may replace the leaf too.
   return pendingChangesOf(reading, group.key).length === 0

@@ -33,7 +33,7 @@ export function groupChangeDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { transactions, timings } = deps
   // Changes wait until the mailbox has been read, because it may hold commits of other members.
   const readAtMs = isUpToDate(deps) ? 0 : deps.clock.nowMs() + timings.repeatFromMs
-  const pendings = transactions.list('pendings').map(({ key, dueAtMs, silentSinceMs }) => {
+  const pendings = transactions.list('pendingCommits').map(({ key, dueAtMs, silentSinceMs }) => {
     // The members may have gone on without a silent sequencer. If it is back, our commit would undo theirs.
     if (silentSinceMs !== undefined && isStartingUp(deps))
       return { queue: key, dueAtMs: deps.clock.nowMs() + timings.repeatFromMs }
@@ -42,7 +42,7 @@ export function groupChangeDueTimes(deps: MessengerDeps): WorkQueue[] {
   })
   // No commit is made on top of an unconfirmed commit, or on a state that may be stale.
   const isBusy = (group: string) =>
-    transactions.find('pendings', group) !== undefined ||
+    transactions.find('pendingCommits', group) !== undefined ||
     mustDeferOwnCommit(transactions, group) ||
     !(isStateCurrent(transactions, group) || mayProbe(deps, group))
   const changes = committableChanges(deps).filter(({ group }) => !isBusy(group))
@@ -57,7 +57,7 @@ export function groupChangeDueTimes(deps: MessengerDeps): WorkQueue[] {
  * that removal is committed.
  */
 function committableChanges({ transactions }: MessengerDeps): GroupChangeRow[] {
-  return transactions.list('wishes').filter(({ group, want, name }) => {
+  return transactions.list('pendingChanges').filter(({ group, want, name }) => {
     const row = transactions.find('groups', group)
     return want === 'remove' || row === undefined || !hasUncommittedRemoval(row, name)
   })
@@ -69,7 +69,7 @@ function changeDueAtMs(deps: MessengerDeps, { dueAtMs }: GroupChangeRow): number
 }
 
 export async function runGroupChanges(deps: MessengerDeps, key: string): Promise<void> {
-  const pending = deps.transactions.find('pendings', key)
+  const pending = deps.transactions.find('pendingCommits', key)
   if (pending !== undefined) return postPendingCommit(deps, pending)
   const nowMs = deps.clock.nowMs()
   const due = committableChanges(deps).filter(
@@ -155,7 +155,7 @@ async function postponeChanges(
 ): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     for (const { key } of changes) {
-      const change = transaction.find('wishes', key)
+      const change = transaction.find('pendingChanges', key)
       if (change === undefined) continue
       const attempts = change.attempts + 1
       // A new device may publish its key packages after its registration, so it is retried. A re-added device has
@@ -163,7 +163,11 @@ async function postponeChanges(
       const isNew = change.deviceKey !== undefined && change.want !== 'renew'
       const shouldRetry = isWorthRepeating || isNew
       if (shouldRetry && attempts < commitTriesMax) {
-        transaction.put('wishes', { ...change, attempts, dueAtMs: retryAtMs(deps, attempts) })
+        transaction.put('pendingChanges', {
+          ...change,
+          attempts,
+          dueAtMs: retryAtMs(deps, attempts),
+        })
         continue
       }
       giveUpChange(deps, transaction, change, reason)

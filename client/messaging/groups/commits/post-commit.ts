@@ -110,7 +110,7 @@ export async function postPendingCommit(
  * has at least not shown the user a change that never happened.
  */
 function isSafeToApply(reading: RowReader, key: string): boolean {
-  return !reading.find('doubts', key)?.isAfterAbsence && isOnlyLeafUpdatePending(reading, key)
+  return !reading.find('resyncs', key)?.isAfterAbsence && isOnlyLeafUpdatePending(reading, key)
 }
 
 /** Applies our commit after it has won its slot or needs none, and sends it to the other members. */
@@ -120,21 +120,21 @@ async function applyOwnCommit(
   pending: PendingCommitRow,
 ): Promise<void> {
   const before = transaction.find('groups', pending.key)
-  const stored = transaction.find('pendings', pending.key)
+  const stored = transaction.find('pendingCommits', pending.key)
   if (before === undefined || !stored || !equalBytes(stored.messageId, pending.messageId)) return
   const current = await loadMlsState(deps, transaction, pending.key)
   const next = decodeGroup(deps.engine, pending.next)
-  transaction.remove('pendings', pending.key)
+  transaction.remove('pendingCommits', pending.key)
   const { added } = pending
   const isRemoving = describeGroup(next).members.length < before.members.length + added.length
   const isLeafUpdate = !isRemoving && added.length === 0
   // After a move, the new sequencer knows nothing of the commit's slot.
   if (isOnLaterBranch(describeGroup(next).epoch, before.epoch))
-    transaction.remove('unproven', pending.key)
+    transaction.remove('unconfirmedCommits', pending.key)
   else
     transaction.put(
-      'unproven',
-      appendUnconfirmedCommit(transaction.find('unproven', pending.key), {
+      'unconfirmedCommits',
+      appendUnconfirmedCommit(transaction.find('unconfirmedCommits', pending.key), {
         ...(await ownUnconfirmedCommitOf(deps, transaction, before, pending)),
         isLeafUpdate,
       }),
@@ -151,7 +151,7 @@ async function applyOwnCommit(
       ? (after.roles === undefined && founderOf(transaction, after) !== deps.name) ||
         isRoleChangeDone(after, deps.name, change)
       : isChangeFulfilled(change, after, pending.added)
-    if (isDone) transaction.remove('wishes', change.key)
+    if (isDone) transaction.remove('pendingChanges', change.key)
   }
   await queueCommitAndWelcome(deps, transaction, before, pending)
   await runStepsAfterCommit(deps, transaction, {
@@ -231,7 +231,7 @@ async function postponePendingCommit(
   reason: string,
 ): Promise<void> {
   await deps.transactions.step(async (transaction) => {
-    const current = transaction.find('pendings', pending.key)
+    const current = transaction.find('pendingCommits', pending.key)
     if (current === undefined || !equalBytes(current.messageId, pending.messageId)) return
     // While only a leaf update waits, the warning is held back until a change that the user asked for waits too.
     const isQuiet = isOnlyLeafUpdatePending(transaction, pending.key)
@@ -245,7 +245,7 @@ async function postponePendingCommit(
           ...upcomingBypassTimes(deps, transaction, pending.key),
         )
     const { silentSinceMs: sinceMs } = pending
-    transaction.put('pendings', { ...current, attempts, dueAtMs, silentSinceMs: sinceMs })
+    transaction.put('pendingCommits', { ...current, attempts, dueAtMs, silentSinceMs: sinceMs })
     if (isQuiet || (isWorthRepeating && attempts !== commitTriesMax)) return
     const conversation = transaction.find('groups', pending.key)?.conversation
     transaction.emitAfterCommit({

@@ -59,7 +59,7 @@ export async function decryptInAnyEpoch(
 export function deleteObsoleteEpochs(deps: MessengerDeps, transaction: Transaction): void {
   const reads = deps
     .homes()
-    .map(({ node }) => transaction.find('homes', bytesToHex(node))?.readAtMs ?? 0)
+    .map(({ node }) => transaction.find('homeNodes', bytesToHex(node))?.readAtMs ?? 0)
   const allReadAtMs = reads.length === 0 ? 0 : Math.min(...reads)
   const needed = new Set(transaction.list('waiting').map(({ group, epoch }) => keyOf(group, epoch)))
   for (const { group, id, atMs } of retainedEpochs.list(transaction)) {

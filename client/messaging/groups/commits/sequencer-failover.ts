@@ -8,7 +8,7 @@
 import { sleep } from '../../../core/deadlines.js'
 import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
-import { sequencerGoneReason } from '../../legacy/successors.js'
+import { sequencerGoneReason } from '../../legacy/recreation-reasons.js'
 import { dayMs } from '../../mail/timings.js'
 import { hasKey } from '../../membership/group-states.js'
 import { ownTurnIndex, pendingChangesOf } from '../../membership/pending-changes.js'
@@ -261,7 +261,7 @@ function hasCurrentMemberList(
     why === 'unproven' && !mustDeferNextCommit(transactions, key)
   return (
     transactions.find('conversations', conversation)?.standing === 'open' &&
-    transactions.find('doubts', key) === undefined &&
+    transactions.find('resyncs', key) === undefined &&
     !transactions.list('waiting').some((row) => row.group === key && !isOfRival(row)) &&
     !hasHeldCommit(transactions, key)
   )

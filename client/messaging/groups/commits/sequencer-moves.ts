@@ -82,8 +82,8 @@ export async function moveSequencer(
     attempts: 0,
     dueAtMs: 0,
   }
-  transaction.put('pendings', pending)
-  transaction.remove('unproven', key)
+  transaction.put('pendingCommits', pending)
+  transaction.remove('unconfirmedCommits', key)
   if (isRetired && hasRoomForChange(transaction, key))
     queueGroupChange(deps, transaction, key, { want: 'remove', name: row.creator })
   return true

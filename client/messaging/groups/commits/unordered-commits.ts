@@ -71,26 +71,26 @@ export function bypassSequencer(
     !mayBypassSequencer(deps, transaction, group)
   )
     return false
-  const pending = transaction.find('pendings', key)
-  const unproven = transaction.find('unproven', key)
+  const pending = transaction.find('pendingCommits', key)
+  const unproven = transaction.find('unconfirmedCommits', key)
   if (pending?.added.length)
-    transaction.put('pendings', { ...pending, isUnordered: true, dueAtMs: 0 })
+    transaction.put('pendingCommits', { ...pending, isUnordered: true, dueAtMs: 0 })
   else if (pending) {
     // The additions go first.
-    transaction.remove('pendings', key)
+    transaction.remove('pendingCommits', key)
     postponeChanges(
       deps,
       transaction,
       pendingChangesOf(transaction, key).filter((change) => !isAddition(change)),
     )
   } else if (unproven && !isChainFull(unproven))
-    transaction.put('unproven', { ...unproven, bypassedEpoch: epoch })
+    transaction.put('unconfirmedCommits', { ...unproven, bypassedEpoch: epoch })
   return pending !== undefined
 }
 
 export function endBypass(transaction: Transaction, key: string): void {
-  const unproven = transaction.find('unproven', key)
-  if (unproven) transaction.put('unproven', { ...unproven, bypassedEpoch: undefined })
+  const unproven = transaction.find('unconfirmedCommits', key)
+  if (unproven) transaction.put('unconfirmedCommits', { ...unproven, bypassedEpoch: undefined })
 }
 
 /**
@@ -116,7 +116,7 @@ export async function claimStandbySlot(
     if (answer === undefined) continue
     if (answer.outcome === 'stored' || equalBytes(answer.messageId, pending.messageId)) break
     await deps.transactions.step(async (transaction) => {
-      transaction.remove('pendings', key)
+      transaction.remove('pendingCommits', key)
       endBypass(transaction, key)
       postponeChanges(deps, transaction, pendingChangesOf(transaction, key))
     })
@@ -156,5 +156,5 @@ function postponeChanges(
   changes: readonly GroupChangeRow[],
 ): void {
   for (const change of changes)
-    transaction.put('wishes', { ...change, dueAtMs: clock.nowMs() + timings.repeatMaxMs })
+    transaction.put('pendingChanges', { ...change, dueAtMs: clock.nowMs() + timings.repeatMaxMs })
 }

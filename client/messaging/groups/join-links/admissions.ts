@@ -4,9 +4,9 @@
  */
 
 import type { MessageContext } from '../../account/message-context.js'
-import { namesSupportingUpdates } from '../../contacts/update-support.js'
 import type { GroupEntry, JoinRequestContent } from '../../content/group-link-content.js'
 import { putChangedMessage } from '../../conversations/history.js'
+import { namesSupportingUpdates } from '../../legacy/update-support.js'
 import { memberNamesOf } from '../../membership/group-states.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { encryptAndQueueContent } from '../../send/outgoing-messages.js'

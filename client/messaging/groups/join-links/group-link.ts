@@ -11,13 +11,13 @@ import {
 import { linkSecretBytes, messageIdBytes } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import type { MessageContext } from '../../account/message-context.js'
-import { namesSupportingUpdates } from '../../contacts/update-support.js'
 import {
   formerNamesMax,
   type GroupEntry,
   type GroupLinkContent,
 } from '../../content/group-link-content.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
+import { namesSupportingUpdates } from '../../legacy/update-support.js'
 import { hasKey, memberNamesOf, requireGroupConversation } from '../../membership/group-states.js'
 import { dropPendingAdditions } from '../../membership/pending-changes.js'
 import { assertPermission, hasPermission } from '../../membership/permissions.js'

@@ -11,7 +11,6 @@ import { ClientError } from '../../../core/errors.js'
 import type { MessageContext } from '../../account/message-context.js'
 import { assertKeysTrusted, hasKeyChanged } from '../../contacts/contacts.js'
 import { isSenderSuspended, suspensionOf } from '../../contacts/suspended-names.js'
-import { namesSupportingUpdates } from '../../contacts/update-support.js'
 import { formerNamesMax, type JoinRequestContent } from '../../content/group-link-content.js'
 import {
   decodeJoinRequest,
@@ -21,6 +20,7 @@ import {
   provesLinkSecret,
 } from '../../content/join-request.js'
 import { putConversationAndEmit } from '../../conversations/conversation-view.js'
+import { namesSupportingUpdates } from '../../legacy/update-support.js'
 import {
   activeGroupOf,
   hasKey,

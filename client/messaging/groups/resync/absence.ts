@@ -23,7 +23,7 @@ export const anyHomeNodeKey = ''
  */
 export async function initializeLastRead(deps: MessengerDeps): Promise<void> {
   const { transactions, timeMs } = deps
-  if (transactions.list('homes').length > 0) return
+  if (transactions.list('homeNodes').length > 0) return
   const arrivals = [0]
   for (const { key } of transactions.list('conversations')) {
     const [newest] = await transactions.page(key, Number.MAX_SAFE_INTEGER, 1)
@@ -32,7 +32,7 @@ export async function initializeLastRead(deps: MessengerDeps): Promise<void> {
   const newestMs = Math.max(...arrivals)
   const readAtMs = newestMs === 0 ? timeMs() : newestMs
   await transactions.step(async (transaction) => {
-    transaction.put('homes', { key: anyHomeNodeKey, readAtMs })
+    transaction.put('homeNodes', { key: anyHomeNodeKey, readAtMs })
   })
 }
 
@@ -55,13 +55,14 @@ function probeForSilentNodes(
   previous: HomeNodeRow | undefined,
 ): void {
   if (previous === undefined) return
-  const silent = transaction.list('homes').filter(({ key, readAtMs, probedForReadAtMs }) => {
+  const silent = transaction.list('homeNodes').filter(({ key, readAtMs, probedForReadAtMs }) => {
     if ([anyHomeNodeKey, previous.key].includes(key) || probedForReadAtMs === readAtMs) return false
     const hasMissedPause = (previous.resumedAtMs ?? 0) - readAtMs > absenceRecordIntervalMs
     return hasMissedPause || previous.readAtMs - readAtMs > dayMs
   })
   if (silent.length === 0) return
-  for (const row of silent) transaction.put('homes', { ...row, probedForReadAtMs: row.readAtMs })
+  for (const row of silent)
+    transaction.put('homeNodes', { ...row, probedForReadAtMs: row.readAtMs })
   for (const { key } of transaction.list('streams')) probeAfterSignOfLoss(deps, transaction, key)
 }
 
@@ -75,14 +76,15 @@ export async function recordMailboxRead(
   node: Uint8Array,
   atMs: number,
 ): Promise<void> {
-  const recordedAgoMs = atMs - (deps.transactions.find('homes', bytesToHex(node))?.readAtMs ?? 0)
+  const recordedAgoMs =
+    atMs - (deps.transactions.find('homeNodes', bytesToHex(node))?.readAtMs ?? 0)
   if (recordedAgoMs >= 0 && recordedAgoMs < absenceRecordIntervalMs) return
   await deps.transactions.step(async (transaction) => {
     // The last read at any home node counts, because a device that was away has read none of them.
-    const reads = transaction.list('homes')
+    const reads = transaction.list('homeNodes')
     const readAtOwnMs = deps.clock.nowMs()
     const key = bytesToHex(node)
-    const previous = transaction.find('homes', key)
+    const previous = transaction.find('homeNodes', key)
     const isResumed = recordedAgoMs > 2 * absenceRecordIntervalMs
     const home = {
       ...previous,
@@ -91,7 +93,7 @@ export async function recordMailboxRead(
       readAtOwnMs,
       ...(isResumed && { resumedAtMs: atMs }),
     }
-    transaction.put('homes', home)
+    transaction.put('homeNodes', home)
     deleteObsoleteEpochs(deps, transaction)
     if (reads.length === 0) return
     probeForSilentNodes(deps, transaction, previous)
@@ -100,7 +102,7 @@ export async function recordMailboxRead(
     const awayMs = Math.min(msSinceLatestTime(atMs, byNodes), msSinceLatestTime(readAtOwnMs, byUs))
     if (awayMs <= deps.timings.awayMs) return
     const sinceMs = Math.min(atMs, deps.timeMs())
-    transaction.put('homes', { ...home, returnedAtMs: sinceMs })
+    transaction.put('homeNodes', { ...home, returnedAtMs: sinceMs })
     probeAfterAbsence(deps, transaction, sinceMs - awayMs)
     // A leave note that was written during the absence may be unreadable for the others.
     const groups = [

@@ -92,7 +92,7 @@ async function sendRejoinRequests(
       isExpendable: true,
     })
   }
-  transaction.put('doubts', {
+  transaction.put('resyncs', {
     ...resync,
     asked: [claim.id, ...resync.asked].slice(0, membersAskedAtOnceMax),
   })

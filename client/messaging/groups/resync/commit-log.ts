@@ -41,14 +41,14 @@ import { resyncIfRestored, seekCommitsWithoutLog } from './stale-groups.js'
 export function commitLogDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { transactions, clock } = deps
   const resyncs = transactions
-    .list('doubts')
+    .list('resyncs')
     .filter(({ key }) => resyncStateOf(transactions, key) === 'reading-log')
     .map(({ key, sinceMs }) => ({
       queue: key,
       dueAtMs: clock.nowMs() - Math.abs(deps.timeMs() - sinceMs),
     }))
   const retries = transactions
-    .list('doubts')
+    .list('resyncs')
     .flatMap(({ key }) => retryOfFailedRead(deps, key) ?? [])
   const early = transactions.list('waiting').flatMap((row) => readForMessage(deps, row) ?? [])
   // The mailboxes go first: they may hold the commits, with the times at which removals took effect.
@@ -91,7 +91,7 @@ function retryOfFailedRead(
 /** Whether other work on the group comes first. A message may justify the next commit, as a leave note does a takeover. */
 function isBusy(reading: RowReader, key: string): boolean {
   return (
-    reading.find('pendings', key) !== undefined ||
+    reading.find('pendingCommits', key) !== undefined ||
     hasUnconfirmedCommit(reading, key) ||
     resyncStateOf(reading, key) === 'awaiting-welcome' ||
     reading.list('waiting').some((row) => row.group === key && isAboutToBeRead(row))
@@ -170,7 +170,7 @@ async function readNextCommit(
         return 'incomplete'
       const isKnown = last?.epoch === group.epoch && (await read(last.order, node)) !== 'free'
       // A restored device that knows no earlier slot was in sync some days ago, like any device that commits.
-      const resync = deps.transactions.find('doubts', group.key)
+      const resync = deps.transactions.find('resyncs', group.key)
       const isRecent = resync?.isAfterGap && !resync.isAfterAbsence && group.epoch === 1
       return isKnown || isRecent ? 'current' : 'incomplete'
     }
@@ -210,7 +210,7 @@ async function readFromCopies(
   const slot =
     upkeep &&
     nodes.length > 0 &&
-    deps.transactions.find('doubts', key) &&
+    deps.transactions.find('resyncs', key) &&
     (await firstSlotOf(deps, group))
   if (!slot) return false
   for (const node of nodes) {
@@ -244,13 +244,13 @@ async function applyFromLog(
   if (received?.kind === 'own') await resyncIfRestored(deps, transaction, key, message)
   if (received?.kind !== 'commit' || (copyAt && received.isSelfRemoved)) return 'incomplete'
   const isAllowed = isCommitAllowed(deps, transaction, row, received.summary)
+  const isConditional = isConditionalCommit(deps, row, received.summary)
+  if (!isAllowed && !isConditional) return 'forbidden'
   // A waiting leave note may justify the commit, whatever its time.
   if (releaseEarlierMessages(deps, transaction, key, isAllowed ? received.madeAtMs : undefined))
     return undefined
   // The note or registration that justified a commit may be gone, and passing over the commit would then split the group.
-  if (isConditionalCommit(deps, row, received.summary) && !(isAllowed && isLastSlot))
-    return 'conditional'
-  if (!isAllowed) return 'forbidden'
+  if (isConditional && !(isAllowed && isLastSlot)) return 'conditional'
   const { isAtReplacement = false } = lastSlots.find(transaction, key) ?? {}
   await applyCommit(deps, transaction, row, received, { message, isFromLog: true })
   const last = lastSlots.find(transaction, key)

@@ -13,7 +13,7 @@ export function isUpToDate(deps: MessengerDeps): boolean {
   const { homes, transactions, timeMs, timings } = deps
   if (isBeforeFirstRead(deps)) return false
   if (homes().some(({ readAtMs }) => readAtMs !== undefined)) return true
-  const readAtMs = transactions.list('homes').map((home) => home.readAtMs)
+  const readAtMs = transactions.list('homeNodes').map((home) => home.readAtMs)
   return timeMs() - Math.max(...readAtMs, 0) <= timings.awayMs
 }
 
@@ -63,7 +63,7 @@ export function dueAfterCatchingUp(deps: MessengerDeps, queues: readonly WorkQue
   const nowMs = clock.nowMs()
   const mayLogIn = clock.elapsedMs() - deps.openedAtMs < loginAfterOpeningMs
   const isAboutToBeConfirmed = ({ group, why }: WaitingRow): boolean =>
-    why === 'unproven' && transactions.find('unproven', group)?.attempts === 0
+    why === 'unproven' && transactions.find('unconfirmedCommits', group)?.attempts === 0
   const isCatchingUp = (key: string): boolean =>
     transactions.find('groups', key) !== undefined &&
     ((mayLogIn ? !isUpToDate(deps) : isBeforeFirstRead(deps)) ||

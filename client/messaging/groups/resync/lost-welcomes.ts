@@ -58,7 +58,7 @@ export async function requestWelcomeFromSender(
   transaction: Transaction,
   rows: readonly WaitingRow[],
 ): Promise<void> {
-  if (!transaction.list('homes').some(({ gapWarnedAtMs }) => gapWarnedAtMs)) return
+  if (!transaction.list('homeNodes').some(({ gapWarnedAtMs }) => gapWarnedAtMs)) return
   for (const { group, message } of rows) {
     const name = readSenderHint(message)
     if (!name || name === deps.name || transaction.find('contacts', name)?.isBlocked) continue

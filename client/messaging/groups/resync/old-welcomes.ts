@@ -34,7 +34,7 @@ export function resyncIfWelcomeIsOld(
   // An absence widens the trust in further Welcomes, so a home node's word is not enough. If `absence.ts` has yet to notice
   // the absence, it will include this group.
   const isAfterAbsence = transaction
-    .list('homes')
+    .list('homeNodes')
     .some(({ returnedAtMs = 0 }) => !isOld(deps, returnedAtMs))
   startResync(deps, transaction, group.key, deps.timeMs(), isAfterAbsence ? { isAfterAbsence } : {})
   probeConversationAfterAbsence(deps, transaction, group.conversation, storedAtMs)

@@ -74,7 +74,7 @@ async function answerRejoinRequest(
     return answerInSuccessor(deps, transaction, row, request)
   }
   if (isOut) {
-    if (transaction.find('doubts', key) !== undefined) return
+    if (transaction.find('resyncs', key) !== undefined) return
     handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
     return queueRemovalNotice(deps, transaction, row, request)
   }
@@ -141,7 +141,7 @@ export function markRejoinRequestsDone(
     if (!members.some((leaf) => equalBytes(leaf.deviceKey, deviceKey))) continue
     handledRejoins.put(transaction, group, { atMs: deps.timeMs() }, bytesToHex(deviceKey))
     const key = pendingChangeRowKey(group, { want: 'renew', name, deviceKey })
-    const { request } = transaction.find('wishes', key) ?? {}
+    const { request } = transaction.find('pendingChanges', key) ?? {}
     const claim = request && decodeRejoinRequest(deps.federationId, deps.engine.signatures, request)
     // A device on a fork refuses a Welcome to an epoch that it has passed. It still needs an admin's move.
     const needsMove =
@@ -153,7 +153,7 @@ export function markRejoinRequestsDone(
       isOnLaterBranch(epoch, claim.epoch) &&
       mayMove &&
       !hasPermission(before, committer, 'manage')
-    if (!needsMove && !needsAdmin) transaction.remove('wishes', key)
+    if (!needsMove && !needsAdmin) transaction.remove('pendingChanges', key)
   }
 }
 
@@ -194,11 +194,12 @@ export async function reviewRequestedRenewals(
     if (change.request === undefined) continue
     const request = decodeRejoinRequest(deps.federationId, deps.engine.signatures, change.request)
     const state = await requesterStateOf(deps, transaction, group, request)
-    if (state === 'current') transaction.remove('wishes', change.key)
+    if (state === 'current') transaction.remove('pendingChanges', change.key)
     const isRanked =
       isOnLaterBranch(request.epoch, group.epoch) || isOnLaterBranch(group.epoch, request.epoch)
     if (state !== 'apart' || isRanked) continue
-    if (mustYieldInFork(deps, transaction, group, request)) transaction.remove('wishes', change.key)
+    if (mustYieldInFork(deps, transaction, group, request))
+      transaction.remove('pendingChanges', change.key)
     else isForked = true
   }
   return isForked
@@ -226,5 +227,5 @@ export function dropRequestedRenewal(
   { name, deviceKey }: Pick<Member, 'name' | 'deviceKey'>,
 ): void {
   const key = pendingChangeRowKey(group, { want: 'renew', name, deviceKey })
-  if (transaction.find('wishes', key)?.request) transaction.remove('wishes', key)
+  if (transaction.find('pendingChanges', key)?.request) transaction.remove('pendingChanges', key)
 }

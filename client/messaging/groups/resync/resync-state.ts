@@ -20,7 +20,7 @@ export type ResyncState =
   | 'awaiting-welcome'
 
 export function resyncStateOf(reading: RowReader, key: string): ResyncState {
-  const resync = reading.find('doubts', key)
+  const resync = reading.find('resyncs', key)
   if (resync === undefined) return 'in-sync'
   if (resync.isForgotten) return resync.renewedBy === undefined ? 'stale' : 'awaiting-welcome'
   const verdict = logVerdictOf(reading, key)
@@ -36,10 +36,10 @@ export function isStateCurrent(reading: RowReader, key: string): boolean {
 /** Returns the log's verdict on our present epoch, or undefined if the log has yet to be read. */
 export function logVerdictOf(reading: RowReader, key: string): LogVerdict | undefined {
   const group = reading.find('groups', key)
-  const unconfirmed = reading.find('unproven', key)
+  const unconfirmed = reading.find('unconfirmedCommits', key)
   // The sequencer has failed to answer a claim, and no read is made while one is open.
   const isSilent =
-    reading.find('pendings', key)?.attempts || (!unconfirmed?.isOwn && unconfirmed?.attempts)
+    reading.find('pendingCommits', key)?.attempts || (!unconfirmed?.isOwn && unconfirmed?.attempts)
   if (group === undefined || isSilent) return 'unavailable'
   const read = logReads.find(reading, key)
   return read?.epoch === group.epoch ? read.verdict : undefined
@@ -48,7 +48,7 @@ export function logVerdictOf(reading: RowReader, key: string): LogVerdict | unde
 /** Whether neither a member nor the sequencer has confirmed our state since a long absence. */
 export function isUnconfirmedAfterAbsence(reading: RowReader, key: string): boolean {
   const hasTimedOut = unansweredAbsences.find(reading, key) !== undefined
-  return hasTimedOut || reading.find('doubts', key)?.isAfterAbsence === true
+  return hasTimedOut || reading.find('resyncs', key)?.isAfterAbsence === true
 }
 
 /** Whether only a member's Welcome or answer can make our state current again. */

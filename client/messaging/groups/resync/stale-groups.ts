@@ -1,6 +1,6 @@
 /**
  * Moves a group whose state may be stale through the states of `resync-state.ts`. Each such group has a row in the table
- * `doubts`. The sequencer's log comes first (`commit-log.ts`). Then members are asked by a rejoin request outside MLS,
+ * `resyncs`. The sequencer's log comes first (`commit-log.ts`). Then members are asked by a rejoin request outside MLS,
  * because both sides may no longer share any keys. A direct conversation that nobody repairs is recreated.
  */
 
@@ -69,7 +69,7 @@ export function startResync(
   cause: Pick<ResyncRow, 'isAfterAbsence' | 'isAfterGap'> = {},
 ): void {
   // An old pending commit would claim a slot that may have been taken long ago. A new one may have won its slot already.
-  if (cause.isAfterAbsence || cause.isAfterGap) transaction.remove('pendings', group)
+  if (cause.isAfterAbsence || cause.isAfterGap) transaction.remove('pendingCommits', group)
   logReads.remove(transaction, group)
   const known = transaction.find('groups', group)
   if (known && cause.isAfterAbsence) doubtLifetime(transaction, known)
@@ -81,7 +81,7 @@ export function startResync(
   }
   const dueAtMs = deps.clock.nowMs()
   const row = { key: group, sinceMs, asked: [], isForgotten: false, attempts: 0, dueAtMs }
-  transaction.put('doubts', { ...row, ...cause })
+  transaction.put('resyncs', { ...row, ...cause })
 }
 
 /** Turns to other sources for overdue commits, once a read of the log has not supplied them. */
@@ -115,18 +115,18 @@ export function markStateStale(
     Pick<ResyncRow, 'isAfterAbsence' | 'hasLostOwnCommit' | 'renewedBy' | 'dueAtMs'>
   > = {},
 ): void {
-  const before = transaction.find('doubts', key)
+  const before = transaction.find('resyncs', key)
   const read = logReads.find(transaction, key)
   if (before === undefined) startResync(deps, transaction, key, deps.timeMs())
-  transaction.remove('pendings', key)
+  transaction.remove('pendingCommits', key)
   // Another read of the log would not help.
   if (read !== undefined) logReads.put(transaction, key, read)
   dropPendingChanges(transaction, key, ({ want }) => want === 'refresh')
-  const resync = transaction.find('doubts', key)
+  const resync = transaction.find('resyncs', key)
   if (resync === undefined) return
   const dueAtMs = deps.clock.nowMs()
   const forgottenEpoch = transaction.find('groups', key)?.epoch
-  transaction.put('doubts', {
+  transaction.put('resyncs', {
     ...resync,
     isForgotten: true,
     forgottenEpoch,
@@ -147,19 +147,19 @@ export function askAboutAbsence(deps: MessengerDeps, transaction: Transaction, k
  * too.
  */
 export function postponeResync(deps: MessengerDeps, transaction: Transaction, key: string): void {
-  const resync = transaction.find('doubts', key)
+  const resync = transaction.find('resyncs', key)
   if (resync === undefined || !(resync.isForgotten || resync.asked.length > 0)) return
-  transaction.put('doubts', { ...resync, dueAtMs: deps.clock.nowMs() + deps.timings.turnMs })
+  transaction.put('resyncs', { ...resync, dueAtMs: deps.clock.nowMs() + deps.timings.turnMs })
 }
 
 /** Ends the resync of a group whose state is current, and resumes its pending changes. */
 export function finishResync(deps: MessengerDeps, transaction: Transaction, key: string): void {
   if (needsMemberHelp(transaction, key)) recordFalseAlarm(deps, transaction, key)
-  transaction.remove('doubts', key)
+  transaction.remove('resyncs', key)
   unansweredAbsences.remove(transaction, key)
   const nowMs = deps.clock.nowMs()
   for (const change of pendingChangesOf(transaction, key)) {
-    if (change.dueAtMs > nowMs) transaction.put('wishes', { ...change, dueAtMs: nowMs })
+    if (change.dueAtMs > nowMs) transaction.put('pendingChanges', { ...change, dueAtMs: nowMs })
   }
 }
 
@@ -227,7 +227,7 @@ export function checkResyncConfirmation(
   message: MemberMessage,
 ): void {
   const ids = message.content.kind === 'receipt' ? message.content.ids : []
-  for (const { key, asked, hasLostOwnCommit } of transaction.list('doubts')) {
+  for (const { key, asked, hasLostOwnCommit } of transaction.list('resyncs')) {
     // A member who is behind as well can confirm a state that our own commit has ended.
     if (!hasLostOwnCommit && asked.some((id) => ids.some((one) => equalBytes(one, id))))
       finishResync(deps, transaction, key)
@@ -239,7 +239,7 @@ export function checkResyncConfirmation(
 export function resyncDueTimes(deps: MessengerDeps): WorkQueue[] {
   const delayMsMax = longestRetryDelayMs(deps.timings)
   return deps.transactions
-    .list('doubts')
+    .list('resyncs')
     .filter(({ key }) => resyncStateOf(deps.transactions, key) !== 'reading-log')
     .map(({ key, dueAtMs }) => {
       return { queue: key, dueAtMs: dueAfterFetch(deps, clampDueTime(deps, dueAtMs, delayMsMax)) }
@@ -253,7 +253,7 @@ export async function runResync(deps: MessengerDeps, key: string): Promise<void>
   try {
     await continueInNewMlsGroup(deps, pair, '')
     await transactions.step(async (transaction) => {
-      transaction.remove('doubts', key)
+      transaction.remove('resyncs', key)
       dropPendingChangesAndCommits(transaction, key)
       const old = transaction.find('groups', key)
       if (old !== undefined) await restartDirectConversation(deps, transaction, old)
@@ -275,19 +275,19 @@ async function advanceResync(
   key: string,
 ): Promise<string | undefined> {
   const { timings, timeMs, clock } = deps
-  const resync = transaction.find('doubts', key)
+  const resync = transaction.find('resyncs', key)
   // A group that we have left is still resynced for as long as the outbox keeps an envelope, so that the members can
   // decrypt our leave note.
   const left = groupsLeftSince(transaction, timeMs() - timings.outboxMs)
   const group = [...joinedUnreplacedGroups(transaction), ...left].find((one) => one.key === key)
   if (resync === undefined) return undefined
   if (group === undefined) {
-    transaction.remove('doubts', key)
+    transaction.remove('resyncs', key)
     dropPendingChangesAndCommits(transaction, key)
     return undefined
   }
   if (resync.isForgotten && (resync.forgottenEpoch ?? group.epoch) < group.epoch) {
-    transaction.put('doubts', { ...resync, isForgotten: false, attempts: 0 })
+    transaction.put('resyncs', { ...resync, isForgotten: false, attempts: 0 })
     return undefined
   }
   const attempts = resync.attempts + 1
@@ -298,7 +298,7 @@ async function advanceResync(
   const untilDayMs = sinceMs + timings.doubtMs / 2 + overtakingMs - timeMs()
   const delayMs = untilDayMs > overtakingMs ? Math.min(backoffMs, untilDayMs) : backoffMs
   const next: ResyncRow = { ...resync, sinceMs, attempts, dueAtMs: clock.nowMs() + delayMs }
-  transaction.put('doubts', next)
+  transaction.put('resyncs', next)
   switch (resyncStateOf(transaction, key)) {
     case 'stale':
     case 'awaiting-welcome': {
@@ -339,7 +339,7 @@ async function awaitMemberAnswer(
   // Waiting messages are read first. They may show that commits are missing, and would be unreadable once a member
   // re-adds this device.
   if (attempts <= decryptTriesMax && transaction.list('waiting').some((row) => row.group === key))
-    return transaction.put('doubts', { ...resync, dueAtMs: retryAtMs(deps, attempts) })
+    return transaction.put('resyncs', { ...resync, dueAtMs: retryAtMs(deps, attempts) })
   const isDeviceWaiting = pendingChangesOf(transaction, key).some(
     (one) => one.want === 'add' && one.deviceKey,
   )
@@ -388,7 +388,7 @@ export function resyncAfterUndecryptable(
     !canMove(group) ||
     isRecent ||
     checkedAgoMs < forkCheckIntervalMs ||
-    transaction.find('doubts', key)
+    transaction.find('resyncs', key)
   )
     return
   forkChecks.put(transaction, key, { atMs: deps.timeMs() })

@@ -107,7 +107,7 @@ export async function queueRoleChange(
     )
     for (const one of wanted) {
       transaction.remove(
-        'wishes',
+        'pendingChanges',
         pendingChangeRowKey(group.key, { ...one, want: opposites[one.want] }),
       )
       queueGroupChange(deps, transaction, group.key, one)
@@ -215,7 +215,7 @@ export function filterAllowedChanges(
         change,
         describeReason({ code: 'admins-only', action: 'do that' }),
       )
-    } else transaction.remove('wishes', change.key)
+    } else transaction.remove('pendingChanges', change.key)
   }
   // The commit by which a member takes over as admin may change nothing else.
   const succession = allowed.filter(({ want }) => want === 'succeed')
@@ -278,7 +278,7 @@ export function adminSuccessionDueTimes({
     .filter(
       ({ key }) =>
         transactions.find(
-          'wishes',
+          'pendingChanges',
           pendingChangeRowKey(key, { want: 'succeed', name: ownName }),
         ) === undefined,
     )

@@ -60,7 +60,7 @@ export interface ContactRow extends Row {
   readonly keyChange?: KeyChange | undefined
   /**
    * The devices whose client supports reactions, edits, deletions, lifetimes and attachments
-   * (`../../contacts/update-support.ts`).
+   * (`../../legacy/update-support.ts`).
    */
   readonly reactingDevices?: readonly Uint8Array[]
   /**

@@ -130,8 +130,7 @@ export interface UnprovenCommitRow extends Row, StoredCommitEnvelope {
 }
 
 /**
- * A pending change of a group, stored until a commit has made it. The partition is the group, and `wishes` is the
- * table's stored name.
+ * A pending change of a group, stored until a commit has made it. The partition is the group.
  */
 export interface GroupChangeRow extends Row {
   readonly group: string
@@ -173,7 +172,7 @@ export interface KeyPackageRow extends Row {
 
 /**
  * A resync of a group that may have advanced while we were offline. `../../groups/resync/resync-state.ts` names
- * its states. The key is the group, and `doubts` is the table's stored name.
+ * its states. The key is the group.
  */
 export interface ResyncRow extends Row {
   /** When the resync began, by the nodes' clocks. */

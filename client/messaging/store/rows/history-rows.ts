@@ -199,13 +199,13 @@ export interface SeenRow extends Row {
 
 /**
  * Marks a received message as unread (`../../conversations/unread-messages.ts`). The key is that of its history row, the
- * partition is its conversation, and `news` is the table's stored name.
+ * partition is its conversation.
  */
 export interface UnreadRow extends Row {}
 
 /**
  * Schedules the expiry of a disappearing message (`../../conversations/message-expiry.ts`). The key is that of its history row,
- * the partition is its conversation, and `endings` is the table's stored name.
+ * the partition is its conversation.
  */
 export interface ExpiryRow extends Row {}
 

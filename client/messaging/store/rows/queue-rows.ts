@@ -97,8 +97,7 @@ export interface WaitingRow extends Row {
 }
 
 /**
- * Pending receipts, or other answers that the sender of received messages has yet to get. `owed` is the table's stored
- * name.
+ * Pending receipts, or other answers that the sender of received messages has yet to get.
  */
 export interface PendingReceiptRow extends Row {
   readonly conversation: string
