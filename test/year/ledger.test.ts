@@ -491,3 +491,22 @@ t.test('only the new devices of a recovered name may accept a blocked sender', a
   t.strictSame(accept('bob', 'bob-1'), fault, 'the old device knows of the block')
   t.strictSame(accept('bobby', 'bobby-1'), fault, 'another user')
 })
+
+t.test(
+  'a retry lets a failed delivery start over once, even if its state is repeated first',
+  (t) => {
+    const faults: SimulationFault[] = []
+    const ledger = new DeliveryLedger((fault) => faults.push(fault))
+    ledger.write({ text: 'one', from: 'alice', device: 'alice-1', conversation: '@bob', atMs: 0 }, [
+      'bob',
+    ])
+    ledger.tell('one', 'bob', 'alice-1', told('failed'))
+    ledger.recordRetry('one')
+    for (const state of ['failed', 'waiting', 'failed'] as const)
+      ledger.tell('one', 'bob', 'alice-1', told(state))
+    t.strictSame(faults, [])
+    ledger.tell('one', 'bob', 'alice-1', told('waiting'))
+    matches(t, faults, [{ kind: 'state went back' }])
+    t.end()
+  },
+)

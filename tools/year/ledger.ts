@@ -154,7 +154,9 @@ export class DeliveryLedger {
     const message = this.find(text)
     const delivery = message?.fates.get(name)
     if (message === undefined || delivery === undefined || device !== message.device) return
-    if (delivery.told !== undefined && !isValidTransition(delivery.told, reported)) {
+    const startsOver = delivery.isRetried && reported.state !== delivery.told?.state
+    if (startsOver) delivery.isRetried = false
+    else if (delivery.told !== undefined && !isValidTransition(delivery.told, reported)) {
       const { state, reason } = delivery.told
       const was = reason === undefined ? state : `${state} (${reason})`
       const sentence = `was ${was} and then ${reported.state} (${reported.reason ?? 'no reason'})`
@@ -171,7 +173,7 @@ export class DeliveryLedger {
   /** Records that the user sends a message again, so that its failed and expired deliveries start over. */
   recordRetry(text: string): void {
     for (const delivery of this.find(text)?.fates.values() ?? [])
-      if (['failed', 'expired'].includes(delivery.told?.state ?? '')) delivery.told = undefined
+      if (['failed', 'expired'].includes(delivery.told?.state ?? '')) delivery.isRetried = true
   }
 
   /** Records that a name is no longer in a conversation, and so need not receive the messages that were sent there. */

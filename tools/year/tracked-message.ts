@@ -14,6 +14,8 @@ export interface DeliveryRecord {
   /** The number of times that each device has shown the message, by device id. */
   readonly shown: Map<string, number>
   told: ReportedState | undefined
+  /** Whether the user has sent the message again, and its state has not changed since. */
+  isRetried?: boolean
   isSettled: boolean
   /** Whether a device of the recipient may have been offline, and may still have to show the message. */
   isAwaited: boolean
