@@ -16,7 +16,7 @@ import {
 } from '../mls/roles.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { adminsSince } from '../store/group-records.js'
-import type { GroupRow } from '../store/rows/group-rows.js'
+import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import {
   isDropped,
@@ -252,11 +252,14 @@ export function adminSuccessorOf(
   isUnlisted: (device: Device) => boolean,
   atMs = Number.POSITIVE_INFINITY,
 ): string | undefined {
-  const present = group.members.filter(
-    (leaf) => (removedAtMs(reading, group, leaf) ?? atMs) >= atMs,
+  const isPresent = (leaf: LeafRow): boolean => (removedAtMs(reading, group, leaf) ?? atMs) >= atMs
+  if (
+    group.members.some((leaf) => isAdmin(group, leaf.name) && isPresent(leaf) && !isUnlisted(leaf))
   )
-  if (present.some((leaf) => isAdmin(group, leaf.name) && !isUnlisted(leaf))) return undefined
-  const able = present.filter(({ deviceKey }) => !hasKey(group.olderDevices ?? [], deviceKey))
+    return undefined
+  const able = group.members.filter(
+    (leaf) => isPresent(leaf) && !hasKey(group.olderDevices ?? [], leaf.deviceKey),
+  )
   return group.roles?.seniority.find(
     (name) => !isAdmin(group, name) && able.some((leaf) => leaf.name === name && !isUnlisted(leaf)),
   )

@@ -34,6 +34,8 @@ export class DeviceView {
   /** The first lines of messages that were stored twice, and of those that came back after their deletion. */
   readonly doubled = new Set<string>()
   readonly revived = new Set<string>()
+  /** The first lines of the messages that were stored or changed since their order was last checked. */
+  readonly unchecked = new Set<string>()
   /** The first line of each message, by its key. */
   readonly heads = new Map<string, string>()
   /** When the device last sent a numbered content in each conversation, which includes reactions and settings. */
@@ -92,6 +94,7 @@ export class DeviceView {
     if (before && !shown && !row.isDeleted && !isDismissed) this.revived.add(head)
     if (shown?.conversation === row.conversation && shown.key !== row.key) this.doubled.add(head)
     this.heads.set(row.key, head)
+    this.unchecked.add(head)
     const shownAtMs = before?.shownAtMs ?? nowMs
     const hasLifetime = (row.lifetime?.seconds ?? 0) > 0
     this.copies.set(head, {

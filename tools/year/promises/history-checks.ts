@@ -26,6 +26,7 @@ interface WrongCount {
 
 export class HistoryChecks {
   readonly #streams = new Map<string, WrittenMessage[]>()
+  readonly #streamsByText = new Map<string, Stream>()
   #wrongCounts = new Map<string, WrongCount>()
 
   constructor(
@@ -43,6 +44,7 @@ export class HistoryChecks {
     const stream = this.#streams.get(key) ?? []
     this.#streams.set(key, stream)
     stream.push(message)
+    this.#streamsByText.set(message.text, stream)
   }
 
   check(): void {
@@ -51,15 +53,26 @@ export class HistoryChecks {
     this.#wrongCounts = new Map()
     for (const device of facts.devices.filter(({ isReleased, isOpen }) => isOpen && !isReleased)) {
       const gaps = new Map<string, Gaps>()
-      for (const stream of this.#streams.values()) {
-        this.#checkShown(stream, device, facts.viewOf(device))
-        this.#addGaps(stream, device, gaps)
-      }
+      const view = facts.viewOf(device)
+      for (const stream of this.#takeChangedStreams(view)) this.#checkShown(stream, device, view)
+      for (const stream of this.#streams.values()) this.#addGaps(stream, device, gaps)
       for (const { key } of facts.chatsOn(device)) {
         const chat = facts.originOf(key)
         this.#checkNotes(device, chat, gaps.get(chat) ?? { count: 0 }, before)
       }
     }
+  }
+
+  #takeChangedStreams({ unchecked }: DeviceView): Set<Stream> {
+    const streams = new Set<Stream>()
+    for (const text of unchecked) {
+      const stream = this.#streamsByText.get(text)
+      // A device can show a message before its sending has been recorded.
+      if (stream === undefined) continue
+      streams.add(stream)
+      unchecked.delete(text)
+    }
+    return streams
   }
 
   #checkShown(stream: Stream, { id, name }: Device, view: DeviceView): void {

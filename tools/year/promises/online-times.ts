@@ -63,6 +63,12 @@ export class OnlineTimes {
 
   #firstPeriodEndingAfter(party: string, atMs: number): Period | undefined {
     const periods = this.#periods.get(party) ?? []
-    return periods[periods.findLastIndex(({ untilMs }) => untilMs <= atMs) + 1]
+    let low = 0
+    for (let high = periods.length; low < high; ) {
+      const middle = (low + high) >> 1
+      if ((periods[middle]?.untilMs ?? Infinity) <= atMs) low = middle + 1
+      else high = middle
+    }
+    return periods[low]
   }
 }
