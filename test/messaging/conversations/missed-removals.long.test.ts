@@ -122,3 +122,26 @@ t.test(
     t.strictSame([title, members], ['Walks', ['alice']])
   },
 )
+
+t.test(
+  'a device that has missed the leave note of the admin does not accuse her successor',
+  async (t) => {
+    const { clock, office, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+    office.keepsWelcomes = false
+    for (const { messenger } of [bob, phone, laptop]) await messenger.close()
+    await alice.messenger.leave(key)
+    await clock.pass(hour)
+    await alice.messenger.close()
+    await clock.pass(10 * day)
+    await bob.open()
+    await clock.pass(10 * day)
+    await phone.open()
+    await clock.pass(2 * day)
+    t.strictSame(
+      phone.warnings().filter((one) => one.startsWith('change-undone')),
+      [],
+    )
+    t.strictSame(phone.messenger.conversation(key)?.roles?.admins, ['bob'])
+    await expectAllRead('Back', phone, bob)
+  },
+)

@@ -2,13 +2,14 @@
 
 import { describeReason } from '../../../../proto/reasons.js'
 import { addSystemMessage } from '../../conversations/history.js'
+import { isBackAfterAbsence } from '../../conversations/unconfirmed-lifetime.js'
 import { hasKey, memberNamesOf } from '../../membership/group-states.js'
 import {
   pendingChangesOf,
   queueGroupChange,
   syncGroupsWithRegistration,
 } from '../../membership/pending-changes.js'
-import { isAdmin } from '../../membership/permissions.js'
+import { isAdmin, isConditionalCommit } from '../../membership/permissions.js'
 import { removedAtMs } from '../../membership/removed-senders.js'
 import type { Member } from '../../mls/group.js'
 import type { ReceivedCommit } from '../../mls/messages.js'
@@ -17,6 +18,7 @@ import { changesPerGroupMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
+import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 
 /** Adds notes about changed roles. A new admin catches up on the changes that only admins may make. */
 export function applyRoleEffects(
@@ -78,7 +80,12 @@ export function handleRefusedCommit(
 ): void {
   const { conversation, olderDevices = [] } = group
   const sentence = describeReason({ code: 'change-needs-admin', name: committer.name })
-  transaction.emitAfterCommit({ kind: 'warning', code: 'change-undone', sentence, conversation })
+  // The leave note that justifies the commit may have expired while this device was away.
+  const mayBeRightful =
+    isConditionalCommit(deps, group, summary) &&
+    (isBackAfterAbsence(deps, transaction) || isUnconfirmedAfterAbsence(transaction, group.key))
+  if (!mayBeRightful)
+    transaction.emitAfterCommit({ kind: 'warning', code: 'change-undone', sentence, conversation })
   const unaware = [...olderDevices, ...(summary.claim === undefined ? [committer.deviceKey] : [])]
   if (unaware.length === 0 || !isAdmin(group, deps.name)) return
   queueGroupChange(deps, transaction, group.key, { want: 'refresh', name: deps.name })
