@@ -143,6 +143,8 @@ export interface HomeNodeRow extends Row {
   readonly probedForReadAtMs?: number
   /** When a read of this node last ended a long absence, by the nodes' clocks. */
   readonly returnedAtMs?: number
+  /** When that absence began. */
+  readonly absentSinceMs?: number
   /** The position of the last envelope from this node, and when it was read, by the nodes' clocks. */
   readonly last?: { readonly position: number; readonly atMs: number }
   /** When the user was last warned of a gap in this node's positions. */
