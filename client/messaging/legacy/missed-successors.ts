@@ -1,20 +1,24 @@
 /**
  * Tells a device that is behind in a group which successor has replaced that group. The device cannot read the `RECREATED` note,
- * and no commit can add it again. So the successor's creator answers its `RejoinRequest` in the successor, with a receipt whose id
+ * and no commit can add it again. So the members answer its `RejoinRequest` in the successor, with a receipt whose id
  * is derived from the request's. Older clients find no message with that id.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
+import { positionFromTimestamps } from '../conversations/history.js'
 import { queueRemovalNotice } from '../groups/own-removal.js'
+import { isUnconfirmedAfterAbsence } from '../groups/resync/resync-state.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { hasPermission } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { scheduleReceipt } from '../send/receipts.js'
+import { unansweredAbsences } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { streamsRowOf } from '../streams/streams.js'
 import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 import { recordSuccessorOffer } from './successors.js'
 
@@ -38,7 +42,6 @@ export async function answerInSuccessor(
     return queueRemovalNotice(deps, transaction, old, request)
   if (!hasKey(memberDevicesOf(next, name), deviceKey)) return
   await sendMissedLeafUpdates(deps, transaction, old, request)
-  if (next.creator !== deps.name) return
   const id = groupReplacedReceiptIdOf(request.id)
   const { conversation } = next
   scheduleReceipt(deps, transaction, { conversation, sender: name, id, isUrgent: true })
@@ -52,20 +55,38 @@ function wasRemovedInSuccessor(transaction: Transaction, next: GroupRow, name: s
 }
 
 /** Handles a receipt in `next`. Its sender needs the same trust as the sender of a Welcome that replaces the old group's state. */
-export function takeSuccessorAnswer(
+export async function takeSuccessorAnswer(
   transaction: Transaction,
   next: GroupRow,
   sender: string,
   ids: readonly Uint8Array[],
-): void {
+): Promise<void> {
   const isAnswered = (request: Uint8Array): boolean => {
     const expected = groupReplacedReceiptIdOf(request)
     return ids.some((id) => equalBytes(id, expected))
   }
-  for (const { key, asked, isAfterAbsence } of transaction.list('resyncs')) {
-    const old = transaction.find('groups', key)
-    if (old === undefined || !asked.some(isAnswered)) continue
-    if (isAfterAbsence || hasPermission(old, sender, 'manage'))
-      recordSuccessorOffer(transaction, key, { key: next.key, by: sender })
+  for (const old of transaction.list('groups')) {
+    const { key } = old
+    if (old.conversation !== key) continue
+    const { asked } =
+      transaction.find('resyncs', key) ?? unansweredAbsences.find(transaction, key) ?? {}
+    if (!asked?.some(isAnswered)) continue
+    if (!isUnconfirmedAfterAbsence(transaction, key) && !hasPermission(old, sender, 'manage'))
+      continue
+    const isRelayed = sender !== next.creator
+    if (!isRelayed || (await hasJoinedSinceAbsence(transaction, old, next)))
+      recordSuccessorOffer(transaction, key, { key: next.key, by: sender, isRelayed })
   }
+}
+
+/** Whether `next` is new to this device since it went away. Otherwise a member could merge any two of its groups. */
+async function hasJoinedSinceAbsence(
+  transaction: Transaction,
+  old: GroupRow,
+  next: GroupRow,
+): Promise<boolean> {
+  const { absence } = streamsRowOf(transaction, old.conversation)
+  if (absence === undefined) return false
+  const before = positionFromTimestamps(absence.sinceMs, absence.sinceMs, 0)
+  return (await transaction.readHistoryPage(next.conversation, before, 1)).length === 0
 }

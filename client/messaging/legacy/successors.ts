@@ -85,11 +85,12 @@ export async function acceptSuccessor(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
-  { key: offeredKey, by }: SuccessorOffer,
+  { key: offeredKey, by, isRelayed }: SuccessorOffer,
 ): Promise<void> {
   const old = transaction.find('groups', key)
   const offered = transaction.find('groups', offeredKey)
-  if (old === undefined || offered?.creator !== by || offered.conversation !== offeredKey) return
+  if (old === undefined || offered?.conversation !== offeredKey) return
+  if (offered.creator !== by && !isRelayed) return
   if (![old, offered].every((group) => recipientNamesWithOwn(group).includes(by))) return
   const currentKey = latestSuccessorKeyOf(transaction, key)
   // Accepting the offer would make the two groups each other's successor.

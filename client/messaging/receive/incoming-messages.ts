@@ -268,7 +268,8 @@ async function applyContent(
     answersRejoinRequests,
     arrivedAtMs,
   })
-  if (content.kind === 'receipt') takeSuccessorAnswer(transaction, group, sender.name, content.ids)
+  if (content.kind === 'receipt')
+    await takeSuccessorAnswer(transaction, group, sender.name, content.ids)
   if (sender.name !== deps.name) {
     releaseLeafUpdate(deps, transaction, group.key)
     confirmLeafUpdates(transaction, group.key, epoch)

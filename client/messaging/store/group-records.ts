@@ -58,8 +58,9 @@ export const falseAlarms: GroupRecords = recordsOfKind('false-alarm')
 /** When this device asked for another Welcome after refusing or losing one. */
 export const refusedWelcomes: GroupRecords = recordsOfKind('refused-welcome')
 
-/** When the resync after an absence ended without a member's answer. */
-export const unansweredAbsences: GroupRecords = recordsOfKind('unconfirmed-absence')
+/** When the resync after an absence ended without a member's answer, and the ids of its last rejoin requests. */
+export const unansweredAbsences: GroupRecords<{ readonly asked?: readonly Uint8Array[] }> =
+  recordsOfKind('unconfirmed-absence')
 
 /** When and in which epoch our leave note was last sent. */
 export const sentLeaveNotes: GroupRecords<{ readonly epoch?: number }> = recordsOfKind('left')

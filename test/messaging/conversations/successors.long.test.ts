@@ -319,3 +319,45 @@ t.test(
     await tablet.messenger.close()
   },
 )
+
+for (const days of [0, 4]) {
+  t.test(`any member names the successor, ${days} days after a device has returned`, async (t) => {
+    const { clock, office, alice, bob, carol, dave, key, current } = await walks(t, 5391)
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(hourMs)
+    await dave.messenger.acceptRequest(key)
+    await closeAll([carol])
+    office.silent.add('alice')
+    await bob.messenger.remove(key, 'alice')
+    await clock.pass(26 * hourMs)
+    t.equal(dave.messenger.conversation(current(dave))?.creator, 'bob')
+    await closeAll([alice])
+    // The note in the old group expires, and the invitation to the successor is repeated.
+    await clock.pass(16 * dayMs)
+    await closeAll([bob, dave])
+    await carol.open()
+    await clock.pass(days * dayMs)
+    await dave.open()
+    await clock.pass(6 * hourMs)
+    t.equal(current(carol), current(dave))
+  })
+}
+
+t.test('a member cannot name a group from before the absence as the successor', async (t) => {
+  const { clock, alice, bob, carol, key, current } = await walks(t, 5392)
+  const other = await alice.messenger.createGroup('Work', ['bob', 'carol'])
+  await clock.pass(dayMs)
+  await closeAll([alice, bob])
+  const forge = await takeOver(carol, other)
+  await clock.pass(16 * dayMs)
+  await bob.open()
+  await clock.pass(hourMs)
+  const { asked = [] } = (await bob.memory.get('doubts', key)) ?? {}
+  t.not(asked.length, 0)
+  await forge(bob, {
+    kind: 'receipt',
+    ids: asked.map(groupReplacedReceiptIdOf),
+    knowsReactions: true,
+  })
+  t.equal(current(bob), key)
+})

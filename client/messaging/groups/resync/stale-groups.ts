@@ -351,7 +351,8 @@ async function awaitMemberAnswer(
     return askMembersIfStateIsCurrent(deps, transaction, group, resync)
   // No member has answered and nothing shows that commits are missing, so our changes wait no longer.
   finishResync(deps, transaction, key)
-  if (resync.isAfterAbsence) unansweredAbsences.put(transaction, key, { atMs: deps.timeMs() })
+  if (resync.isAfterAbsence)
+    unansweredAbsences.put(transaction, key, { atMs: deps.timeMs(), asked: resync.asked })
 }
 
 /**

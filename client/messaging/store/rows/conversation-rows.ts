@@ -95,6 +95,8 @@ export interface ConversationRow extends Row {
 export interface SuccessorOffer {
   readonly key: string
   readonly by: string
+  /** True if the member has not created the successor, and has named it in an answer to this device. */
+  readonly isRelayed?: boolean
 }
 
 /**
