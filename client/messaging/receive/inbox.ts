@@ -23,7 +23,6 @@ import { handleJoinRequest } from '../groups/join-links/incoming-join-requests.j
 import { handleJoinRefusal } from '../groups/join-links/outgoing-join-requests.js'
 import { repeatLeaveNote } from '../groups/leave-notes.js'
 import { handleRemovalNotice } from '../groups/own-removal.js'
-import { absentSinceMs } from '../groups/resync/absence.js'
 import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
 import { requestWelcomeFromSender } from '../groups/resync/lost-welcomes.js'
 import { isMissingCommits } from '../groups/resync/missed-commits.js'
@@ -39,7 +38,6 @@ import { handleRefusedCommit } from '../groups/roles/role-effects.js'
 import { handleWelcome } from '../groups/welcomes.js'
 import type { ReceivedEnvelope as Arrived } from '../mail/mail.js'
 import { isCommitAllowed } from '../membership/permissions.js'
-import type { MlsMessageHeader } from '../mls/messages.js'
 import { type ReceivedCommit, readMessageHeader } from '../mls/messages.js'
 import { waitingTriesMin } from '../runtime/limits.js'
 import {
@@ -142,27 +140,11 @@ function openedMessageOf(
 ): OpenedMessage | undefined {
   const facts = readMessageHeader(message)
   if (facts === undefined) return undefined
-  return {
-    key: deduplicationKeyOf(arrived),
-    message,
-    facts,
-    arrivedAtMs: arrivalTimeMsOf(deps, arrived, facts),
-  }
-}
-
-/** Returns the time at which an envelope was stored, as far as its home node can be believed. */
-function arrivalTimeMsOf(
-  deps: MessengerDeps,
-  { storedAtMs }: Arrived,
-  facts: MlsMessageHeader,
-): number {
-  const clampedMs = clampedArrivalTimeMs(deps, storedAtMs)
-  if (storedAtMs === undefined || storedAtMs >= clampedMs) return clampedMs
-  // The age of a Welcome decides how the device joins.
-  if (facts.kind === 'welcome') return storedAtMs
-  if (facts.contentType === 'commit') return clampedMs
-  // Some contents wait for months, during which their sender may replace its device.
-  return Math.min(clampedMs, Math.max(storedAtMs, absentSinceMs(deps, deps.transactions)))
+  const clampedMs = clampedArrivalTimeMs(deps, arrived.storedAtMs)
+  // A Welcome may be much older than any message, and its age decides how the device joins.
+  const arrivedAtMs =
+    facts.kind === 'welcome' ? Math.min(arrived.storedAtMs ?? clampedMs, clampedMs) : clampedMs
+  return { key: deduplicationKeyOf(arrived), message, facts, arrivedAtMs }
 }
 
 /** Whether a transaction failed only because a name lookup did, so that a retry can succeed. */

@@ -11,7 +11,10 @@ import type { Dialog, SearchResultPosition } from './dialogs.js'
 import { lazyComponent } from './lazy-component.js'
 import { useNotifications } from './use-notifications.js'
 import { useVisibleHeight } from './use-visible-height.js'
-import { NewNameWelcomePanel } from './welcome.js'
+
+const NewNameWelcomePanel = lazyComponent(
+  async () => (await import('./welcome.js')).NewNameWelcomePanel,
+)
 
 const ChatDialogs = lazyComponent(async () => (await import('./chat-dialogs.js')).ActiveChatDialog)
 
