@@ -24,6 +24,7 @@ import { consumeEarlyUpdates } from './early-message-updates.js'
 import { isDeletedGroup, unhideConversation } from './hidden-conversations.js'
 import { copyExpiryMs, putWithExpiry, unreadExpiryMs } from './message-expiry.js'
 import { nonEmptyReactionsSorted } from './reactions.js'
+import { isBackAfterAbsence } from './unconfirmed-lifetime.js'
 import { unreadRowOf } from './unread-messages.js'
 
 /**
@@ -51,14 +52,26 @@ const recentMessagesMax = 20
 const neighboursMax = 200
 
 /**
- * Returns the arrival time of a message, limited to the last 30 days.
+ * Returns the arrival time of a message, limited to the last 30 days, or to a longer absence that has just ended.
  * @param storedAtMs When the home node stored it, by that node's clock, which may be wrong.
  */
 export function clampedArrivalTimeMs(
-  { timeMs, earliestTimeMs }: MessengerDeps,
-  storedAtMs: number = timeMs(),
+  deps: MessengerDeps,
+  storedAtMs: number = deps.timeMs(),
 ): number {
-  return Math.max(earliestTimeMs() - ageMaxMs, Math.min(storedAtMs, timeMs()))
+  const earliestMs = Math.min(deps.earliestTimeMs() - ageMaxMs, absentSinceMs(deps))
+  return Math.max(earliestMs, Math.min(storedAtMs, deps.timeMs()))
+}
+
+/** Returns when the long absence began from which this device is returning, or Infinity if there is none. */
+function absentSinceMs(deps: MessengerDeps): number {
+  const rows = deps.transactions.list('homeNodes')
+  if (rows.length > 0 && isBackAfterAbsence(deps, deps.transactions))
+    return Math.max(...rows.map(({ readAtMs }) => readAtMs))
+  const recent = rows.filter(
+    ({ returnedAtMs = 0 }) => deps.timeMs() - returnedAtMs < deps.timings.awayMs,
+  )
+  return Math.min(...recent.map((row) => row.absentSinceMs ?? Infinity))
 }
 
 /**

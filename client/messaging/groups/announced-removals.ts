@@ -65,7 +65,7 @@ export async function recordAnnouncedRemoval(
   const active = recipientNamesWithOwn(group)
   if (name === by || !active.includes(by)) return
   const successor = transaction.find('groups', latestSuccessorKeyOf(transaction, key))
-  if (successor !== undefined && successor.key !== key) {
+  if (successor !== undefined && successor.key !== key && hasPermission(successor, by, 'manage')) {
     // The announcing member did not know of the successor group yet, so the removal applies there too.
     await recordAnnouncedRemoval(deps, transaction, successor.key, {
       name,

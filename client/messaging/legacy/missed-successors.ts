@@ -12,6 +12,7 @@ import { queueRemovalNotice } from '../groups/own-removal.js'
 import { isUnconfirmedAfterAbsence } from '../groups/resync/resync-state.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { latestSuccessorKeyOf } from '../membership/membership.js'
+import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { scheduleReceipt } from '../send/receipts.js'
@@ -65,9 +66,8 @@ export async function takeSuccessorAnswer(
     const expected = groupReplacedReceiptIdOf(request)
     return ids.some((id) => equalBytes(id, expected))
   }
-  for (const old of transaction.list('groups')) {
+  for (const old of joinedUnreplacedGroups(transaction)) {
     const { key } = old
-    if (old.conversation !== key) continue
     const { asked } =
       transaction.find('resyncs', key) ?? unansweredAbsences.find(transaction, key) ?? {}
     if (!asked?.some(isAnswered)) continue
@@ -86,7 +86,8 @@ async function hasJoinedSinceAbsence(
   next: GroupRow,
 ): Promise<boolean> {
   const { absence } = streamsRowOf(transaction, old.conversation)
-  if (absence === undefined) return false
+  // Only a group with an older client gets a successor.
+  if (absence === undefined || old.upkeep) return false
   const before = positionFromTimestamps(absence.sinceMs, absence.sinceMs, 0)
   return (await transaction.readHistoryPage(next.conversation, before, 1)).length === 0
 }

@@ -31,6 +31,7 @@ import {
   queueGroupChange,
   syncGroupsWithRegistration,
 } from '../membership/pending-changes.js'
+import { hasPermission } from '../membership/permissions.js'
 import type { Member } from '../mls/group.js'
 import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -95,7 +96,12 @@ export async function acceptSuccessor(
   const currentKey = latestSuccessorKeyOf(transaction, key)
   // Accepting the offer would make the two groups each other's successor.
   if (latestSuccessorKeyOf(transaction, offeredKey) === currentKey) return
-  if (currentKey === key) return switchToSuccessorGroup(deps, transaction, old, offered)
+  // A member could name an unrelated group, which our join link must not open.
+  const keepsLink = !isRelayed || hasPermission(offered, by, 'manage')
+  if (currentKey === key)
+    return switchToSuccessorGroup(deps, transaction, old, offered, { keepsLink })
+  // A member who is behind names an earlier successor, which is no rival of the present one.
+  if (isRelayed) return
   const rival = transaction.find('groups', currentKey)
   const { formerMembers = [] } = transaction.find('conversations', currentKey) ?? {}
   // A name that was removed from the successor is still in the old group, and must not replace the successor from there.
@@ -149,6 +155,7 @@ async function switchToSuccessorGroup(
   transaction: Transaction,
   old: GroupRow,
   next: GroupRow,
+  { keepsLink = true } = {},
 ): Promise<void> {
   const row = transaction.find('conversations', old.key)
   if (row === undefined || row.continuedIn !== undefined) return
@@ -160,7 +167,8 @@ async function switchToSuccessorGroup(
   const successor = transaction.find('conversations', next.key)
   if (successor === undefined) return
   // Each device carries over its own marks and the join link, unless they have been set in the successor since.
-  const { door } = (row.door?.setAtMs ?? 0) > (successor.door?.setAtMs ?? 0) ? row : successor
+  const { door } =
+    keepsLink && (row.door?.setAtMs ?? 0) > (successor.door?.setAtMs ?? 0) ? row : successor
   const marks = winningMarks(successor, marksOf(row), deps.timeMs())
   const marked = Object.keys(marks).length > 0 ? withMarks(successor, marks) : successor
   putConversationAndEmit(deps, transaction, { ...marked, ...(door && { door }) })
@@ -179,7 +187,7 @@ async function moveChangesToSuccessor(
     if (!recipientNamesWithOwn(next).includes(name)) continue
     if (by === deps.name && hasRoomForChange(transaction, key))
       await announceAndQueueRemoval(deps, transaction, next, name)
-    else
+    else if (hasPermission(next, by, 'manage'))
       await recordAnnouncedRemoval(deps, transaction, key, { name, by, epoch, atMs: deps.timeMs() })
   }
   // Only its creator can turn admins on in the successor.

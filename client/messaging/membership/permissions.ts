@@ -212,8 +212,11 @@ export function mayRecreateGroup(
   atMs = Number.POSITIVE_INFINITY,
 ): boolean {
   // A retired name has no registration that would give the time.
-  const unlistedAtMs = (leaf: Device): number =>
-    reading.find('contacts', leaf.name)?.unlistedAtMs?.[bytesToHex(leaf.deviceKey)] ?? 0
+  const unlistedAtMs = (leaf: Device): number => {
+    const contact = reading.find('contacts', leaf.name)
+    const id = bytesToHex(leaf.deviceKey)
+    return contact?.earliestRemovalMs?.[id] ?? contact?.unlistedAtMs?.[id] ?? 0
+  }
   return (
     hasPermission(group, name, 'manage') ||
     isAdminSuccessor(deps, reading, group, name, atMs, unlistedAtMs)

@@ -361,3 +361,28 @@ t.test('a member cannot name a group from before the absence as the successor', 
   })
   t.equal(current(bob), key)
 })
+
+t.test('a member gains no rights in a group by naming it as the successor', async (t) => {
+  const { clock, office, bob, carol, dave, alice, key, current } = await walks(t, 5393)
+  office.keepCommitLog()
+  office.keepsWelcomes = true
+  await bob.messenger.changeLink(key, { entry: 'anybody' })
+  await clock.pass(dayMs)
+  await closeAll([alice, bob])
+  await clock.pass(13 * dayMs)
+  const other = await dave.messenger.createGroup('Work', ['bob', 'carol'], { hasAdmins: true })
+  await clock.pass(hourMs)
+  const [inOld, inOther] = [await takeOver(carol, key), await takeOver(carol, other)]
+  await bob.open()
+  await clock.pass(hourMs)
+  const { asked = [] } = (await bob.memory.get('doubts', key)) ?? {}
+  await inOther(bob, {
+    kind: 'receipt',
+    ids: asked.map(groupReplacedReceiptIdOf),
+    knowsReactions: true,
+  })
+  t.equal(current(bob), other)
+  await inOld(bob, { kind: 'group-note', note: 'removed', text: '', name: 'dave' })
+  t.equal((await bob.memory.get('groups', other))?.removals, undefined)
+  t.equal((await bob.memory.get('conversations', other))?.door, undefined)
+})

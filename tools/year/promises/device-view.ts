@@ -111,6 +111,7 @@ export class DeviceView {
     const copy = this.copies.get(head)
     if (copy?.message.key !== key) return
     this.copies.set(head, { ...copy, isRemoved: true })
+    this.unchecked.add(head)
     if (this.#requests.has(copy.message.conversation)) this.#dismissed.add(head)
   }
 

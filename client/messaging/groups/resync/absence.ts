@@ -4,12 +4,11 @@
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { dayMs } from '../../../../proto/basics/days.js'
-import { isBackAfterAbsence } from '../../conversations/unconfirmed-lifetime.js'
 import { joinedUnreplacedGroups } from '../../membership/pending-changes.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { absenceClockSkewMsMax, absenceRecordIntervalMs } from '../../runtime/timings.js'
 import type { HomeNodeRow } from '../../store/rows/queue-rows.js'
-import type { RowReader, Transaction } from '../../store/transactions.js'
+import type { Transaction } from '../../store/transactions.js'
 import { probeAfterAbsence, probeAfterSignOfLoss } from '../../streams/gaps.js'
 import { deleteObsoleteEpochs } from '../commits/retained-epochs.js'
 import { groupsLeftSince } from '../leave-notes.js'
@@ -117,15 +116,4 @@ export async function recordMailboxRead(
     for (const group of groups)
       startResync(deps, transaction, group.key, sinceMs, { isAfterAbsence: true })
   })
-}
-
-/** Returns when the long absence began from which this device is returning, or Infinity if there is none. */
-export function absentSinceMs(deps: MessengerDeps, reading: RowReader): number {
-  const rows = reading.list('homeNodes')
-  if (rows.length > 0 && isBackAfterAbsence(deps, reading))
-    return Math.max(...rows.map(({ readAtMs }) => readAtMs))
-  const recent = rows.filter(
-    ({ returnedAtMs = 0 }) => deps.timeMs() - returnedAtMs < deps.timings.awayMs,
-  )
-  return Math.min(...recent.map((row) => row.absentSinceMs ?? Infinity))
 }
