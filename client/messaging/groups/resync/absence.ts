@@ -102,16 +102,13 @@ export async function recordMailboxRead(
     const awayMs = Math.min(msSinceLatestTime(atMs, byNodes), msSinceLatestTime(readAtOwnMs, byUs))
     if (awayMs <= deps.timings.awayMs) return
     const sinceMs = Math.min(atMs, deps.timeMs())
-    transaction.put('homeNodes', {
-      ...home,
-      returnedAtMs: sinceMs,
-      absentSinceMs: sinceMs - awayMs,
-    })
-    probeAfterAbsence(deps, transaction, sinceMs - awayMs)
+    const absentSinceMs = sinceMs - awayMs
+    transaction.put('homeNodes', { ...home, returnedAtMs: sinceMs, absentSinceMs })
+    probeAfterAbsence(deps, transaction, absentSinceMs)
     // A leave note that was written during the absence may be unreadable for the others.
     const groups = [
       ...joinedUnreplacedGroups(transaction),
-      ...groupsLeftSince(transaction, sinceMs - awayMs),
+      ...groupsLeftSince(transaction, absentSinceMs),
     ]
     for (const group of groups)
       startResync(deps, transaction, group.key, sinceMs, { isAfterAbsence: true })
