@@ -97,7 +97,10 @@ export async function markMessagesOfRemovedDevices(
   if (removed.length === 0 && before.earliestRemovalMs === undefined) return {}
   const isNext = after.sequence === before.sequence + 1
   const sinceMs = Math.min(after.issuedAtMs, isNext ? deps.timeMs() : (before.listedAtMs ?? 0))
-  if (removed.length > 0) await markStoredMessages(deps, transaction, before, removed, sinceMs)
+  for (const { key, kind } of removed.length > 0 ? transaction.list('conversations') : []) {
+    if (kind === 'group' || before.key === deps.name || key === directConversationKey(before.key))
+      await markStoredMessages(transaction, key, before, removed, sinceMs)
+  }
   const listed = after.devices.map(bytesToHex)
   // Once the record in `unlistedAtMs` has expired, everything from that device is refused.
   const earlier = Object.entries(before.earliestRemovalMs ?? {}).filter(
@@ -133,9 +136,10 @@ export async function applyRetirement(
   })
 }
 
-async function markStoredMessages(
-  deps: MessengerDeps,
+/** Marks the messages of a conversation that these devices of a name have written or edited since a time. */
+export async function markStoredMessages(
   transaction: Transaction,
+  conversation: string,
   { key: name, backdated }: ContactRow,
   removed: readonly Uint8Array[],
   sinceMs: number,
@@ -145,14 +149,11 @@ async function markStoredMessages(
   const lowest = backdated && backdated.atMs >= sinceMs ? Math.min(usual, backdated.place) : usual
   const isLate = ({ sender, arrivals }: HistoryRow) =>
     sender === name && devices.some((device) => (arrivals?.[device] ?? -1) >= sinceMs)
-  for (const { key, kind } of transaction.list('conversations')) {
-    if (kind !== 'group' && name !== deps.name && key !== directConversationKey(name)) continue
-    for await (const row of iterateDescending((before, limit) =>
-      transaction.readHistoryPage(key, before, limit),
-    )) {
-      if ((row.place ?? 0) < lowest) break
-      if (isLate(row) && !row.isAfterRemoval)
-        putChangedMessage(transaction, { ...row, isAfterRemoval: true })
-    }
+  for await (const row of iterateDescending((before, limit) =>
+    transaction.readHistoryPage(conversation, before, limit),
+  )) {
+    if ((row.place ?? 0) < lowest) break
+    if (isLate(row) && !row.isAfterRemoval)
+      putChangedMessage(transaction, { ...row, isAfterRemoval: true })
   }
 }

@@ -1,6 +1,7 @@
 /**
  * Stores messages and notes (system messages) as history rows, orders them, and converts them to the public `Message`.
  */
+
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes, timeMsMax } from '../../../proto/limits.js'
 import type { AttachedFile } from '../content/attached-file.js'
@@ -8,6 +9,7 @@ import type { MessageLifetime } from '../content/message-lifetime.js'
 import type { Presentation } from '../content/message-presentation.js'
 import { sanitizeFileName } from '../content/safe-file-name.js'
 import type { EditedText, Message } from '../events.js'
+import { absentSinceMs } from '../membership/own-absence.js'
 import { historyPageMax } from '../runtime/limits.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { lastEdit } from '../store/message-versions.js'
@@ -24,7 +26,6 @@ import { consumeEarlyUpdates } from './early-message-updates.js'
 import { isDeletedGroup, unhideConversation } from './hidden-conversations.js'
 import { copyExpiryMs, putWithExpiry, unreadExpiryMs } from './message-expiry.js'
 import { nonEmptyReactionsSorted } from './reactions.js'
-import { isBackAfterAbsence } from './unconfirmed-lifetime.js'
 import { unreadRowOf } from './unread-messages.js'
 
 /**
@@ -59,19 +60,11 @@ export function clampedArrivalTimeMs(
   deps: MessengerDeps,
   storedAtMs: number = deps.timeMs(),
 ): number {
-  const earliestMs = Math.min(deps.earliestTimeMs() - ageMaxMs, absentSinceMs(deps))
-  return Math.max(earliestMs, Math.min(storedAtMs, deps.timeMs()))
-}
-
-/** Returns when the long absence began from which this device is returning, or Infinity if there is none. */
-function absentSinceMs(deps: MessengerDeps): number {
-  const rows = deps.transactions.list('homeNodes')
-  if (rows.length > 0 && isBackAfterAbsence(deps, deps.transactions))
-    return Math.max(...rows.map(({ readAtMs }) => readAtMs))
-  const recent = rows.filter(
-    ({ returnedAtMs = 0 }) => deps.timeMs() - returnedAtMs < deps.timings.awayMs,
+  const earliestMs = Math.min(
+    deps.earliestTimeMs() - ageMaxMs,
+    absentSinceMs(deps, deps.transactions),
   )
-  return Math.min(...recent.map((row) => row.absentSinceMs ?? Infinity))
+  return Math.max(earliestMs, Math.min(storedAtMs, deps.timeMs()))
 }
 
 /**

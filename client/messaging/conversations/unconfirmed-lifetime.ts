@@ -3,9 +3,8 @@
  * each message gets the lifetime that it states. An outdated setting would delete it too early, or keep it too long.
  */
 
-import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
-import type { RowReader, Transaction } from '../store/transactions.js'
+import type { Transaction } from '../store/transactions.js'
 
 export function doubtLifetime(transaction: Transaction, { conversation, roles }: GroupRow): void {
   const row = roles && transaction.find('conversations', conversation)
@@ -17,12 +16,4 @@ export function confirmLifetime(transaction: Transaction, key: string): void {
   if (!stored?.isLifetimeUnconfirmed) return
   const { isLifetimeUnconfirmed: _, ...row } = stored
   transaction.put('conversations', row)
-}
-
-/** Whether this device is reading its mailbox after a long absence, which is recorded only once it has finished. */
-export function isBackAfterAbsence(
-  { timeMs, timings }: MessengerDeps,
-  reading: RowReader,
-): boolean {
-  return reading.list('homeNodes').every(({ readAtMs }) => timeMs() - readAtMs > timings.awayMs)
 }

@@ -2,6 +2,7 @@
  * Handles our own removal from a group. We learn of it from a commit, or from a member's removal notice if that commit
  * expired while we were away. One member's notice is enough, if that member may remove others.
  */
+
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { trustedDevicesOf } from '../contacts/contacts.js'
@@ -14,6 +15,7 @@ import {
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { hasKey } from '../membership/group-states.js'
+import { wasRestoredAround } from '../membership/own-absence.js'
 import { hasPermission, isResyncUnanswered } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
@@ -119,9 +121,7 @@ export async function handleRemovalNotice(deps: MessengerDeps, message: Uint8Arr
 /** Whether no admin has answered for a day after an absence, or after a restore, which can erase our own leave note. */
 function mayHaveMissedTakeover(deps: MessengerDeps, reading: RowReader, key: string): boolean {
   const { sinceMs = 0, isAfterAbsence } = reading.find('resyncs', key) ?? {}
-  const wasRestored = reading
-    .list('homeNodes')
-    .some(({ resyncedAtMs = 0 }) => Math.abs(sinceMs - resyncedAtMs) < deps.timings.awayMs)
+  const wasRestored = wasRestoredAround(deps, reading, sinceMs)
   const isOnlyAdmin = reading.find('groups', key)?.roles?.admins.join() === deps.name
   return (isAfterAbsence || (wasRestored && isOnlyAdmin)) && isResyncUnanswered(deps, reading, key)
 }

@@ -1,7 +1,9 @@
 /** Decides which invitations are not shown, and whether this device may decline one for the user's other devices too. */
+
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { isSenderSuspended } from '../contacts/suspended-names.js'
 import { hasKey, mlsGroupRowKeysOf } from '../membership/group-states.js'
+import { hasRecentlyReturned, wasRestoredAround } from '../membership/own-absence.js'
 import type { GroupDescription } from '../mls/group.js'
 import { requestsPerInviterMax } from '../runtime/limits.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
@@ -46,7 +48,7 @@ export function isUnwantedWelcome(
  * may know better. If that device has accepted the group, it adds this one again after an ignored Welcome.
  */
 export function responseToUnwantedWelcome(
-  { name, engine, timeMs, timings }: MessengerDeps,
+  deps: MessengerDeps,
   reading: RowReader,
   { kind, members, epoch, creatorName, upkeep }: GroupDescription,
   {
@@ -55,6 +57,7 @@ export function responseToUnwantedWelcome(
     hasWaited,
   }: { readonly inviter: string; readonly arrivedAtMs: number; readonly hasWaited: boolean },
 ): 'decline' | 'wait' | 'ignore' {
+  const { name, engine, timeMs, timings } = deps
   const others = members.filter(
     (leaf) => leaf.name === name && !equalBytes(leaf.deviceKey, engine.deviceKey),
   )
@@ -66,12 +69,8 @@ export function responseToUnwantedWelcome(
   const { isBlocked, blockedAtMs = 0 } = reading.find('contacts', inviter) ?? {}
   const mayHaveMissedDecision =
     timeMs() - arrivedAtMs > timings.awayMs ||
-    reading
-      .list('homeNodes')
-      .some(
-        ({ returnedAtMs = 0, resyncedAtMs = 0 }) =>
-          timeMs() - Math.max(returnedAtMs, resyncedAtMs) < timings.awayMs,
-      )
+    hasRecentlyReturned(deps, reading) ||
+    wasRestoredAround(deps, reading, timeMs())
   const mayDecline =
     isNewMember && isBlocked && blockedAtMs <= arrivedAtMs && !mayHaveMissedDecision
   // Our other devices may not know of so new a block, and would join.

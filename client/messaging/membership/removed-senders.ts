@@ -7,7 +7,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { removalRecordLifetimeMs } from '../runtime/timings.js'
-import { removedDevices } from '../store/group-records.js'
+import { type RemovalDoubts, removedDevices } from '../store/group-records.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -27,14 +27,14 @@ export function recordRemovedDevices(
   group: string,
   devices: readonly Device[],
   atMs: number,
-  { isUndated = false } = {},
+  doubts: RemovalDoubts = {},
 ): void {
   for (const device of devices) {
     const earlierMs = removedDevices.find(transaction, group, idOf(device))?.atMs ?? atMs
     removedDevices.put(
       transaction,
       group,
-      { atMs: Math.min(atMs, earlierMs), ...(isUndated && { isUndated }) },
+      { atMs: Math.min(atMs, earlierMs), ...doubts },
       idOf(device),
     )
   }
@@ -184,7 +184,11 @@ export function mayBeLost(reading: RowReader, { name, deviceKey }: Member): bool
   return hasKey(reading.find('contacts', name)?.lostEarlier ?? [], deviceKey)
 }
 
-/** Whether a device's removal has no time of arrival, as in a commit from the log. It may precede every message in our mailbox. */
-export function isRemovalUndated(reading: RowReader, { key }: GroupRow, device: Device): boolean {
-  return removedDevices.find(reading, key, idOf(device))?.isUndated === true
+/** Returns the doubts about a device's removal. One from the log may precede every message in our mailbox. */
+export function removalDoubtsOf(
+  reading: RowReader,
+  { key }: GroupRow,
+  device: Device,
+): RemovalDoubts {
+  return removedDevices.find(reading, key, idOf(device)) ?? {}
 }

@@ -13,8 +13,8 @@ import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { type Action, hasPermission, isAdmin, mayRecreateGroup } from '../membership/permissions.js'
 import { verifyRelayedSetting } from '../membership/relayed-settings.js'
 import {
-  isRemovalUndated,
   mayBeLost,
+  removalDoubtsOf,
   removedAtMs,
   unlistedAtMs,
 } from '../membership/removed-senders.js'
@@ -94,8 +94,11 @@ export function checkSenderMaySendContent(
     ? (unlistedAtMs(deps, reading, arrival.sender) ?? Number.POSITIVE_INFINITY)
     : authorityEndMs(deps, reading, arrival)
   const lateMs = arrival.arrivedAtMs - endMs
+  const { isUndated, statedAtMs = Infinity } = removalDoubtsOf(reading, group, sender)
   const isEndUnknown =
-    mayBeLost(reading, sender) || (isChange && isRemovalUndated(reading, group, sender))
+    mayBeLost(reading, sender) ||
+    (isChange && isUndated) ||
+    (['text', 'edit'].includes(arrival.content.kind) && arrival.arrivedAtMs >= statedAtMs)
   if (lateMs < 0 && !isEndUnknown) return 'accepted'
   return arrival.content.kind === 'text' && lateMs <= removalGraceMs ? 'after-removal' : 'refused'
 }

@@ -45,9 +45,15 @@ function recordsOfKind<Fields>(kind: string): GroupRecords<Fields> {
 /** The time up to which a device's rejoin requests count as handled. The id is its key (hex). */
 export const handledRejoins: Omit<GroupRecords, 'list'> = recordsOfKind('')
 
+/** The doubts about the time of a removal whose commit has no time of arrival. */
+export interface RemovalDoubts {
+  readonly isUndated?: boolean
+  /** The time that the commit states, but not before this device went away. */
+  readonly statedAtMs?: number
+}
+
 /** When a device left or was removed, and so lost its rights. The id is its key (hex). */
-export const removedDevices: GroupRecords<{ readonly isUndated?: boolean }> =
-  recordsOfKind('removed')
+export const removedDevices: GroupRecords<RemovalDoubts> = recordsOfKind('removed')
 
 /** When a Welcome introduced new admins, who may delete no earlier messages. */
 export const adminsSince: GroupRecords = recordsOfKind('admins-since')

@@ -145,3 +145,43 @@ t.test(
     await expectAllRead('Back', phone, bob)
   },
 )
+
+t.test('a returning device marks what a member has written after his removal', async (t) => {
+  const { clock, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+  await expectAllRead('Before', bob, phone)
+  for (const { messenger } of [phone, laptop]) await messenger.close()
+  const forge = await takeOver(bob, key, { isPosted: true })
+  const write = (text: string) =>
+    forge(phone, { kind: 'text', id: phone.world.random(16), text, sentAtMs: clock.nowMs() })
+  await alice.messenger.remove(key, 'bob')
+  await clock.pass(20 * day)
+  await write('Read before the log')
+  await forge(phone, { kind: 'group-note', note: 'renamed', text: 'Forged' })
+  await write('Read after the log')
+  await clock.pass(day)
+  await phone.open()
+  await clock.pass(hour)
+  const texts = (await phone.messenger.history(key)).filter(({ kind }) => kind === 'text')
+  t.strictSame(Object.fromEntries(texts.map((one) => [one.text, one.isAfterRemoval === true])), {
+    Before: false,
+    'Read before the log': true,
+    'Read after the log': true,
+  })
+})
+
+t.test('a returning device does not mark what a member wrote before his removal', async (t) => {
+  const { clock, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+  for (const { messenger } of [phone, laptop]) await messenger.close()
+  await alice.messenger.changeRoles(key, { restrict: ['rename'] })
+  await clock.pass(20 * day)
+  await expectAllRead('Before', bob, alice)
+  await alice.messenger.remove(key, 'bob')
+  await clock.pass(day)
+  await phone.open()
+  await clock.pass(hour)
+  const texts = (await phone.messenger.history(key)).filter(({ kind }) => kind === 'text')
+  t.strictSame(
+    texts.map(({ text, isAfterRemoval }) => [text, isAfterRemoval]),
+    [['Before', undefined]],
+  )
+})

@@ -10,9 +10,7 @@ import { announceSuccessorToNewDevices } from '../../legacy/successors.js'
 import { plantedDevicesAfter } from '../../membership/device-upkeep.js'
 import {
   dropUnsettledCommitRows,
-  hasKey,
   loadMlsState,
-  memberDevicesOf,
   memberNamesOf,
   saveMlsStateAndRow,
 } from '../../membership/group-states.js'
@@ -23,7 +21,6 @@ import {
   syncGroupsWithRegistration,
 } from '../../membership/pending-changes.js'
 import { hasPermission, recordNewAdmins } from '../../membership/permissions.js'
-import { recordRemovedDevices } from '../../membership/removed-senders.js'
 import type { Member, MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
@@ -40,7 +37,7 @@ import { deviceRemovalReasonOf } from '../departures.js'
 import { removeMlsGroupRows } from '../group-removal.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
 import { applyOwnRemoval } from '../own-removal.js'
-import { isExpiredCommit } from '../resync/missed-removals.js'
+import { recordRemovalsOfCommit } from '../resync/missed-removals.js'
 import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { markStateStale, postponeResync, resyncIfRestored } from '../resync/stale-groups.js'
 import { sendMissedRoles } from '../roles/role-effects.js'
@@ -144,15 +141,7 @@ export async function applyCommit(
     const contact = transaction.find('contacts', name)
     if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
   }
-  // A device that was offline reads the commit late. The removal counts from its arrival in the mailbox.
-  const removed = received.removed.filter(
-    (one) => !hasKey(memberDevicesOf(after, one.name), one.deviceKey),
-  )
-  recordRemovedDevices(transaction, after.key, removed, arrivedAtMs, {
-    isUndated:
-      isExpiredCommit(deps, received.madeAtMs) ||
-      (isFromLog === true && transaction.find('resyncs', after.key) !== undefined),
-  })
+  await recordRemovalsOfCommit(deps, transaction, after, received, { arrivedAtMs, isFromLog })
   const sinceMs = behindSinceMs(transaction, after.key, arrivedAtMs)
   await resendOutdatedSettings(deps, transaction, after.key, sinceMs)
   await resendOutdatedMessages(deps, transaction, after, sinceMs)

@@ -3,10 +3,15 @@
  * epoch, would accept the change, and would pass it on. So changes wait until the device has read the log.
  */
 
-import { isBackAfterAbsence } from '../../conversations/unconfirmed-lifetime.js'
+import { markStoredMessages } from '../../contacts/late-removals.js'
+import { hasKey, memberDevicesOf } from '../../membership/group-states.js'
+import { absentSinceMs, isBackAfterAbsence } from '../../membership/own-absence.js'
+import { recordRemovedDevices } from '../../membership/removed-senders.js'
+import type { ReceivedCommit } from '../../mls/messages.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { removalGraceMs } from '../../runtime/timings.js'
 import { reachedMailboxes } from '../../store/group-records.js'
+import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { resyncStateOf } from './resync-state.js'
@@ -38,7 +43,7 @@ export function mustWaitBehindChange(
 }
 
 /** Whether a commit is too old for a mailbox. If it is in ours nevertheless, its arrival says nothing. */
-export function isExpiredCommit({ timeMs, timings }: MessengerDeps, madeAtMs = Infinity): boolean {
+function isExpiredCommit({ timeMs, timings }: MessengerDeps, madeAtMs = Infinity): boolean {
   return timeMs() - madeAtMs > timings.waitingMs
 }
 
@@ -58,6 +63,34 @@ export function releaseEarlierMessages(
   reachedMailboxes.put(transaction, key, { atMs: deps.timeMs() })
   for (const row of rows) transaction.put('waiting', { ...row, why: 'in-order', dueAtMs: 0 })
   return true
+}
+
+/**
+ * Records when the devices that a commit removes have lost their rights, which is usually its arrival in our mailbox. After a
+ * commit that we have missed, their messages since its stated time are marked. The committer may lie, so they are not dropped.
+ */
+export async function recordRemovalsOfCommit(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  after: GroupRow,
+  { removed, madeAtMs = Infinity }: ReceivedCommit,
+  { arrivedAtMs, isFromLog }: { arrivedAtMs: number; isFromLog: boolean | undefined },
+): Promise<void> {
+  const { key, conversation } = after
+  const gone = removed.filter((one) => !hasKey(memberDevicesOf(after, one.name), one.deviceKey))
+  const isExpired = isExpiredCommit(deps, madeAtMs)
+  const isUndated = isExpired || (isFromLog && transaction.find('resyncs', key) !== undefined)
+  const statedAtMs = Math.max(madeAtMs, absentSinceMs(deps, transaction))
+  const isMissed = isExpired && statedAtMs < arrivedAtMs
+  recordRemovedDevices(transaction, key, gone, arrivedAtMs, {
+    ...(isUndated && { isUndated }),
+    ...(isMissed && { statedAtMs }),
+  })
+  for (const { name, deviceKey } of isMissed ? gone : []) {
+    const contact = transaction.find('contacts', name)
+    if (contact)
+      await markStoredMessages(transaction, conversation, contact, [deviceKey], statedAtMs)
+  }
 }
 
 function rowsWaitingForLog(reading: RowReader, key: string): WaitingRow[] {

@@ -1,6 +1,7 @@
 /** Handles a Welcome that has waited in the mailbox for so long that the commits and messages after it may have expired. */
 
 import { doubtLifetime } from '../../conversations/unconfirmed-lifetime.js'
+import { hasRecentlyReturned } from '../../membership/own-absence.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { ConversationRow } from '../../store/rows/conversation-rows.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
@@ -33,9 +34,7 @@ export function resyncIfWelcomeIsOld(
   doubtLifetime(transaction, group)
   // An absence widens the trust in further Welcomes, so a home node's word is not enough. If `absence.ts` has yet to notice
   // the absence, it will include this group.
-  const isAfterAbsence = transaction
-    .list('homeNodes')
-    .some(({ returnedAtMs = 0 }) => !isOld(deps, returnedAtMs))
+  const isAfterAbsence = hasRecentlyReturned(deps, transaction)
   startResync(deps, transaction, group.key, deps.timeMs(), isAfterAbsence ? { isAfterAbsence } : {})
   probeConversationAfterAbsence(deps, transaction, group.conversation, storedAtMs)
 }

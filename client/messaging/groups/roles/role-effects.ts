@@ -2,8 +2,8 @@
 
 import { describeReason } from '../../../../proto/reasons.js'
 import { addSystemMessage } from '../../conversations/history.js'
-import { isBackAfterAbsence } from '../../conversations/unconfirmed-lifetime.js'
 import { hasKey, memberNamesOf } from '../../membership/group-states.js'
+import { isBackAfterAbsence } from '../../membership/own-absence.js'
 import {
   pendingChangesOf,
   queueGroupChange,
