@@ -98,7 +98,7 @@ for (const admins of [undefined, ['bob', 'carol']]) {
       for (const { name } of [bob, carol]) office.relayed.add(name)
       await bob.messenger.invite(key, ['dave'])
       await carol.messenger.invite(key, ['erin'])
-      await clock.pass(60_000)
+      await clock.pass(180_000)
       t.strictSame(bob.messenger.conversation(key)?.members, ['carol', 'dave'])
       t.strictSame(carol.messenger.conversation(key)?.members, ['bob', 'erin'])
       office.relayed.clear()
@@ -118,6 +118,20 @@ t.test('two admins who find a move due at the same moment make only one', async 
   t.strictSame(carol.messenger.conversation(key)?.members, ['bob', 'dave', 'erin'])
 })
 
+t.test('two admins make only one move although it takes 90 seconds to arrive', async (t) => {
+  const { clock, office, bob, carol, key, retireAlice } = await walks(t, ['bob', 'carol'])
+  await retireAlice()
+  for (const { name } of [bob, carol]) office.relayed.add(name)
+  await Promise.all([bob.messenger.invite(key, ['dave']), carol.messenger.invite(key, ['erin'])])
+  await clock.pass(90_000)
+  office.relayed.clear()
+  office.relay()
+  await clock.pass(30_000)
+  t.strictSame(bob.messenger.conversation(key)?.members, ['carol', 'dave', 'erin'])
+  t.strictSame(carol.messenger.conversation(key)?.members, ['bob', 'dave', 'erin'])
+  t.strictSame([...bob.warnings(), ...carol.warnings()], [])
+})
+
 t.test(
   'an admin adds a device of a lost branch although a member has tried that first',
   async (t) => {
@@ -130,7 +144,7 @@ t.test(
     await carol.messenger.invite(key, ['erin'])
     await clock.pass(60_000)
     await bob.messenger.changeRoles(key, { restrict: ['rename'] })
-    await clock.pass(60_000)
+    await clock.pass(180_000)
     await carol.messenger.close()
     office.relayed.clear()
     office.relay()

@@ -5,21 +5,19 @@
  * (`sequencer-moves.ts`). A direct conversation, or a group with an older client, continues in a new MLS group instead.
  */
 
-import { sleep } from '../../../core/deadlines.js'
 import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
 import { sequencerGoneReason } from '../../legacy/recreation-reasons.js'
 import { dayMs } from '../../mail/timings.js'
 import { hasKey } from '../../membership/group-states.js'
 import { ownTurnIndex, pendingChangesOf } from '../../membership/pending-changes.js'
-import { hasPermission } from '../../membership/permissions.js'
 import {
   isAnyHomeNodeOnline,
   type MessengerDeps,
   newRequestDeadline,
 } from '../../runtime/messenger-deps.js'
 import { lookUpIfRegistered, stepWithLookups } from '../../runtime/step-with-lookups.js'
-import { goneForDevicesMs, moveTurns, recreateTurnMs } from '../../runtime/timings.js'
+import { goneForDevicesMs, recreateTurnMs } from '../../runtime/timings.js'
 import { logReads } from '../../store/group-records.js'
 import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
@@ -28,8 +26,9 @@ import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence, needsMemberHelp } from '../resync/resync-state.js'
 import { isNotHome } from './ask-sequencer.js'
 import { dropPendingChangesAndCommits, hasHeldCommit, mustDeferNextCommit } from './commit-order.js'
+import { waitForTurnToMove } from './move-turns.js'
 import { canMove, moveSequencer } from './sequencer-moves.js'
-import { bypassSequencer, mayBypassSequencer } from './unordered-commits.js'
+import { bypassSequencer } from './unordered-commits.js'
 
 /**
  * Returns since when the sequencer has not answered, by the nodes' clocks. Silence counts only while one of our own
@@ -112,18 +111,6 @@ export async function replaceSequencerIfGone(
     dropPendingChangesAndCommits(transaction, key),
   )
   return true
-}
-
-/** Gives another device's move time to arrive. Devices that wake up together are all overdue, and rival moves fork the group. */
-async function waitForTurnToMove(deps: MessengerDeps, group: GroupRow): Promise<void> {
-  const mayMove = hasPermission(group, deps.name, 'manage')
-  if (!mayMove && !mayBypassSequencer(deps, deps.transactions, group)) return
-  const rivals = group.members.filter(
-    ({ name }) => hasPermission(group, name, 'manage') === mayMove,
-  )
-  const index = rivals.findIndex(({ leafIndex }) => leafIndex === group.ownLeaf) % moveTurns.count
-  const turn = mayMove ? index : moveTurns.count + index
-  if (turn > 0) await sleep(turn * moveTurns.intervalMs, deps)
 }
 
 /**
