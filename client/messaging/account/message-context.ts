@@ -1,4 +1,5 @@
 /** Defines the context of an incoming message, and decides whether the message is stored or withheld. */
+import type { SenderRight } from '../membership/sender-rights.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { type ReceiptTarget, scheduleReceipt, withholdMessage } from '../send/receipts.js'
@@ -12,6 +13,7 @@ export interface MessageContext {
   readonly group: GroupRow
   readonly conversation: ConversationRow
   readonly sender: Member
+  readonly senderRights: readonly SenderRight[]
   /** Whether the sender runs an older client, which relies on quick receipts. */
   readonly isByEarlierVersion: boolean
   /** The sorted names that can decrypt the message. */

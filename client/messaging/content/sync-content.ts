@@ -13,6 +13,8 @@ import { malformedError } from './read-fields.js'
 export const answerEntriesMax = 256
 /** The maximum number of groups that one answer lists. */
 export const answerGroupsMax = 64
+/** The maximum number of departed names that one answer lists. */
+export const answerDepartedMax = 16
 
 /** Asks for everything that the content's `report` does not list, and for a snapshot of the settings. */
 export interface GapRequestContent {
@@ -55,6 +57,8 @@ export interface GapAnswerContent {
   readonly hasMore: boolean
   /** Other MLS groups that contain both devices. The recipient may have lost their Welcomes. */
   readonly groupIds?: Uint8Array[]
+  /** Names that have left, and whose devices no commit has removed yet. */
+  readonly departed?: string[]
 }
 
 /** Asks the user's other devices which of these messages were read there. */
@@ -77,6 +81,7 @@ export function gapAnswerToWire({
   snapshot,
   hasMore,
   groupIds = [],
+  departed = [],
 }: GapAnswerContent): wire.GapAnswer.$Properties {
   return {
     parts: parts.map((part) => ({
@@ -86,6 +91,7 @@ export function gapAnswerToWire({
     snapshot: [...snapshot],
     hasMore,
     groupIds,
+    departed,
   }
 }
 
@@ -105,12 +111,15 @@ export function gapAnswerFromWire(answer: wire.GapAnswer.$Properties): GapAnswer
     throw malformedError('Gap answer: too many entries.')
   const groupIds = (answer.groupIds ?? []).map((id) => expectLength(id, groupIdBytes, 'Group'))
   if (groupIds.length > answerGroupsMax) throw malformedError('Gap answer: too many groups.')
+  const departed = (answer.departed ?? []).map((name) => expectNormalName(name))
+  if (departed.length > answerDepartedMax) throw malformedError('Gap answer: too many names.')
   return {
     kind: 'gap-answer',
     parts,
     snapshot,
     hasMore: !!answer.hasMore,
     ...(groupIds.length > 0 && { groupIds }),
+    ...(departed.length > 0 && { departed }),
   }
 }
 

@@ -32,6 +32,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { unprovenDepartures } from '../store/group-records.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { findByDevice, streamsRowOf } from '../streams/streams.js'
 import { canMove } from './commits/sequencer-moves.js'
 import { isUnconfirmedAfterAbsence } from './resync/resync-state.js'
 
@@ -165,6 +166,25 @@ export function handleUnprovenLeaveNote(
     return
   unprovenDepartures.put(transaction, group.key, { atMs }, name)
   dropDeviceAdditions(transaction, group.key, name)
+}
+
+/**
+ * Treats the departures that a member reports like unproven leave notes. The member may lie, so a report counts only for as long as
+ * this device has not heard from that name.
+ */
+export function recordReportedDepartures(
+  transaction: Transaction,
+  { key, conversation, roles }: GroupRow,
+  names: readonly string[],
+  atMs: number,
+): void {
+  const { readers, streams } = streamsRowOf(transaction, conversation)
+  for (const name of roles ? names : []) {
+    const devices = readers.filter((reader) => reader.name === name)
+    const wasHeard = devices.some((one) => one.reportedEpoch || findByDevice(streams, one.device))
+    if (devices.length > 0 && !wasHeard && !unprovenDepartures.find(transaction, key, name))
+      unprovenDepartures.put(transaction, key, { atMs, isReported: true }, name)
+  }
 }
 
 /** Drops the pending additions of a removed name's devices, so that it does not come back with a new device. */

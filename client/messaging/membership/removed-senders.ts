@@ -3,6 +3,7 @@
  * still produce messages that decrypt. Its messages are judged by the time at which they reached our mailbox, which the sender
  * cannot choose.
  */
+
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -11,7 +12,7 @@ import { type RemovalDoubts, removedDevices } from '../store/group-records.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { hasKey, memberDevicesOf } from './group-states.js'
+import { hasKey, memberDevicesOf, memberNamesOf } from './group-states.js'
 import { isMemberWithoutDevice, recipientNamesWithOwn } from './membership.js'
 import { unseenSequence } from './pending-changes.js'
 
@@ -46,6 +47,12 @@ export function hasLeftWithoutCommit(reading: RowReader, group: GroupRow, name: 
   return (
     leaves.length > 0 && leaves.every((leaf) => removedDevices.find(reading, group.key, idOf(leaf)))
   )
+}
+
+/** Returns the names that have left a group with admins, and wait for an admin's commit. */
+export function departedNamesOf(reading: RowReader, group: GroupRow): string[] {
+  if (group.roles === undefined) return []
+  return memberNamesOf(group).filter((name) => hasLeftWithoutCommit(reading, group, name))
 }
 
 /** Returns the sorted names that get the user's messages in a group, including our own. Names that have left get none. */

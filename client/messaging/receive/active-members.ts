@@ -4,6 +4,7 @@ import { syncGroupsWithRegistration } from '../membership/pending-changes.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { draftsOf } from '../send/drafts.js'
 import { stopTrackingDeviceWelcome } from '../send/invitations.js'
+import { unprovenDepartures } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
@@ -14,6 +15,8 @@ export function recordMemberActive(
   { group, sender }: Pick<MessageContext, 'group' | 'sender'>,
 ): GroupRow {
   stopTrackingDeviceWelcome(transaction, group.key, sender)
+  if (unprovenDepartures.find(transaction, group.key, sender.name)?.isReported)
+    unprovenDepartures.remove(transaction, group.key, sender.name)
   const isSuperseded = group.isSuperseded && !lacksReplacement(transaction, group)
   if (sender.name === deps.name || (group.isConfirmed && isSuperseded === group.isSuperseded))
     return group

@@ -10,7 +10,7 @@ import { isValidTitle } from '../content/group-title.js'
 import { settingAheadMsMax } from '../conversations/stored-marks.js'
 import { LogReadNeeded, mayHaveMissedRemoval } from '../groups/resync/missed-removals.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
-import { type Action, hasPermission, isAdmin, mayRecreateGroup } from '../membership/permissions.js'
+import { hasPermission, mayRecreateGroup } from '../membership/permissions.js'
 import { verifyRelayedSetting } from '../membership/relayed-settings.js'
 import {
   mayBeLost,
@@ -18,6 +18,7 @@ import {
   removedAtMs,
   unlistedAtMs,
 } from '../membership/removed-senders.js'
+import type { SenderRight } from '../membership/sender-rights.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { removalGraceMs } from '../runtime/timings.js'
@@ -68,6 +69,7 @@ const rules: Readonly<Record<Content['kind'], ContentSenderRule>> = {
 export interface ReceivedContent {
   readonly group: GroupRow
   readonly sender: Member
+  readonly senderRights: readonly SenderRight[]
   readonly content: Content
   /** The time at which the envelope reached our mailbox, by the clock of our home node. */
   readonly arrivedAtMs: number
@@ -129,21 +131,21 @@ function authorityEndMs(
 function isAllowedByContentRule(
   deps: MessengerDeps,
   reading: RowReader,
-  { group, sender, content, arrivedAtMs }: ReceivedContent,
+  { group, sender, senderRights, content, arrivedAtMs }: ReceivedContent,
 ): boolean {
   const rule = rules[content.kind]
   const isPair = group.conversation.startsWith('@')
   if (rule.in === (isPair ? 'group' : 'pair')) return false
   if (content.kind === 'group-note' && content.note === 'recreated') {
+    if (hasPermission(group, sender.name, 'manage') && group.upkeep)
+      return senderRights.includes('manage')
     return mayRecreateGroup(deps, reading, group, sender.name, arrivedAtMs)
   }
   const action = requiredPermissionOf(content)
-  if (action !== undefined && !hasPermission(group, sender.name, action))
+  if (action !== undefined && !senderRights.includes(action))
     return (
       verifyRelayedSetting(deps, reading, { group, sender, arrivedAtMs }, content) !== undefined
     )
-  if (content.kind === 'deletion' && content.writer !== undefined)
-    return isAdmin(group, sender.name)
   if (rule.from === 'own-device') return sender.name === deps.name
   return !(rule.from === 'unblocked' && isPair && reading.find('contacts', sender.name)?.isBlocked)
 }
@@ -170,8 +172,9 @@ function changesSetting(
   )
 }
 
-/** Returns the right that a content needs in a group with admins, if any. */
-function requiredPermissionOf(content: Content): Action | undefined {
+/** Returns the right that a content needs, if any. */
+function requiredPermissionOf(content: Content): SenderRight | undefined {
+  if (content.kind === 'deletion' && content.writer !== undefined) return 'moderate'
   if (content.kind === 'lifetime') return 'timer'
   if (content.kind === 'group-link') return 'manage'
   if (content.kind !== 'group-note' || content.note === 'left') return undefined

@@ -55,6 +55,7 @@ import {
   saveGroupAfterMessage,
 } from '../membership/group-states.js'
 import { mayBeLost } from '../membership/removed-senders.js'
+import { senderRightsOf } from '../membership/sender-rights.js'
 import {
   announcesMessageUpdates,
   isEarlyClient,
@@ -101,7 +102,11 @@ export async function handleApplicationMessage(
   if (received.epoch === group.epoch) dropRequestedRenewal(transaction, group.key, sender)
   const isByEarlierVersion = isEarlyClient(received.group, sender.leafIndex)
   const audience = memberNamesOf({ members: received.audience })
-  const context = { group, sender, arrivedAtMs, isByEarlierVersion, audience }
+  const senderRights = senderRightsOf(transaction, group, sender.name, {
+    epoch: received.epoch,
+    arrivedAtMs,
+  })
+  const context = { group, sender, senderRights, arrivedAtMs, isByEarlierVersion, audience }
   const content = tryDecodeContent(received.content)
   const outcome = await checkAndApplyContent(deps, transaction, received, context, content)
   if (typeof content === 'string') return

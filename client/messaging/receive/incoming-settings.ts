@@ -4,7 +4,6 @@ import type { MessageContext } from '../account/message-context.js'
 import { handleLifetime } from '../actions/set-lifetime.js'
 import type { Content } from '../content/content.js'
 import { handleTitle } from '../groups/group-title.js'
-import { hasPermission } from '../membership/permissions.js'
 import {
   statementOf,
   storeSettingSignature,
@@ -20,10 +19,10 @@ export async function handleSetting(
   context: MessageContext,
   received: Content,
 ): Promise<void> {
-  const { group, sender } = context
+  const { group, senderRights } = context
   const content =
     !statementOf(received)?.isUnverified &&
-    hasPermission(group, sender.name, received.kind === 'lifetime' ? 'timer' : 'rename')
+    senderRights.includes(received.kind === 'lifetime' ? 'timer' : 'rename')
       ? received
       : verifyRelayedSetting(deps, transaction, context, received)
   if (content?.kind === 'lifetime') await handleLifetime(deps, transaction, context, content)

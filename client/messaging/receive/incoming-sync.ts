@@ -16,9 +16,11 @@ import type {
 } from '../content/sync-content.js'
 import { recordCompleteAnswer, reviewOwnLoss } from '../conversations/gap-notes.js'
 import { confirmLifetime } from '../conversations/unconfirmed-lifetime.js'
+import { recordReportedDepartures } from '../groups/departures.js'
 import { hasKey } from '../membership/group-states.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
+import { senderRightsOf } from '../membership/sender-rights.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
@@ -80,7 +82,14 @@ export async function handleGapAnswer(
   deps: MessengerDeps,
   transaction: Transaction,
   context: Omit<MessageContext, 'conversation'>,
-  { parts, snapshot, hasMore, report, groupIds = [] }: GapAnswerContent & ContentExtensions,
+  {
+    parts,
+    snapshot,
+    hasMore,
+    report,
+    groupIds = [],
+    departed = [],
+  }: GapAnswerContent & ContentExtensions,
   apply: ApplyContent,
 ): Promise<void> {
   const {
@@ -92,6 +101,7 @@ export async function handleGapAnswer(
     const content = tryDecodeContent(bytes)
     if (typeof content !== 'string' && isSetting(content)) await apply(bytes, {})
   }
+  recordReportedDepartures(transaction, context.group, departed, context.arrivedAtMs)
   const before = streamsRowOf(transaction, key)
   for (const part of parts) {
     const isByAuthor = part.name === sender.name && equalBytes(part.device, sender.deviceKey)
@@ -194,7 +204,16 @@ async function applyForwardedPart(
     (key.startsWith('@') && name !== deps.name && name !== key.slice(1))
   )
     return
-  const context = { ...own, sender: { name, deviceKey: device, leafIndex: -1 }, isBrought: true }
+  const senderRights = senderRightsOf(transaction, own.group, name, {
+    epoch: own.group.epoch,
+    arrivedAtMs: own.arrivedAtMs,
+  })
+  const context = {
+    ...own,
+    sender: { name, deviceKey: device, leafIndex: -1 },
+    senderRights,
+    isBrought: true,
+  }
   const apply: ApplyContent = async (bytes, overrides) => {
     const conversation = transaction.find('conversations', key)
     const content = tryDecodeContent(bytes)

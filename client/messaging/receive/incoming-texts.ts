@@ -25,7 +25,6 @@ import { applicableLifetime, copyExpiryMs } from '../conversations/message-expir
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
 import { startExpiryOnReply } from '../legacy/read-by-reply.js'
 import { isBackAfterAbsence } from '../membership/own-absence.js'
-import { hasPermission } from '../membership/permissions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { nextCopyDueAtMs, releaseCopiesAfterReply } from '../send/own-copies.js'
 import { scheduleReceipt, scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
@@ -114,11 +113,7 @@ export async function handleText(
   // The sender may be an impostor, who must not make messages of others disappear.
   const isTrusted =
     !context.isAfterRemoval && !context.isBrought && !(contact && hasKeyChanged(contact))
-  if (
-    isTrusted &&
-    !content.lifetime?.isUnverified &&
-    hasPermission(context.group, sender.name, 'timer')
-  ) {
+  if (isTrusted && !content.lifetime?.isUnverified && context.senderRights.includes('timer')) {
     await handleStatedLifetime(deps, transaction, context, content.lifetime, 'reported')
   }
   // The user has replied on another device, which accepts the message request.
@@ -200,7 +195,7 @@ async function putNewText(
   content: TextContent | EditContent,
   edit: MessageVersion | undefined,
 ): Promise<void> {
-  const { group, audience, conversation, sender, isAfterRemoval, isBrought } = context
+  const { audience, conversation, sender, isAfterRemoval, isBrought } = context
   const arrivedAtMs = context.datedAtMs ?? context.arrivedAtMs
   const { text, sentAtMs, replyTo, file } = content
   // The conversation's lifetime is the fallback, because older clients and new members state none.
@@ -216,7 +211,7 @@ async function putNewText(
     isLifetimeUnconfirmed ||
     isBackAfterAbsence(deps, transaction) ||
     known !== current ||
-    hasPermission(group, sender.name, 'timer')
+    context.senderRights.includes('timer')
   const stated = isBelieved ? content.lifetime : known
   const lifetime = stated ?? applicableLifetime(known, sentAtMs)
   const id = content.kind === 'edit' ? content.of : content.id

@@ -198,6 +198,9 @@ export const syncedUnreadMax = 10_000
 /** The epochs of a group whose end is remembered. Few commits cross a rejoin request, and more only cost a needless renewal. */
 export const endedEpochsMax = 16
 
+/** The number of earlier roles of a group by which late messages are judged. */
+export const formerRolesMax = 16
+
 /** The number of names from which the members of a group collect more messages for each receipt. */
 export const largeGroupNames = 10
 

@@ -2,8 +2,10 @@
  * Typed access to the small records that belong to a group. They share one table, and are
  * deleted with their group. A key is `group/kind/id`, without the parts that are empty. The kinds are stored names too.
  */
+
 import type { CommitOrder } from '../../../proto/requests/messages.js'
 import type { SettingSignature } from '../content/content-extensions.js'
+import type { GroupRow } from './rows/group-rows.js'
 import type { StoredEnvelope } from './rows/queue-rows.js'
 import type { RowReader, Transaction } from './transactions.js'
 
@@ -96,11 +98,20 @@ export const retainedEpochs: GroupRecords = recordsOfKind('retained-epoch')
 export const endedEpochs: GroupRecords<{ readonly authenticator: Uint8Array }> =
   recordsOfKind('ended-epoch')
 
+/** The roles that the last commits have replaced, oldest first. A period without `roles` had no admins. */
+export const formerRoles: GroupRecords<{
+  readonly periods: readonly (Pick<GroupRow, 'roles'> & {
+    readonly lastEpoch: number
+    readonly untilMs: number
+  })[]
+}> = recordsOfKind('former-roles')
+
 /** When the commit arrived that has added a device which has not updated its leaf since. The id is its key (hex). */
 export const addedDevices: GroupRecords = recordsOfKind('added')
 
-/** When a leave note arrived that this device could not verify. The id is its sender's name. */
-export const unprovenDepartures: GroupRecords = recordsOfKind('unproven-departure')
+/** When a leave note arrived that this device could not verify, or a member's report of one. The id is the leaver's name. */
+export const unprovenDepartures: GroupRecords<{ readonly isReported?: true }> =
+  recordsOfKind('unproven-departure')
 
 /** The first slot of the commit that has led to `epoch`. */
 export const lastSlots: GroupRecords<{

@@ -3,6 +3,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { streamsMax } from '../content/content-extensions.js'
 import { groupForSendingReceipts, hasKey, peekMlsState } from '../membership/group-states.js'
+import { departedNamesOf } from '../membership/removed-senders.js'
 import type { Member, MlsGroupHandle } from '../mls/group.js'
 import { supportsStreams } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -14,7 +15,8 @@ import { findByDevice, ownStreamOf, streamsRowOf, updateStreamsRow } from './str
 /**
  * Makes the readers match the devices of the group in which the conversation is written. A further device of a member gets
  * an answer without asking, because members learn of it late, and have not encrypted their latest messages for it. So does
- * any new device of a direct conversation with a lifetime, which may join by a new MLS group instead of a commit.
+ * any new device of a direct conversation with a lifetime, which may join by a new MLS group instead of a commit, and
+ * any device that joins between a leave note and its commit.
  */
 export function updateReaders(
   deps: MessengerDeps,
@@ -47,9 +49,11 @@ export function updateReaders(
   if (added.length === 0 && readers.length === row.readers.length) return
   const dueAtMs = deps.clock.nowMs()
   const { kind, lifetime } = transaction.find('conversations', row.key) ?? {}
+  const hasDeparted = departedNamesOf(transaction, group).length > 0
   const further = added.filter(
     ({ listedAtMs }) =>
-      (listedAtMs !== undefined && row.readers.length > 0) || (kind === 'pair' && lifetime),
+      ((listedAtMs !== undefined || hasDeparted) && row.readers.length > 0) ||
+      (kind === 'pair' && lifetime),
   )
   const staying = new Set(readers.map(({ device }) => bytesToHex(device)))
   const streams = row.streams.map(({ acknowledged = {}, ...stream }) => ({

@@ -6,12 +6,13 @@ import { hasKeyChanged } from '../contacts/contacts.js'
 import { suspensionOf } from '../contacts/suspended-names.js'
 import type { Content } from '../content/content.js'
 import { encodeContent } from '../content/content.js'
+import { answerDepartedMax } from '../content/sync-content.js'
 import { showGapNote } from '../conversations/gap-notes.js'
 import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
 import { isStateCurrent, resyncStateOf } from '../groups/resync/resync-state.js'
 import { sharedSettingsOf } from '../groups/shared-settings.js'
 import { activeGroupOf, hasKey } from '../membership/group-states.js'
-import { readerNamesOf } from '../membership/removed-senders.js'
+import { departedNamesOf, readerNamesOf } from '../membership/removed-senders.js'
 import {
   answerBytesMax,
   answerBytesPerDayMax,
@@ -252,12 +253,14 @@ async function sendAnswer(
     ...(isOwn ? await privateSettingsOf(deps, transaction, row.key) : []),
     ...(streams || row.key.startsWith('@') ? await sharedSettingsOf(deps, transaction, group) : []),
   ].map(encodeContent)
-  if (!streams && !isOwn && parts.length + settings.length === 0) return
+  // A content of the largest size leaves no room for lists.
+  const hasRoom = bytes <= answerBytesMax
+  const departed = hasRoom ? departedNamesOf(transaction, group).slice(0, answerDepartedMax) : []
+  if (!streams && !isOwn && parts.length + settings.length + departed.length === 0) return
   const [snapshot = [], ...earlier] = batchesOf(settings, bytes)
   const isReset = parts.some((part) => part.isReset)
   const stale = isReset ? findByDevice(streams ?? [], deps.engine.deviceKey) : undefined
-  // A content of the largest size leaves no room for the list.
-  const listsGroups = streams && !hasMore && bytes <= answerBytesMax
+  const listsGroups = streams && !hasMore && hasRoom
   const groupIds = listsGroups ? groupsSharedWith(transaction, reader, askedIn) : []
   const split = streams && splitByRetention(parts)
   const carrier = transaction.find('groups', askedIn) ?? group
@@ -278,6 +281,7 @@ async function sendAnswer(
         snapshot,
         hasMore,
         groupIds,
+        departed,
         report: reportFor(deps, row, reader.name),
       },
     ],

@@ -11,6 +11,7 @@ import { mayLackWelcome } from '../../membership/device-upkeep.js'
 import { loadMlsState, memberNamesOf } from '../../membership/group-states.js'
 import { hasPermission, isAdmin } from '../../membership/permissions.js'
 import { updateRemovalsAfterCommit } from '../../membership/removed-senders.js'
+import { recordFormerRoles } from '../../membership/sender-rights.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import { describeGroup, type Member, type MlsGroupHandle } from '../../mls/group.js'
 import { nextCommitOrder } from '../../mls/order.js'
@@ -77,6 +78,8 @@ export interface AppliedCommit {
   readonly committer: Device
   /** When the commit reached our mailbox, or else the present time. */
   readonly arrivedAtMs: number
+  /** The same, except for a commit that we have missed: then the time that it states, or 0. */
+  readonly effectiveAtMs: number
   readonly added: readonly Device[]
   readonly departure: DeviceRemovalReason
   /** The commit's bytes, if it adds and removes no device. */
@@ -92,6 +95,7 @@ export async function runStepsAfterCommit(
   const { before, after, origin, committer, added, departure } = commit
   const { key } = after
   const isOwn = equalBytes(committer.deviceKey, deps.engine.deviceKey)
+  recordFormerRoles(transaction, origin, after, commit.effectiveAtMs)
   keepLeafUpdate(deps, transaction, commit)
   const explained = handleNamesWithoutDevices(deps, transaction, before, after, departure, {
     isOwn,

@@ -162,7 +162,7 @@ async function replaceLostCommitWithWinner(
   }
   const { members, roles } = describeGroup(decodeGroup(deps.engine, row.before))
   const { roles: _, ...rest } = group
-  const origin = { ...rest, members, ...(roles && { roles }) }
+  const origin = { ...rest, epoch: row.epoch, members, ...(roles && { roles }) }
   await applyCommit(deps, transaction, group, received, { origin })
   if (transaction.find('groups', row.key) === undefined) return
   if (row.isOwn) requeueRolledBackChanges(deps, transaction, row, group)

@@ -37,7 +37,7 @@ import { deviceRemovalReasonOf } from '../departures.js'
 import { removeMlsGroupRows } from '../group-removal.js'
 import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
 import { applyOwnRemoval } from '../own-removal.js'
-import { recordRemovalsOfCommit } from '../resync/missed-removals.js'
+import { isExpiredCommit, recordRemovalsOfCommit } from '../resync/missed-removals.js'
 import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { markStateStale, postponeResync, resyncIfRestored } from '../resync/stale-groups.js'
 import { sendMissedRoles } from '../roles/role-effects.js'
@@ -62,8 +62,9 @@ export async function applyCommit(
   transaction: Transaction,
   before: GroupRow,
   received: ReceivedCommit,
-  { message, origin = before, arrivedAtMs = deps.timeMs(), isFromLog }: CommitContext = {},
+  context: CommitContext = {},
 ): Promise<void> {
+  const { message, origin = before, arrivedAtMs = deps.timeMs(), isFromLog } = context
   dropUnsettledCommitRows(transaction, before.key)
   // A Welcome may have overtaken this commit. Welcomes wait under no group.
   if (received.isSelfRemoved) retryWaitingMessages(transaction, '')
@@ -123,12 +124,14 @@ export async function applyCommit(
   if (isUndated && !before.roles) recordNewAdmins(transaction, before, after, arrivedAtMs)
   postponeResync(deps, transaction, after.key)
   dropObsoleteWelcomes(transaction, before.key, received.added)
+  const isMissed = context.arrivedAtMs === undefined || isExpiredCommit(deps, received.madeAtMs)
   await runStepsAfterCommit(deps, transaction, {
     before,
     after,
     origin,
     committer: received.committer,
     arrivedAtMs,
+    effectiveAtMs: isMissed ? Math.min(arrivedAtMs, received.madeAtMs ?? 0) : arrivedAtMs,
     added: received.added,
     departure: deviceRemovalReasonOf(deps, transaction, before, after, received),
     leafUpdate: received.added.length + received.removed.length === 0 ? message : undefined,

@@ -160,6 +160,7 @@ async function applyOwnCommit(
     origin: before,
     committer: deps.engine,
     arrivedAtMs: deps.timeMs(),
+    effectiveAtMs: deps.timeMs(),
     added,
     departure: { unlisted: pending.unlisted ?? [], mayReturn: true },
     leafUpdate: isLeafUpdate ? pending.commit : undefined,

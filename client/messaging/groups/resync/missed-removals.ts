@@ -43,7 +43,7 @@ export function mustWaitBehindChange(
 }
 
 /** Whether a commit is too old for a mailbox. If it is in ours nevertheless, its arrival says nothing. */
-function isExpiredCommit({ timeMs, timings }: MessengerDeps, madeAtMs = Infinity): boolean {
+export function isExpiredCommit({ timeMs, timings }: MessengerDeps, madeAtMs = Infinity): boolean {
   return timeMs() - madeAtMs > timings.waitingMs
 }
 

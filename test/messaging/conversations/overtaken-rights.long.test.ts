@@ -1,0 +1,57 @@
+/** Tests that a content is judged by the roles of its own time, although a change of the roles was read first. */
+import t from 'tap'
+import { day, hour, minute } from './gaps.js'
+import { takeOver } from './hostile.js'
+import { createWalks } from './walks.js'
+
+for (const [story, wasAdmin, arrival, counts] of [
+  ['a member who was promoted since', false, 'before', false],
+  ['an admin who was demoted since', true, 'before', true],
+  ['a former admin who uses the old epoch', true, 'after', false],
+] as const) {
+  t.test(`the changes of ${story} ${counts ? 'count' : 'do not count'}`, async (t) => {
+    const { world, clock, alice, bob, phone, key, restrict, expectAllRead } = await createWalks(t)
+    await restrict()
+    if (wasAdmin) await alice.messenger.changeRoles(key, { promote: ['bob'] })
+    await expectAllRead('Spam', alice, phone)
+    const { id } = (await phone.memory.all('history')).find(({ text }) => text === 'Spam') ?? {}
+    const forge = await takeOver(bob, key)
+    const beforeMs = clock.nowMs()
+    await clock.pass(minute)
+    await alice.messenger.changeRoles(key, { [wasAdmin ? 'demote' : 'promote']: ['bob'] })
+    await clock.pass(hour)
+    const atMs = arrival === 'before' ? beforeMs : clock.nowMs()
+    const lifetime = { seconds: 86_400, setAtMs: atMs }
+    for (const content of [
+      { kind: 'group-note', note: 'renamed', text: 'Hikes' },
+      { kind: 'lifetime', id: world.random(16), lifetime, isKnown: false },
+      { kind: 'text', id: world.random(16), text: 'Timed', sentAtMs: atMs, lifetime },
+      { kind: 'deletion', id: world.random(16), of: id, writer: 'alice' },
+    ] as const)
+      await forge(phone, content, atMs)
+    await clock.pass(minute)
+    const { title, lifetimeMs } = phone.messenger.conversation(key) ?? {}
+    t.strictSame(
+      [title, lifetimeMs, await phone.texts(key)],
+      counts ? ['Hikes', day, ['Timed']] : ['Walks', 0, ['Spam', 'Timed']],
+    )
+  })
+}
+
+t.test(
+  'a former admin changes nothing on a device that reads his demotion from the log',
+  async (t) => {
+    const { clock, alice, bob, phone, laptop, key, restrict } = await createWalks(t)
+    await restrict()
+    await alice.messenger.changeRoles(key, { promote: ['bob'] })
+    await clock.pass(hour)
+    for (const { messenger } of [phone, laptop]) await messenger.close()
+    const forge = await takeOver(bob, key, { isPosted: true })
+    await alice.messenger.changeRoles(key, { demote: ['bob'] })
+    await clock.pass(20 * day)
+    await forge(phone, { kind: 'group-note', note: 'renamed', text: 'Forged' })
+    await phone.open()
+    await clock.pass(hour)
+    t.equal(phone.messenger.conversation(key)?.title, 'Walks')
+  },
+)
