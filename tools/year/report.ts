@@ -38,5 +38,10 @@ export function formatExcuses({ verdicts }: Judge): string[] {
 
 /** Describes how much the judge has seen, and what it has left undecided. */
 export function formatCoverage({ facts, undecided: { messages, receipts } }: Judge): string {
-  return `${facts.arrivalCount} arrivals in mailboxes; ${messages} messages and ${receipts} receipts undecided`
+  const reasons = messages.map(({ postponedBy = 'not due' }) => postponedBy)
+  const counts = [...new Set(reasons)].map(
+    (reason) => `${reasons.filter((one) => one === reason).length} ${reason}`,
+  )
+  const why = counts.length > 0 ? ` (${counts.join(', ')})` : ''
+  return `${facts.arrivalCount} arrivals in mailboxes; ${messages.length} messages${why} and ${receipts} receipts undecided`
 }

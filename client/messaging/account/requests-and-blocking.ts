@@ -285,7 +285,9 @@ async function revertToRequest(
   key: string,
 ): Promise<void> {
   const row = transaction.find('conversations', key)
-  if (row?.standing !== 'open' || !row.isAssumed) return
+  // Our name is the creator of a request that another of our devices has recreated.
+  const mayBeRequest = row?.isAssumed || (row?.kind === 'pair' && row.creator === deps.name)
+  if (row?.standing !== 'open' || !mayBeRequest) return
   const texts = await readHistoryRows(transaction, key, ({ kind }) => kind === 'text')
   if (texts.some(({ sender }) => sender === deps.name)) return
   const { isAssumed: _, ...others } = row

@@ -53,10 +53,12 @@ export async function deleteConversationOnOwnDevices(
     const name = isPair ? key.slice(1) : ''
     const content = { kind: 'decision', decision: 'cleared', name, atMs } as const
     await sendDecisionToOwnDevices(deps, transaction, key, content, { isUrgent: !isPair })
-    if (!isPair) rememberDeletedGroup(deps, transaction, key, atMs)
-    // A group that we are out of cannot carry the decision.
-    if (!isPair && row.standing !== 'open') informOwnDevices(deps, transaction)
-    if (!isPair) await leaveGroupAndPredecessors(deps, transaction, row)
+    if (!isPair) {
+      rememberDeletedGroup(deps, transaction, key, atMs)
+      await leaveGroupAndPredecessors(deps, transaction, row)
+      // A device that has already read our removal cannot decrypt the decision.
+      informOwnDevices(deps, transaction)
+    }
     await clearHistoryAndDeleteIfEmpty(deps, transaction, key, Number.POSITIVE_INFINITY, atMs)
   })
 }

@@ -169,8 +169,8 @@ export function handleUnprovenLeaveNote(
 }
 
 /**
- * Treats the departures that a member reports like unproven leave notes. The member may lie, so a report counts only for as long as
- * this device has not heard from that name.
+ * Treats the departures that a member reports like unproven leave notes. The member may lie, so a report counts only for a name that
+ * was in the group before this device, and until this device hears from it.
  */
 export function recordReportedDepartures(
   transaction: Transaction,
@@ -181,9 +181,14 @@ export function recordReportedDepartures(
   const { readers, streams } = streamsRowOf(transaction, conversation)
   for (const name of roles ? names : []) {
     const devices = readers.filter((reader) => reader.name === name)
-    const wasHeard = devices.some((one) => one.reportedEpoch || findByDevice(streams, one.device))
-    if (devices.length > 0 && !wasHeard && !unprovenDepartures.find(transaction, key, name))
-      unprovenDepartures.put(transaction, key, { atMs, isReported: true }, name)
+    const isKnown = devices.some(
+      (one) => one.joinedEpoch || one.reportedEpoch || findByDevice(streams, one.device),
+    )
+    if (devices.length === 0 || isKnown || unprovenDepartures.find(transaction, key, name)) continue
+    unprovenDepartures.put(transaction, key, { atMs, isReported: true }, name)
+    const { devices: listed = [] } = transaction.find('contacts', name) ?? {}
+    if (!devices.some(({ device }) => hasKey(listed, device)))
+      dropDeviceAdditions(transaction, key, name)
   }
 }
 

@@ -4,10 +4,16 @@
  */
 
 import { explainError } from '../../core/errors.js'
+import { syncNewOwnDevices } from '../account/own-devices.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { resendInNewDirectGroup } from '../legacy/resend-to-new-devices.js'
-import { activeGroupOf, mlsGroupRowKeysOf } from '../membership/group-states.js'
+import {
+  activeGroupOf,
+  hasKey,
+  memberDevicesOf,
+  mlsGroupRowKeysOf,
+} from '../membership/group-states.js'
 import { pairGroupsMax } from '../runtime/limits.js'
 import {
   directConversationKey,
@@ -82,9 +88,14 @@ export async function createDirectGroup(
     transaction.find('conversations', key) ?? newDirectConversation(deps, transaction, peer)
   const others = before.groups.filter((one) => one !== row.key)
   const kept = others.slice(-pairGroupsMax)
-  transaction.put('conversations', { ...before, standing: 'open', groups: [...kept, row.key] })
+  // A resync also recreates a conversation that the user has not accepted.
+  const standing = before.standing === 'request' ? 'request' : 'open'
+  transaction.put('conversations', { ...before, standing, groups: [...kept, row.key] })
   const former = transaction.find('groups', others.at(-1) ?? '')
   await refreshReaders(deps, transaction, row)
+  const known = [deps.engine.deviceKey, ...memberDevicesOf(former ?? row, deps.name)]
+  const added = row.members.filter(({ deviceKey }) => !hasKey(known, deviceKey))
+  if (before.standing === 'request') await syncNewOwnDevices(deps, transaction, row.key, added)
   if (former !== undefined) probeAllMembers(deps, transaction, row.conversation)
   if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, row)
   for (const one of others.slice(0, -pairGroupsMax)) removeMlsGroupRows(transaction, one)

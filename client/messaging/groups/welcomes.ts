@@ -25,7 +25,6 @@ import { conversationsMax, pairGroupsMax } from '../runtime/limits.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { declineInvitation } from '../send/decline-invitation.js'
 import { requestResendOfWithheld } from '../send/receipts.js'
-import { restartDirectConversation } from '../send/resend.js'
 import { retryDraftsNow } from '../send/retry-now.js'
 import { believedInviters } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
@@ -37,6 +36,7 @@ import { retryWaitingMessages } from './commits/after-commit.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
 import { repeatChangesOfLostBranch } from './commits/sequencer-moves.js'
 import { forgetDepartedNames } from './departures.js'
+import { supersedeFormerGroups } from './former-direct-groups.js'
 import { removeMlsGroupRows } from './group-removal.js'
 import {
   endFulfilledJoinRequest,
@@ -166,12 +166,11 @@ async function acceptWelcome(
     leafUpdate: firstLeafUpdate(deps, description.members.length),
     ...(trust === 'full' && { inviter }),
   }
+  const welcome = { description, inviter: joined.inviter, storedAtMs }
   if (before === undefined && isUnwanted) {
     const conversation = conversationKey(deps, description)
-    if (description.kind === 'pair' && known === undefined) {
-      const groups = mlsGroupRowKeysOf(transaction, conversation)
-      await supersedeFormerGroups(deps, transaction, { groups }, key, description.creatorName)
-    }
+    if (description.kind === 'pair' && known === undefined)
+      await supersedeFormerGroups(deps, transaction, conversation, welcome)
     saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation })
     // A direct conversation gets no answer until a message arrives. A new message from a stranger whose request was
     // deleted is a new request.
@@ -224,10 +223,7 @@ async function acceptWelcome(
     dropUnsettledCommitRows(transaction, key)
     forgetDepartedNames(transaction, known, description)
   } else if (conversation.kind === 'pair') {
-    const isMuchLater = storedAtMs - (before?.welcomedAtMs ?? storedAtMs) > deps.timings.awayMs
-    await supersedeFormerGroups(deps, transaction, conversation, key, description.creatorName, {
-      isMuchLater,
-    })
+    await supersedeFormerGroups(deps, transaction, conversation.key, welcome, before?.welcomedAtMs)
   }
   const group = saveMlsStateAndRow(transaction, joined.group, {
     ...fresh,
@@ -406,7 +402,9 @@ function conversationRowAfterJoin(
   const isAssumed =
     isTrustedInvitation && inviter === deps.name && description.creatorName !== deps.name
   if (before !== undefined) {
-    const standing = before.standing === 'request' && isTrustedInvitation ? 'open' : before.standing
+    // Our other device may have recreated a direct conversation without any action of the user.
+    const accepts = isTrustedInvitation && !(description.kind === 'pair' && inviter === deps.name)
+    const standing = before.standing === 'request' && accepts ? 'open' : before.standing
     const isBack = standing === 'left' || standing === 'removed'
     const isOpened = before.standing === 'request' && standing === 'open'
     const { isDeleted, isAwaited: _, ...known } = before
@@ -434,29 +432,4 @@ function conversationRowAfterJoin(
       description.epoch > 1 &&
       !hasOtherDevices(deps, description) && { isJoinedLate: true }),
   }
-}
-
-/**
- * Handles a further MLS group for a direct conversation. Either both sides created one at the same time, or its creator
- * has lost its state and starts over. A former group counts as replaced if the peer has written in it, or if the same
- * creator has made one before. A replaced group is only read from then on.
- * @param isMuchLater Whether the former Welcome is so old that the peer's messages there may have expired unseen.
- */
-async function supersedeFormerGroups(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  conversation: Pick<ConversationRow, 'groups'>,
-  newest: string,
-  creator: string,
-  { isMuchLater = false } = {},
-): Promise<void> {
-  const before = conversation.groups.filter((key) => key !== newest)
-  const groups = before.flatMap((key) => transaction.find('groups', key) ?? [])
-  const isRecreated = isMuchLater || groups.some((group) => group.creator === creator)
-  for (const group of groups) {
-    // The peer may have started over because it cannot decrypt the former group, so our unconfirmed messages are
-    // resent.
-    if (group.isConfirmed || isRecreated) await restartDirectConversation(deps, transaction, group)
-  }
-  for (const { key } of groups.slice(0, -pairGroupsMax)) removeMlsGroupRows(transaction, key)
 }

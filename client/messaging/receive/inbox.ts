@@ -121,7 +121,10 @@ async function handleUnlessSeen(deps: MessengerDeps, incoming: OpenedMessage): P
 function mustWaitInOrder(transaction: Transaction, { facts }: OpenedMessage): boolean {
   if (facts.kind !== 'private') return false
   const group = bytesToHex(facts.groupId)
-  return transaction.list('waiting').some((row) => row.group === group && row.dueAtMs === 0)
+  // An announced removal waits for a lookup, and must not be overtaken by the messages of the removed member.
+  const isNext = ({ dueAtMs, why, attempts }: WaitingRow): boolean =>
+    dueAtMs === 0 || (why === 'uncertified' && attempts === 0)
+  return transaction.list('waiting').some((row) => row.group === group && isNext(row))
 }
 
 /**

@@ -60,7 +60,10 @@ export function recordArrival(
   // Numbers of our own stream would hide that a restore has made us use some twice.
   if (equalBytes(stream.device, deps.engine.deviceKey)) return
   const { withheld: earlier = [] } = stream
-  if (containsRange(stream.received, range) && !containsRange(earlier, range)) return
+  // A message that was answered as empty can still come, if it is resent for another of our devices.
+  const isAwaited =
+    containsRange(earlier, range) || (content && containsRange(stream.unshown, range))
+  if (containsRange(stream.received, range) && !isAwaited) return
   const withheld = isWithheld
     ? withRange(earlier, { ...range, tag: 0 })
     : withoutRanges(earlier, [range])

@@ -249,13 +249,14 @@ async function sendAnswer(
     reader,
     streams,
   )
-  const settings = [
-    ...(isOwn ? await privateSettingsOf(deps, transaction, row.key) : []),
-    ...(streams || row.key.startsWith('@') ? await sharedSettingsOf(deps, transaction, group) : []),
-  ].map(encodeContent)
   // A content of the largest size leaves no room for lists.
   const hasRoom = bytes <= answerBytesMax
   const departed = hasRoom ? departedNamesOf(transaction, group).slice(0, answerDepartedMax) : []
+  const hasSnapshot = streams || departed.length > 0 || row.key.startsWith('@')
+  const settings = [
+    ...(isOwn ? await privateSettingsOf(deps, transaction, row.key) : []),
+    ...(hasSnapshot ? await sharedSettingsOf(deps, transaction, group) : []),
+  ].map(encodeContent)
   if (!streams && !isOwn && parts.length + settings.length + departed.length === 0) return
   const [snapshot = [], ...earlier] = batchesOf(settings, bytes)
   const isReset = parts.some((part) => part.isReset)

@@ -131,3 +131,23 @@ t.test(
     t.equal(await countGapNotes(alice, key), 0)
   },
 )
+
+t.test('the deletion of a group reaches a device that reads its own removal first', async (t) => {
+  const { clock, office, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+  await phone.messenger.send('bob', 'Hello')
+  await expectAllRead('Private', bob, laptop)
+  await laptop.messenger.close()
+  await phone.messenger.deleteConversation(key)
+  await clock.pass(hour)
+  office.reverseQueue('carol', laptop.signer.publicKey)
+  laptop.options = {
+    openMailbox: (options) =>
+      office.openMailbox({
+        ...options,
+        take: (one) => clock.sleep(5_000).then(() => options.take(one)),
+      }),
+  }
+  await laptop.open()
+  await clock.pass(hour)
+  t.notOk((await laptop.memory.all('history')).some(({ text }) => text === 'Private'))
+})

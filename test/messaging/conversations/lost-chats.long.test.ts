@@ -1,8 +1,8 @@
 /** Tests how a restored device finds a chat that began after its copy, with somebody whom it knows from no other chat. */
 import t from 'tap'
 import { backUpWithPositions, day, hour, minute } from './gaps.js'
-import { takeOver } from './hostile.js'
-import { createWorld, openUser, register } from './people.js'
+import { closeAtEnd, takeOver } from './hostile.js'
+import { createWorld, Device, openUser, register } from './people.js'
 import { createWalks } from './walks.js'
 
 async function createBackedUpUser(seed: number) {
@@ -144,4 +144,57 @@ t.test('an answer confirms the messages beyond a gap, unless they were not shown
     confirmed.map(({ text }) => text),
     ['Two'],
   )
+})
+
+for (const seed of [1, 2, 3, 4]) {
+  t.test(
+    `a new device follows a restored one to a new group while the peer is away (${seed})`,
+    async (t) => {
+      const world = createWorld(seed)
+      const { clock, office } = world
+      office.keepCommitLog()
+      const [phone, erin] = [await openUser(world, 'alice'), await openUser(world, 'erin')]
+      await erin.messenger.send('alice', 'Hello')
+      await clock.pass(minute)
+      await phone.messenger.send('erin', 'Hello')
+      await clock.pass(hour)
+      await erin.messenger.close()
+      const restore = await backUpWithPositions(phone)
+      const laptop = new Device(world, 'alice')
+      register(world, 'alice', [phone, laptop], 2)
+      await laptop.open()
+      await clock.pass(day)
+      await restore()
+      closeAtEnd(t, phone, laptop)
+      await clock.pass(day)
+      await laptop.messenger.send('erin', 'From the laptop')
+      await clock.pass(hour)
+      t.equal((await phone.texts('@erin')).at(-1), 'From the laptop')
+    },
+  )
+}
+
+t.test('a message request stays one when a restored device recreates its group', async (t) => {
+  const world = createWorld(6651)
+  const { clock, office } = world
+  office.keepCommitLog()
+  const [phone, erin] = [await openUser(world, 'alice'), await openUser(world, 'erin')]
+  // The last two exceed what a request may hold.
+  for (let i = 0; i < 14; i++) await erin.messenger.send('alice', `${i}`.padEnd(16_000, '.'))
+  await clock.pass(hour)
+  const restore = await backUpWithPositions(phone)
+  const laptop = new Device(world, 'alice')
+  register(world, 'alice', [phone, laptop], 2)
+  await phone.messenger.checkContact('alice')
+  await laptop.open()
+  await clock.pass(day)
+  await restore()
+  closeAtEnd(t, phone, laptop, erin)
+  await clock.pass(day)
+  t.equal((await phone.memory.all('groups')).length, 2, 'the group was recreated')
+  for (const { messenger } of [phone, laptop])
+    t.equal(messenger.conversation('@erin')?.standing, 'request')
+  await laptop.messenger.acceptRequest('@erin')
+  await clock.pass(3 * hour)
+  t.equal((await phone.texts('@erin')).length, 14)
 })

@@ -185,3 +185,24 @@ t.test('a returning device does not mark what a member wrote before his removal'
     [['Before', undefined]],
   )
 })
+
+t.test('a removed member does not overtake an announcement that waits for a lookup', async (t) => {
+  const { clock, office, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+  await bob.messenger.send('carol', 'Hello')
+  await expectAllRead('Before', bob, phone)
+  for (const { messenger } of [phone, laptop]) await messenger.close()
+  const forge = await takeOver(bob, key, { isPosted: true })
+  office.silent.add('alice')
+  await alice.messenger.remove(key, 'bob')
+  await clock.pass(hour)
+  await forge(phone, {
+    kind: 'text',
+    id: phone.world.random(16),
+    text: 'Late',
+    sentAtMs: clock.nowMs(),
+  })
+  office.faults = { ...office.faults, delayMsMax: 3_000 }
+  await phone.open()
+  await clock.pass(hour)
+  t.strictSame(await phone.texts(key), ['Before'])
+})

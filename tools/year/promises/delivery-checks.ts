@@ -51,8 +51,8 @@ export class DeliveryChecks {
     private readonly verdicts: Verdicts,
   ) {}
 
-  get openCount(): number {
-    return this.#expected.size
+  get open(): Expectation[] {
+    return [...this.#expected.values()]
   }
 
   recordWritten(message: WrittenMessage): void {

@@ -15,6 +15,8 @@ export class GroupChecks {
   #earlier = new Map<string, Expectation>()
   /** Each group as each device last showed it. */
   readonly #lastSeen = new Map<string, Conversation>()
+  /** The members of each group and successor when it first appeared, in that order. */
+  readonly #founders = new Map<string, readonly string[]>()
 
   constructor(
     private readonly facts: Facts,
@@ -26,6 +28,9 @@ export class GroupChecks {
     this.#earlier = this.#unmet
     this.#unmet = new Map()
     const keys = facts.devices.flatMap((device) => facts.chatsOn(device)).map(({ key }) => key)
+    for (const key of new Set(keys))
+      if (!isDirect(key) && !this.#founders.get(key)?.length)
+        this.#founders.set(key, facts.membersOf(key))
     for (const group of new Set(
       keys.filter((key) => !isDirect(key)).map((key) => facts.originOf(key)),
     )) {
@@ -97,9 +102,11 @@ export class GroupChecks {
       facts.simulation.ledger.confirmMembership(group, device.name)
     const before = this.#lastSeen.get(`${device.id} ${group}`) ?? chat
     const faults = other === undefined ? [] : ['is listed twice']
-    if (before.key !== chat.key) {
+    const apart = before.key === chat.key ? [] : this.#replacedWithout(device.name, group)
+    if (apart.includes(before.key)) verdicts.excuse('0.3.0', subject)
+    else if (before.key !== chat.key) {
       for (const key of settings) if (before[key] && !chat[key]) faults.push(`has lost ${key}`)
-      if (!(await this.#hasHistory(device, chat, group))) faults.push('has lost its history')
+      if (!(await this.#hasHistory(device, chat, group, apart))) faults.push('has lost its history')
     }
     if (faults.length > 0) {
       const { sinceMs } = this.#expectationOf(subject)
@@ -109,8 +116,20 @@ export class GroupChecks {
     this.#lastSeen.set(`${device.id} ${group}`, chat)
   }
 
+  /** Returns the groups before the last successor that was created while a name was no member. 0.3.0 announces it to members only. */
+  #replacedWithout(name: string, group: string): string[] {
+    const chain = [...this.#founders].filter(([key]) => this.facts.originOf(key) === group)
+    const last = chain.findLastIndex(([, names]) => names.length > 0 && !names.includes(name))
+    return chain.slice(0, Math.max(0, last)).map(([key]) => key)
+  }
+
   /** Returns whether the history of a chat has every message that the device stores for the group and its successors. */
-  async #hasHistory(device: Device, { key }: Conversation, group: string): Promise<boolean> {
+  async #hasHistory(
+    device: Device,
+    { key }: Conversation,
+    group: string,
+    apart: readonly string[],
+  ): Promise<boolean> {
     const { facts } = this
     const ids = new Set<string>()
     for (let before: number | undefined = Number.MAX_SAFE_INTEGER; before !== undefined; ) {
@@ -121,7 +140,10 @@ export class GroupChecks {
     }
     return [...facts.viewOf(device).copies.values()].every(
       ({ message, isRemoved }) =>
-        isRemoved || facts.originOf(message.conversation) !== group || ids.has(message.id),
+        isRemoved ||
+        apart.includes(message.conversation) ||
+        facts.originOf(message.conversation) !== group ||
+        ids.has(message.id),
     )
   }
 

@@ -1,4 +1,5 @@
 /** Holds every device of the current version to the six promises of `rules.ts`. */
+
 import type { RowChange } from '../../../client/messaging/store/message-store.js'
 import type { Device } from '../device.js'
 import type { TrackedMessage } from '../ledger.js'
@@ -12,7 +13,7 @@ import type { MailboxWatch } from './mailbox-watch.js'
 import { countedLeapMs } from './online-times.js'
 import { ReceiptChecks } from './receipt-checks.js'
 import { ownCopyMs, showMs } from './rules.js'
-import { Verdicts } from './verdicts.js'
+import { type Expectation, Verdicts } from './verdicts.js'
 
 /** The longest wait for deadlines at one time. It exceeds the four turns of a repair. */
 const waitMsMax = 4 * hourMs
@@ -42,9 +43,9 @@ export class Judge {
     this.#groups = new GroupChecks(facts, verdicts)
   }
 
-  /** The numbers of expected messages and receipts that are neither met, waived nor overdue. */
-  get undecided(): { readonly messages: number; readonly receipts: number } {
-    return { messages: this.#deliveries.openCount, receipts: this.#receipts.openCount }
+  /** The expected messages, and the number of receipts, that are neither met, waived nor overdue. */
+  get undecided(): { readonly messages: readonly Expectation[]; readonly receipts: number } {
+    return { messages: this.#deliveries.open, receipts: this.#receipts.openCount }
   }
 
   recordWritten(tracked: TrackedMessage, writer: Device, characters: number): void {

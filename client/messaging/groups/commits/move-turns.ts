@@ -3,7 +3,6 @@
  * would fork the group. So they ask another node, the arbiter. Its verdict only delays a device, because a member can fake a claim.
  */
 
-import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { sha256OfParts } from '../../../../proto/signatures/sha256.js'
 import { sleep } from '../../../core/deadlines.js'
 import { loadMlsState, memberNamesOf } from '../../membership/group-states.js'
@@ -16,7 +15,7 @@ import {
   rethrowIfFault,
 } from '../../runtime/messenger-deps.js'
 import { lookUpIfRegistered } from '../../runtime/step-with-lookups.js'
-import { moveTurns } from '../../runtime/timings.js'
+import { moveClaims, moveTurns } from '../../runtime/timings.js'
 import { standbyNodesOf } from '../../send/log-copies.js'
 import { outgoingEnvelopeOf, sealEnvelopeFor } from '../../send/outgoing-envelopes.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
@@ -35,29 +34,40 @@ export async function waitForTurnToMove(deps: MessengerDeps, group: GroupRow): P
   const index = rivals.findIndex(({ leafIndex }) => leafIndex === group.ownLeaf) % moveTurns.count
   const isUnchanged = (): boolean =>
     deps.transactions.find('groups', group.key)?.epoch === group.epoch
-  const wait = async (turns: number): Promise<void> => {
-    for (let turn = 0; turn < turns && isUnchanged(); turn++)
+  const wait = async (ms: number): Promise<void> => {
+    for (let left = ms; left > 0 && isUnchanged(); left -= moveTurns.intervalMs)
       await sleep(moveTurns.intervalMs, deps)
   }
-  await wait(mayMove ? index : moveTurns.count + index)
-  if (isUnchanged() && (await hasRivalClaimedTurn(deps, group)))
-    await wait(moveTurns.afterLostClaim)
+  await wait((mayMove ? index : moveTurns.count + index) * moveTurns.intervalMs)
+  for (let round = 0; round < moveClaims.rounds; round++) {
+    const rivalAtMs = await claimTurn(deps, group, round)
+    if (rivalAtMs === undefined) return
+    await wait(moveClaims.validMs - Math.abs(deps.timeMs() - rivalAtMs))
+  }
 }
 
-/** Claims the epoch's turn at the first arbiter that answers. Only members can read the claim, which is our device key. */
-async function hasRivalClaimedTurn(deps: MessengerDeps, group: GroupRow): Promise<boolean> {
+/**
+ * Claims a turn of the epoch at the first arbiter that answers. Only members can read a claim.
+ * @returns The time of another device's claim, if one has come first.
+ */
+async function claimTurn(
+  deps: MessengerDeps,
+  group: GroupRow,
+  round: number,
+): Promise<number | undefined> {
   const { engine, transactions, mail } = deps
   const state = await transactions.step(
     async (transaction) =>
       transaction.find('groups', group.key)?.epoch === group.epoch &&
       loadMlsState(deps, transaction, group.key),
   )
-  if (!state) return false
+  if (!state) return undefined
   const slot = await nextCommitOrder(engine, state)
-  const order = { ...slot, group: sha256OfParts(turnDomain, slot.group) }
+  const order = { ...slot, group: sha256OfParts(turnDomain, slot.group, Uint8Array.of(round)) }
   const { publicKey } = await deriveEpochKeyPair(engine, state)
   for (const { name, node } of await arbitersOf(deps, group)) {
-    const claim = await sealEnvelopeFor(deps, name, [publicKey], engine.deviceKey)
+    const text = `${group.ownLeaf} ${Math.floor(deps.timeMs())}`
+    const claim = await sealEnvelopeFor(deps, name, [publicKey], new TextEncoder().encode(text))
     try {
       const answer = await mail.postInOrder(
         outgoingEnvelopeOf(name, claim),
@@ -65,15 +75,16 @@ async function hasRivalClaimedTurn(deps: MessengerDeps, group: GroupRow): Promis
         node,
         newRequestDeadline(deps),
       )
-      if (answer.outcome === 'stored') return false
+      if (answer.outcome === 'stored') return undefined
       const winner = await openWinningCommit(deps, state, name, answer.envelope)
-      return winner !== undefined && !equalBytes(winner, engine.deviceKey)
+      const [leaf, atMs] = new TextDecoder().decode(winner).split(' ').map(Number)
+      return leaf === group.ownLeaf ? undefined : atMs || 0
     } catch (error) {
       if (deps.signal.aborted) throw error
       rethrowIfFault(error)
     }
   }
-  return false
+  return undefined
 }
 
 interface Arbiter {

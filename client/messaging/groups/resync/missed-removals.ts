@@ -67,7 +67,7 @@ export function releaseEarlierMessages(
 
 /**
  * Records when the devices that a commit removes have lost their rights, which is usually its arrival in our mailbox. After a
- * commit that we have missed, their messages since its stated time are marked. The committer may lie, so they are not dropped.
+ * commit that we have missed, their messages since its stated time are marked. The committer may lie, so no new message is dropped.
  */
 export async function recordRemovalsOfCommit(
   deps: MessengerDeps,
