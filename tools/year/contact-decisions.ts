@@ -2,9 +2,11 @@
  * Simulates users who accept, block or delete contacts. As in real life, a user decides on one device only, and the
  * simulation checks that their other devices learn of the decision soon.
  */
+
 import type { Device } from './device.js'
 import type { DeliveryLedger, SimulationFault, TrackedMessage } from './ledger.js'
 import { deliveryDeadlineMs, syncWindowMs } from './released-promises.js'
+import { contactSubject } from './rights.js'
 import type { SeededRandom } from './seeded-random.js'
 import type { SimulatedUser } from './simulated-user.js'
 import type { SimulatedFederation } from './town.js'
@@ -102,9 +104,12 @@ export class ContactDecisions {
       if (person.open.length > 1) {
         known.delete(device)
         open.add(device)
-      } else if ((await hasAppliedDecision(device, conversation, answer)) === undefined)
+      } else if ((await hasAppliedDecision(device, conversation, answer)) === undefined) {
         this.#latest.delete(key)
-      else {
+        this.#simulation.ledger.rights.recordBlockLost(
+          contactSubject(person.name, conversation.slice(1)),
+        )
+      } else {
         // An acceptance may have followed an unblocking that is lost too.
         if (answer === 'accept' && (await hasAppliedDecision(device, conversation, 'block')))
           await applyDecision(device, conversation, 'unblock')

@@ -150,10 +150,14 @@ export class RightsLedger {
    * Devices that have learned of a block are still checked.
    */
   recordBlocksLost(person: string): void {
-    for (const [subject, revocation] of this.#revocations) {
-      if (subject.startsWith(contactSubject(person, '')))
-        this.#revocations.set(subject, { ...revocation, noticeMs: Number.POSITIVE_INFINITY })
-    }
+    for (const subject of this.#revocations.keys())
+      if (subject.startsWith(contactSubject(person, ''))) this.recordBlockLost(subject)
+  }
+
+  /** Records that no device in use has a block any more, as after the only one was restored from an earlier copy. */
+  recordBlockLost(subject: RevocableRight): void {
+    const revocation = this.#revocations.get(subject)
+    if (revocation) this.#revocations.set(subject, { ...revocation, noticeMs: Infinity })
   }
 
   isMember(group: string, name: string): boolean {
