@@ -4,7 +4,7 @@
  * accepts the new key.
  */
 
-import { equalBytes } from '../../../proto/basics/bytes.js'
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import { safetyNumber } from '../content/safety-number.js'
 import { addSystemMessage } from '../conversations/history.js'
@@ -12,11 +12,14 @@ import type { Contact } from '../events.js'
 import { pruneUpdateSupport } from '../legacy/update-support.js'
 import type { RecipientInfo } from '../mail/mail.js'
 import { isLaterRegistration, positionOf } from '../mail/registration-order.js'
+import { dayMs } from '../mail/timings.js'
+import { hasKey } from '../membership/group-states.js'
 import { syncGroupsWithRegistration } from '../membership/pending-changes.js'
 import { unlistedTimesFieldAfter, withLostEarlier } from '../membership/removed-senders.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { listedSinceMs } from '../streams/readers.js'
 import { deleteDisplayNameAndPicture } from './drop-profile.js'
 import { classifyKeyChange } from './key-changes.js'
 import { markMessagesOfRemovedDevices } from './late-removals.js'
@@ -79,6 +82,7 @@ export async function applyContactRegistration(
       ...withLostEarlier(before, addressee),
       ...(await markMessagesOfRemovedDevices(deps, transaction, before, addressee)),
       ...(devicesSinceMs !== undefined && { devicesSinceMs }),
+      ...(isNewDevice && { earliestListingMs: earliestListingTimes(before, addressee) }),
       ...(!equalBytes(ownerKey, before.ownerKey) && {
         keyChange: classifyKeyChange(before, addressee),
       }),
@@ -90,6 +94,23 @@ export async function applyContactRegistration(
     }
     syncGroupsWithRegistration(deps, transaction, after)
   })
+}
+
+/** Dates the devices of a registration. If we have missed one, a new device may be as old as our last lookup. */
+function earliestListingTimes(before: ContactRow, after: RecipientInfo): Record<string, number> {
+  const { issuedAtMs, sequence, ownerKey, devices } = after
+  const isSameHolder =
+    equalBytes(ownerKey, before.ownerKey) ||
+    (classifyKeyChange(before, after) ?? 'claimed-again') !== 'claimed-again'
+  const lookedUpAtMs = before.listedAtMs ?? Math.max(before.firstSeenMs, issuedAtMs - dayMs)
+  const sinceMs =
+    isSameHolder && sequence > before.sequence + 1 ? Math.min(issuedAtMs, lookedUpAtMs) : issuedAtMs
+  return Object.fromEntries(
+    devices.map((key) => [
+      bytesToHex(key),
+      hasKey(before.devices, key) ? listedSinceMs(before, key) : sinceMs,
+    ]),
+  )
 }
 
 /**

@@ -36,15 +36,12 @@ export async function supersedeFormerGroups(
     .flatMap((key) => transaction.find('groups', key) ?? [])
   // The peer's messages after so old a Welcome may have expired unseen.
   const isMuchLater = welcome.storedAtMs - formerWelcomeAtMs > deps.timings.awayMs
-  const isRecreated =
-    isMuchLater ||
-    groups.some(
-      (group) => group.creator === creatorName || wasUsedByCreator(transaction, group, welcome),
-    )
+  const isRecreated = isMuchLater || groups.some((group) => group.creator === creatorName)
   for (const group of groups) {
     // The peer may have started over because it cannot decrypt the former group, so our unconfirmed messages are
     // resent.
-    if (group.isConfirmed || isRecreated) await restartDirectConversation(deps, transaction, group)
+    if (group.isConfirmed || isRecreated || wasUsedByCreator(transaction, group, welcome))
+      await restartDirectConversation(deps, transaction, group)
   }
   for (const { key } of groups.slice(0, -pairGroupsMax)) removeMlsGroupRows(transaction, key)
 }

@@ -67,7 +67,10 @@ export async function continueInNewMlsGroup(
       throw new ClientError('refused', { code: 'conversation-changed' })
     }
     if (row.kind === 'pair') {
-      transaction.put('groups', { ...current, isSuperseded: true })
+      // The peer's new group may have arrived while we fetched key packages.
+      if (current.isSuperseded && activeGroupOf(transaction, before)) return key
+      for (const former of before.groups.flatMap((one) => transaction.find('groups', one) ?? []))
+        transaction.put('groups', { ...former, isSuperseded: true })
       await createDirectGroup(deps, transaction, others[0] ?? '', gathered.members)
       return key
     }

@@ -23,7 +23,7 @@ import { type JoinResult, joinGroup } from '../mls/joining.js'
 import { isOnLaterBranch } from '../mls/sequencer-move.js'
 import { conversationsMax, pairGroupsMax } from '../runtime/limits.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
-import { declineInvitation } from '../send/decline-invitation.js'
+import { declineInvitation, isBeingDeclined } from '../send/decline-invitation.js'
 import { requestResendOfWithheld } from '../send/receipts.js'
 import { retryDraftsNow } from '../send/retry-now.js'
 import { believedInviters } from '../store/group-records.js'
@@ -157,7 +157,9 @@ async function acceptWelcome(
   const { unchecked } = joined
   const checked = description.members.filter(({ deviceKey }) => !hasKey(unchecked, deviceKey))
   for (const { name } of checked) pinOwnerKeyIfNewContact(deps, transaction, name)
-  const isUnwanted = isUnwantedWelcome(deps, transaction, description, inviter, before)
+  const isUnwanted =
+    (!wasRequested && isBeingDeclined(transaction, key)) ||
+    isUnwantedWelcome(deps, transaction, description, inviter, before)
   const fresh = {
     isConfirmed: false,
     isSuperseded: false,

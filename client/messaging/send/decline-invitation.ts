@@ -2,7 +2,7 @@
 
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { randomBelow } from '../runtime/timings.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { encryptAndQueueContent } from './outgoing-messages.js'
 
 /**
@@ -21,4 +21,13 @@ export async function declineInvitation(
   const delayMs = randomBelow(Math.min(timings.receiptDelayMs, timings.repeatMaxMs), random)
   const content = { kind: 'group-note', note: 'left', text: '' } as const
   await encryptAndQueueContent(deps, transaction, group, content, { delayMs, isLasting: true })
+}
+
+/** Whether the note that declines a group has yet to leave. Another Welcome then only replaces our leaf, and is no new invitation. */
+export function isBeingDeclined(reading: RowReader, key: string): boolean {
+  const { conversation = '@' } = reading.find('groups', key) ?? {}
+  if (conversation.startsWith('@') || reading.find('conversations', conversation)) return false
+  return reading
+    .list('outbox')
+    .some((row) => row.group === key && row.stage === 'waiting' && row.wantsLongRetention)
 }

@@ -307,6 +307,11 @@ export async function resumeAfterKeyChange(
     const group = transaction.find('groups', key)
     if (group && !group.isSuperseded) await restartDirectConversation(deps, transaction, group)
   }
+  // A stale direct conversation could not be recreated meanwhile.
+  for (const key of conversation?.groups ?? []) {
+    const resync = transaction.find('resyncs', key)
+    if (resync) transaction.put('resyncs', { ...resync, dueAtMs: deps.clock.nowMs() })
+  }
   // Its lifetimes and deletions were ignored meanwhile.
   for (const { key } of transaction.list('streams'))
     scheduleRequest(deps, transaction, key, name, { isProbe: true })

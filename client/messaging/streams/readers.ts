@@ -7,6 +7,7 @@ import { departedNamesOf } from '../membership/removed-senders.js'
 import type { Member, MlsGroupHandle } from '../mls/group.js'
 import { supportsStreams } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Reader } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -39,7 +40,7 @@ export function updateReaders(
       row.readers.some((reader) => reader.name === name)
     const isFurther =
       !known && isSupported && wasMember && contact && hasKey(contact.devices, device)
-    const listed = isFurther && { listedAtMs: contact.devicesSinceMs ?? 0 }
+    const listed = isFurther && { listedAtMs: listedSinceMs(contact, device) }
     const isFounding = group.epoch === 1 && !row.key.startsWith('@')
     const joined = !known && (row.readers.length > 0 || isFounding) && { joinedEpoch: group.epoch }
     const fromIndex = findByDevice(row.formerReaders ?? [], device)?.fromIndex ?? row.nextIndex
@@ -82,6 +83,11 @@ export function updateReaders(
       first: ownStreamOf(deps, row).highest + 1,
     }),
   })
+}
+
+/** Returns since when a name may have listed one of its devices. */
+export function listedSinceMs(contact: ContactRow, device: Uint8Array): number {
+  return contact.earliestListingMs?.[bytesToHex(device)] ?? contact.devicesSinceMs ?? 0
 }
 
 /** Updates the readers from the stored state of a group. */

@@ -1,7 +1,10 @@
 /** Tests that new devices of a name join its conversations and receive the messages meant for them. */
+
 import t from 'tap'
+import { hour, minute } from './gaps.js'
 import { createWorld, Device, openUser, register } from './people.js'
 import { closeAll, createGroupOfThree, joined } from './three-members.js'
+import { createWalks } from './walks.js'
 
 t.test('a new device joins every conversation, and a lost one is removed', async (t) => {
   const place = createWorld(27)
@@ -182,3 +185,26 @@ t.test('a chat that starts before a new device has logged in reaches it soon aft
   t.equal(laptop.messenger.conversation(key)?.ownDevices, 2)
   await closeAll([phone, laptop, bob])
 })
+
+for (const isSeen of [true, false]) {
+  t.test(
+    `the first of two new devices gets a message from between them, ${isSeen ? 'with' : 'without'} a lookup`,
+    async (t) => {
+      const { clock, office, alice, bob, key, addDevice, expectAllRead } = await createWalks(t)
+      await expectAllRead('Earlier', alice, bob)
+      await alice.messenger.checkContact('bob')
+      await bob.messenger.close()
+      office.silent.add('alice')
+      const first = await addDevice('bob', bob)
+      if (isSeen) await alice.messenger.checkContact('bob')
+      await clock.pass(minute)
+      await alice.messenger.sendGroup(key, 'Between')
+      await clock.pass(minute)
+      await addDevice('bob', bob, first)
+      await alice.messenger.checkContact('bob')
+      office.silent.clear()
+      await clock.pass(2 * hour)
+      t.strictSame(await first.texts(key), ['Between'])
+    },
+  )
+}

@@ -121,3 +121,30 @@ t.test('a device that has missed its removal does not refuse the next invitation
   await clock.pass(hour)
   await expectMember(key, phone)
 })
+
+t.test(
+  'a declined group does not open when a member replaces the leaf before the note has left',
+  async (t) => {
+    const { clock, office, world, alice, bob } = await createScene(t)
+    const dave = await openUser(world, 'dave')
+    t.teardown(() => dave.messenger.close())
+    const key = await alice.messenger.createGroup('Choir', ['bob', 'dave'])
+    await clock.pass(minute)
+    await dave.messenger.dismissRequest(key)
+    await dave.messenger.close()
+    await bob.messenger.close()
+    const deviceKey = dave.signer.publicKey
+    const change = { want: 'renew', name: 'dave', deviceKey, attempts: 0, dueAtMs: 0 }
+    await bob.memory.commit([
+      { table: 'wishes', put: { ...change, key: `${key}/renew/dave/`, shelf: key, group: key } },
+    ])
+    await bob.open()
+    await clock.pass(5_000)
+    t.ok(office.waiting('dave', deviceKey) > 0)
+    await dave.open()
+    await clock.pass(minute)
+    t.strictSame(dave.messenger.conversations(), [])
+    await clock.pass(2 * hour)
+    t.strictSame(bob.messenger.conversation(key)?.members, ['alice'])
+  },
+)

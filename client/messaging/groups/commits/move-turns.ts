@@ -48,7 +48,7 @@ export async function waitForTurnToMove(deps: MessengerDeps, group: GroupRow): P
 
 /**
  * Claims a turn of the epoch at the first arbiter that answers. Only members can read a claim.
- * @returns The time of another device's claim, if one has come first.
+ * @returns The time of the claim that has come first, unless that is ours and still valid.
  */
 async function claimTurn(
   deps: MessengerDeps,
@@ -78,7 +78,8 @@ async function claimTurn(
       if (answer.outcome === 'stored') return undefined
       const winner = await openWinningCommit(deps, state, name, answer.envelope)
       const [leaf, atMs] = new TextDecoder().decode(winner).split(' ').map(Number)
-      return leaf === group.ownLeaf ? undefined : atMs || 0
+      const isValid = Math.abs(deps.timeMs() - (atMs ?? 0)) < moveClaims.validMs
+      return leaf === group.ownLeaf && isValid ? undefined : atMs || 0
     } catch (error) {
       if (deps.signal.aborted) throw error
       rethrowIfFault(error)

@@ -20,6 +20,8 @@ export interface ContactRow extends Row {
   readonly devices: readonly Uint8Array[]
   /** When this device last saw the list of devices change. */
   readonly devicesSinceMs?: number
+  /** The earliest time at which each later device may have been listed, by its key (hex). */
+  readonly earliestListingMs?: Readonly<Record<string, number>>
   /** For our own name, when another of our devices last said that it is in use, by the nodes' clocks. */
   readonly attendedAtMs?: number
   /**
