@@ -11,6 +11,7 @@ import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Reader } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { scheduleRequest } from './gaps.js'
 import { findByDevice, ownStreamOf, streamsRowOf, updateStreamsRow } from './streams.js'
 
 /**
@@ -48,6 +49,7 @@ export function updateReaders(
   })
   const added = readers.filter((reader) => !row.readers.includes(reader))
   if (added.length === 0 && readers.length === row.readers.length) return
+  const unknownNames = namesUnknownSinceRestore(transaction, added)
   const dueAtMs = deps.clock.nowMs()
   const { kind, lifetime } = transaction.find('conversations', row.key) ?? {}
   const hasDeparted = departedNamesOf(transaction, group).length > 0
@@ -83,6 +85,19 @@ export function updateReaders(
       first: ownStreamOf(deps, row).highest + 1,
     }),
   })
+  for (const name of unknownNames)
+    scheduleRequest(deps, transaction, row.key, name, { isProbe: true })
+}
+
+/** Returns the names that a restored device meets for the first time. Their answers reveal any chat that the restore has erased. */
+function namesUnknownSinceRestore(reading: RowReader, added: readonly Reader[]): Set<string> {
+  if (!reading.list('homeNodes').some(({ resyncedAtMs }) => resyncedAtMs)) return new Set()
+  const names = new Set(added.map(({ name }) => name))
+  for (const { key, readers } of reading.list('streams')) {
+    if (reading.find('conversations', key)?.standing !== 'open') continue
+    for (const { name } of readers) names.delete(name)
+  }
+  return names
 }
 
 /** Returns since when a name may have listed one of its devices. */

@@ -198,3 +198,24 @@ t.test('a message request stays one when a restored device recreates its group',
   await clock.pass(3 * hour)
   t.equal((await phone.texts('@erin')).length, 14)
 })
+
+t.test(
+  'a restored device finds a lost chat when it meets that contact in a new group',
+  async (t) => {
+    const { world, clock, alice, bob } = await createWalks(t)
+    const dave = await openUser(world, 'dave')
+    closeAtEnd(t, dave)
+    const restore = await backUpWithPositions(bob)
+    await bob.messenger.send('dave', 'Hello')
+    await clock.pass(minute)
+    await dave.messenger.send('bob', 'Lost')
+    await clock.pass(day)
+    await restore()
+    await clock.pass(day)
+    const key = await alice.messenger.createGroup('Choir', ['bob', 'dave'])
+    await clock.pass(minute)
+    await dave.messenger.acceptRequest(key)
+    await clock.pass(3 * hour)
+    t.strictSame(await bob.texts('@dave'), ['Lost'])
+  },
+)
