@@ -3,6 +3,7 @@
  * and no commit can add it again. So the members answer its `RejoinRequest` in the successor, with a receipt whose id
  * is derived from the request's. Older clients find no message with that id.
  */
+
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
@@ -15,11 +16,12 @@ import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import { scheduleReceipt } from '../send/receipts.js'
-import { unansweredAbsences } from '../store/group-records.js'
+import { toldOfLoss, unansweredAbsences } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { streamsRowOf } from '../streams/streams.js'
+import { findByDevice, streamsRowOf } from '../streams/streams.js'
 import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 import { recordSuccessorOffer } from './successors.js'
 
@@ -42,10 +44,37 @@ export async function answerInSuccessor(
   if (wasRemovedInSuccessor(transaction, next, name))
     return queueRemovalNotice(deps, transaction, old, request)
   if (!hasKey(memberDevicesOf(next, name), deviceKey)) return
+  if (request.epoch === 0) await tellOfLoss(deps, transaction, old, next, request)
   await sendMissedLeafUpdates(deps, transaction, old, request)
   const id = groupReplacedReceiptIdOf(request.id)
   const { conversation } = next
   scheduleReceipt(deps, transaction, { conversation, sender: name, id, isUrgent: true })
+}
+
+/** Sends one note to a device that has no state of the replaced group, and so can never request its messages. */
+async function tellOfLoss(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  old: GroupRow,
+  next: GroupRow,
+  { name, deviceKey }: RejoinClaim,
+): Promise<void> {
+  const { readers, nextIndex } = streamsRowOf(transaction, old.conversation)
+  const reader = findByDevice(readers, deviceKey)
+  const id = bytesToHex(deviceKey)
+  if (
+    !reader?.isSupported ||
+    reader.fromIndex === nextIndex ||
+    toldOfLoss.find(transaction, old.key, id)
+  )
+    return
+  toldOfLoss.put(transaction, old.key, { atMs: deps.timeMs() }, id)
+  const note = { kind: 'history-note', note: 'messages-lost', text: '' } as const
+  await encryptAndQueueContent(deps, transaction, next, note, {
+    names: [name],
+    devices: [deviceKey],
+    isLasting: true,
+  })
 }
 
 function wasRemovedInSuccessor(transaction: Transaction, next: GroupRow, name: string): boolean {

@@ -57,6 +57,9 @@ export interface RemovalDoubts {
 /** When a device left or was removed, and so lost its rights. The id is its key (hex). */
 export const removedDevices: GroupRecords<RemovalDoubts> = recordsOfKind('removed')
 
+/** When a device was told that it cannot get the messages of a replaced group. The id is its key (hex). */
+export const toldOfLoss: GroupRecords = recordsOfKind('told-of-loss')
+
 /** When a Welcome introduced new admins, who may delete no earlier messages. */
 export const adminsSince: GroupRecords = recordsOfKind('admins-since')
 

@@ -4,7 +4,7 @@ import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/misse
 import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
 import { matches } from '../../support/matches.js'
 import { takeOver } from './hostile.js'
-import { createWorld, Device, openUser, register } from './people.js'
+import { createWorld, Device, openDevices, openUser, register } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { closeAll, createGroupOfThree, notesOf } from './three-members.js'
 
@@ -385,4 +385,25 @@ t.test('a member gains no rights in a group by naming it as the successor', asyn
   await inOld(bob, { kind: 'group-note', note: 'removed', text: '', name: 'dave' })
   t.equal((await bob.memory.get('groups', other))?.removals, undefined)
   t.equal((await bob.memory.get('conversations', other))?.door, undefined)
+})
+
+t.test('a device that has never joined the replaced group gets one note', async (t) => {
+  const { place, clock, office, alice, bob, key, current } = await walks(t, 5032)
+  const [phone, laptop] = await openDevices(place, 'erin', 2)
+  t.teardown(() => closeAll([phone, laptop]))
+  await laptop.messenger.close()
+  await alice.messenger.invite(key, ['erin'])
+  await clock.pass(hourMs)
+  await phone.messenger.acceptRequest(key)
+  await clock.pass(15 * dayMs)
+  await bob.messenger.sendGroup(key, 'Missed')
+  await clock.pass(hourMs)
+  alice.kill()
+  office.forget('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(hourMs)
+  await laptop.open()
+  await clock.pass(dayMs)
+  const notes = await notesOf(laptop, current(bob))
+  t.equal(notes.filter((note) => note.includes('messages-lost')).length, 1)
 })
