@@ -6,6 +6,7 @@ import { repeatReadReceipt } from '../account/read-state.js'
 import type { Content } from '../content/content.js'
 import { decodeContent, encodeContent } from '../content/content.js'
 import type { NumberRange, StreamProgress } from '../content/content-extensions.js'
+import { reportedRangesMax } from '../content/content-extensions.js'
 import type { StreamEntry, StreamPart } from '../content/sync-content.js'
 import { answerEntriesMax } from '../content/sync-content.js'
 import { hasReceipt } from '../conversations/delivery-states.js'
@@ -25,6 +26,9 @@ import { findUnknownRange } from './reports.js'
 
 /** An upper bound of the bytes that an entry or a part needs apart from its content and recipients. */
 const framingBytes = 64
+
+/** The largest entry that may overtake the rest of a large gap. */
+const earlyUpdateBytesMax = 1_000
 
 interface Selection {
   readonly deps: MessengerDeps
@@ -108,7 +112,38 @@ async function ownPart(
     }
     if (rest.first <= rest.last) addEntry(selection, entries, rest)
   }
+  if (selection.hasMore && progress && !isReset)
+    await addEarlierUpdates(selection, own, received, entries)
   return { name: own.name, device: own.device, entries: [...kept, ...entries], isReset }
+}
+
+/** Adds a few short deletions and edits to a full answer. A large gap takes days, during which the reader would show what they replace. */
+async function addEarlierUpdates(
+  selection: Selection,
+  own: Stream,
+  received: readonly NumberRange[],
+  entries: StreamEntry[],
+): Promise<void> {
+  const { transaction, key, reader } = selection
+  if (selection.bytes > answerBytesMax) return
+  // Each becomes a range of its own, and the reader's reports must not overflow.
+  let room = Math.min(answerEntriesMax - selection.count, reportedRangesMax - 1 - received.length)
+  for (const gap of missingRanges(received, 1, (entries[0]?.first ?? 0) - 1).reverse()) {
+    for (const row of room > 0
+      ? await readJournal(transaction, key, own.device, gap, 4 * answerEntriesMax)
+      : []) {
+      const { id, target } = row
+      const isUpdate = id && target && target.what !== 'reaction' && !equalBytes(id, target.id)
+      if (room === 0 || !isUpdate || isTooOld(selection, own, row) || !wasReader(reader, row))
+        continue
+      const entry = await entryOf(selection, own, row, await findTarget(selection, row))
+      if (entry.content === undefined || bytesOf(entry) > earlyUpdateBytesMax) continue
+      room -= 1
+      selection.count += 1
+      selection.bytes += bytesOf(entry)
+      entries.unshift(entry)
+    }
+  }
 }
 
 /** Passes on what we have of another device's stream. Only its author can declare the other numbers empty. */
@@ -192,11 +227,15 @@ function wasReader(
   return row.index >= fromIndex || row.atMs >= listedAtMs
 }
 
+function bytesOf({ content, confirmedBy = [], unconfirmedBy = [] }: StreamEntry): number {
+  return (
+    framingBytes + (content?.length ?? 0) + [...confirmedBy, ...unconfirmedBy].join('..').length
+  )
+}
+
 /** Puts an entry before the others, and returns false if the answer is full. */
 function addEntry(selection: Selection, entries: StreamEntry[], entry: StreamEntry): boolean {
-  const { content, confirmedBy = [], unconfirmedBy = [] } = entry
-  const bytes =
-    framingBytes + (content?.length ?? 0) + [...confirmedBy, ...unconfirmedBy].join('..').length
+  const bytes = bytesOf(entry)
   const isTooLong = selection.bytes > 0 && selection.bytes + bytes > answerBytesMax
   selection.hasMore ||= isTooLong || selection.count === answerEntriesMax
   if (selection.hasMore) return false

@@ -151,3 +151,23 @@ t.test('the deletion of a group reaches a device that reads its own removal firs
   await clock.pass(hour)
   t.notOk((await laptop.memory.all('history')).some(({ text }) => text === 'Private'))
 })
+
+t.test('a deletion and an edit do not wait behind a large gap', async (t) => {
+  const { clock, alice, bob } = await createWalks(t)
+  const secret = await alice.messenger.send('bob', 'Secret')
+  const typo = await alice.messenger.send('bob', 'Tpyo')
+  await clock.pass(hour)
+  await bob.messenger.close()
+  await alice.messenger.deleteForAll(secret.key)
+  await alice.messenger.edit(typo.key, 'Typo')
+  for (let i = 0; i < 50; i++) await alice.messenger.send('bob', `${i}`.padEnd(16_000, '.'))
+  await clock.pass(20 * day)
+  await bob.open()
+  await clock.pass(2 * hour)
+  const texts = await bob.texts('@alice')
+  t.ok(texts.length < 50, 'the gap is still open')
+  t.strictSame(
+    texts.filter(({ length }) => length < 10),
+    ['Typo'],
+  )
+})
