@@ -131,6 +131,32 @@ export function isCommitAllowed(
   })
 }
 
+/**
+ * Whether a takeover was allowed at the time that it states. Its sender may have replaced that device since.
+ * @throws LookupNeeded
+ */
+export function wasTakeoverAllowed(
+  deps: MessengerDeps,
+  reading: RowReader,
+  group: GroupRow,
+  commit: CommitSummary,
+  madeAtMs: number,
+): boolean {
+  if (conditionsOf(deps, group, commit)?.[0]?.kind !== 'successor') return false
+  const lostAtMs = ({ name, deviceKey }: Device): number => {
+    const {
+      earliestRemovalMs,
+      unlistedAtMs,
+      retiredAtMs = 0,
+    } = reading.find('contacts', name) ?? {}
+    const id = bytesToHex(deviceKey)
+    return name === commit.sender
+      ? (unlistedAtMs?.[id] ?? retiredAtMs)
+      : (earliestRemovalMs?.[id] ?? 0)
+  }
+  return isAdminSuccessor(deps, reading, group, commit.sender, madeAtMs, lostAtMs)
+}
+
 /** Whether members who read a commit at different times may judge it differently. */
 export function isConditionalCommit(
   deps: MessengerDeps,

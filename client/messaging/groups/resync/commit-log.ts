@@ -8,7 +8,12 @@ import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import type { SlotContent } from '../../mail/mail.js'
 import { loadMlsState } from '../../membership/group-states.js'
-import { isCommitAllowed, isConditionalCommit } from '../../membership/permissions.js'
+import { absentSinceMs } from '../../membership/own-absence.js'
+import {
+  isCommitAllowed,
+  isConditionalCommit,
+  wasTakeoverAllowed,
+} from '../../membership/permissions.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import { nextCommitOrder } from '../../mls/order.js'
 import { commitSlotsMax } from '../../runtime/limits.js'
@@ -243,8 +248,12 @@ async function applyFromLog(
   const received = message && (await decryptAndVerifyMessage(deps.engine, state, message))
   if (received?.kind === 'own') await resyncIfRestored(deps, transaction, key, message)
   if (received?.kind !== 'commit' || (copyAt && received.isSelfRemoved)) return 'incomplete'
-  const isAllowed = isCommitAllowed(deps, transaction, row, received.summary)
-  const isConditional = isConditionalCommit(deps, row, received.summary)
+  const { summary, madeAtMs = 0 } = received
+  const isAllowed =
+    isCommitAllowed(deps, transaction, row, summary) ||
+    (madeAtMs > absentSinceMs(deps, transaction) &&
+      wasTakeoverAllowed(deps, transaction, row, summary, madeAtMs))
+  const isConditional = isConditionalCommit(deps, row, summary)
   if (!isAllowed && !isConditional) return 'forbidden'
   // A waiting leave note may justify the commit, whatever its time.
   if (releaseEarlierMessages(deps, transaction, key, isAllowed ? received.madeAtMs : undefined))
