@@ -130,6 +130,8 @@ export async function sealAndQueueEnvelopes(
       outgoing.message,
       outgoing.messageKind,
     )
+    // A node reports a Welcome as fetched as soon as one device has it, so no later check would cause a copy.
+    const hasSeveralDevices = (transaction.find('contacts', recipient)?.devices ?? keys).length > 1
     const wantsLongRetention =
       (isInvitation || outgoing.isLasting) &&
       (await canUseOldWelcome(deps, transaction, group, keys))
@@ -147,7 +149,7 @@ export async function sealAndQueueEnvelopes(
         invitedAtMs: outgoing.invitedAtMs?.get(recipient) ?? deps.timeMs(),
       }),
       ...(wantsLongRetention && { wantsLongRetention }),
-      ...(outgoing.needsSpare && { needsSpare: true }),
+      ...((outgoing.needsSpare || (isInvitation && hasSeveralDevices)) && { needsSpare: true }),
       ...(timesAgain > 0 && { timesAgain }),
       stage: 'waiting',
       attempts: 0,

@@ -102,12 +102,17 @@ export function recordHead(
   // A device that has not joined before us has written everything for us.
   const hasSeenJoin =
     stream.highest === 0 && findByDevice(row.readers, author.deviceKey)?.joinedEpoch !== undefined
+  // `first` moves with each member who joins, so it may hide what the author has written to us during our absence.
+  const mayBeMoved =
+    row.absence !== undefined &&
+    deps.timeMs() - row.absence.untilMs < deps.timings.awayMs &&
+    row.readers.some(({ name, joinedEpoch }) => name !== author.name && joinedEpoch !== undefined)
   if (number <= stream.highest && stream.expectedFrom !== undefined) return
   const highest = Math.max(stream.highest, number)
   putStream(deps, transaction, key, {
     ...stream,
     highest,
-    expectedFrom: stream.expectedFrom ?? (hasSeenJoin ? 1 : first),
+    expectedFrom: stream.expectedFrom ?? (hasSeenJoin || mayBeMoved ? 1 : first),
   })
   if (number <= stream.highest + (isArriving ? 1 : 0)) return
   for (const name of new Set([deps.name, author.name]))

@@ -171,3 +171,54 @@ t.test('a deletion and an edit do not wait behind a large gap', async (t) => {
     ['Typo'],
   )
 })
+
+t.test(
+  'a later newcomer does not hide the gap of a member who was invited while away',
+  async (t) => {
+    const { world, clock, alice, bob, key, expectAllRead } = await createWalks(t)
+    const [dave, erin] = [await openUser(world, 'dave'), await openUser(world, 'erin')]
+    t.teardown(() => Promise.all([dave, erin].map(({ messenger }) => messenger.close())))
+    await clock.pass(hour)
+    await dave.messenger.close()
+    await alice.messenger.invite(key, ['dave'])
+    await clock.pass(hour)
+    await expectAllRead('Expired', bob, alice)
+    await alice.messenger.invite(key, ['erin'])
+    await clock.pass(20 * day)
+    await expectAllRead('Waiting', bob, alice)
+    await bob.messenger.close()
+    await dave.open()
+    await clock.pass(hour)
+    t.strictSame([await dave.texts(key), await countGapNotes(dave, key)], [['Waiting'], 1])
+    await dave.messenger.acceptRequest(key)
+    await bob.open()
+    await clock.pass(3 * hour)
+    t.strictSame(
+      [await dave.texts(key), await countGapNotes(dave, key)],
+      [['Expired', 'Waiting'], 0],
+    )
+  },
+)
+
+t.test('a name with two devices gets a second copy of a direct Welcome at once', async (t) => {
+  const { clock, office, alice, laptop } = await createWalks(t)
+  await laptop.messenger.close()
+  for (const name of ['bob', 'carol']) {
+    const known = office.registered(name)
+    office.register({ ...known, sequence: 2, homeNodes: [...known.homeNodes, new Uint8Array(32)] })
+    await alice.messenger.checkContact(name)
+  }
+  const { memory } = alice
+  const copiesFor = new Set<string>()
+  alice.memory = {
+    ...memory,
+    commit(changes) {
+      for (const { put } of changes)
+        if (put?.alreadyAt && put.wantsLongRetention) copiesFor.add(put.recipient)
+      return memory.commit(changes)
+    },
+  }
+  for (const name of ['bob', 'carol']) await alice.messenger.send(name, 'Hello')
+  await clock.pass(minute)
+  t.strictSame([...copiesFor], ['carol'])
+})
