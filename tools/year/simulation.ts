@@ -313,7 +313,9 @@ export class Simulation {
         const message = await sendToNameOrGroup(rookery, to, text, file)
         // docs/messages.md, "Groups": "Members stop sending to a removed person as soon as they hear of the removal."
         for (const name of isGroup ? recipients : []) {
-          const hasRecipientLeft = revoked.has(this.ledger.rights.membershipRightOf(to, name))
+          const hasRecipientLeft =
+            revoked.has(this.ledger.rights.membershipRightOf(to, name)) ||
+            this.ledger.isMembershipInDoubt(to, name)
           if (hasRecipientLeft && message.deliveries?.[name] === undefined)
             this.ledger.skip(head, name)
         }

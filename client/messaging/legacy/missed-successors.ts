@@ -10,7 +10,7 @@ import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
 import { positionFromTimestamps } from '../conversations/history.js'
 import { queueRemovalNotice } from '../groups/own-removal.js'
-import { isUnconfirmedAfterAbsence } from '../groups/resync/resync-state.js'
+import { isUnconfirmedAfterAbsence, logVerdictOf } from '../groups/resync/resync-state.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
@@ -20,7 +20,7 @@ import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import { scheduleReceipt } from '../send/receipts.js'
 import { toldOfLoss, unansweredAbsences } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../streams/streams.js'
 import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 import { recordSuccessorOffer } from './successors.js'
@@ -119,4 +119,22 @@ async function hasJoinedSinceAbsence(
   if (absence === undefined || old.upkeep) return false
   const before = positionFromTimestamps(absence.sinceMs, absence.sinceMs, 0)
   return (await transaction.readHistoryPage(next.conversation, before, 1)).length === 0
+}
+
+/**
+ * Whether a group whose log is unavailable has probably been replaced during our absence. Otherwise we wait a day before we ask,
+ * because being added again loses the waiting messages of older clients.
+ */
+export function seemsReplaced(reading: RowReader, { key, upkeep }: GroupRow): boolean {
+  const row = reading.find('conversations', key)
+  if (
+    !row ||
+    upkeep ||
+    !isUnconfirmedAfterAbsence(reading, key) ||
+    logVerdictOf(reading, key) !== 'unavailable'
+  )
+    return false
+  return joinedUnreplacedGroups(reading).some(
+    (other) => other.key !== key && reading.find('conversations', other.key)?.title === row.title,
+  )
 }

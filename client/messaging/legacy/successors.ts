@@ -11,6 +11,7 @@ import { groupDevicesMax } from '../../../proto/limits.js'
 import { trustedDevicesOf } from '../contacts/contacts.js'
 import type { Content } from '../content/content.js'
 import { putConversationAndEmit } from '../conversations/conversation-view.js'
+import { noteUnreadableMessage } from '../conversations/gap-notes.js'
 import { addSystemMessage, deliveryTo } from '../conversations/history.js'
 import { marksOf, winningMarks, withMarks } from '../conversations/stored-marks.js'
 import {
@@ -19,6 +20,7 @@ import {
   recordAnnouncedRemoval,
 } from '../groups/announced-removals.js'
 import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
+import { isUnconfirmedAfterAbsence } from '../groups/resync/resync-state.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import {
   hasUncommittedRemoval,
@@ -161,6 +163,12 @@ async function switchToSuccessorGroup(
   if (row === undefined || row.continuedIn !== undefined) return
   await moveChangesToSuccessor(deps, transaction, old, next)
   await resendToWaitingDevices(deps, transaction, old, next)
+  // No member can add us to the old group again, so these messages wait until its sequencer is back.
+  const unread = transaction
+    .list('waiting')
+    .find(({ group, why }) => group === old.key && why === 'future-epoch')
+  if (unread && isUnconfirmedAfterAbsence(transaction, old.key))
+    await noteUnreadableMessage(deps, transaction, old.key, unread.arrivedAtMs)
   const note = { note: 'recreated', sender: next.creator, text: sequencerGoneReason } as const
   addSystemMessage(deps, transaction, { ...note, conversation: old.key })
   putConversationAndEmit(deps, transaction, { ...row, successor: next.key, continuedIn: next.key })

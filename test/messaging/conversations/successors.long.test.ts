@@ -407,3 +407,22 @@ t.test('a device that has never joined the replaced group gets one note', async 
   const notes = await notesOf(laptop, current(bob))
   t.equal(notes.filter((note) => note.includes('messages-lost')).length, 1)
 })
+
+t.test(
+  'a returning member finds the successor within minutes while the sequencer is silent',
+  async (t) => {
+    const { clock, office, bob, carol, key, current } = await walks(t, 5033)
+    await carol.messenger.close()
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(15 * dayMs)
+    await bob.messenger.sendGroup(key, 'Unreadable')
+    office.silent.add('alice')
+    await bob.messenger.remove(key, 'dave')
+    await clock.pass(2 * dayMs)
+    t.not(current(bob), key)
+    await carol.open()
+    await clock.pass(hourMs / 4)
+    t.equal(current(carol), current(bob))
+    t.match((await notesOf(carol, current(bob))).join(), /messages-lost/)
+  },
+)

@@ -35,6 +35,8 @@ export class GroupChecks {
       keys.filter((key) => !isDirect(key)).map((key) => facts.originOf(key)),
     )) {
       const members = facts.membersOf(group).flatMap((name) => facts.devicesOf(name))
+      for (const { name } of members.filter(({ isReleased }) => isReleased))
+        this.#doubtIfDeclined(name, group, members)
       for (const device of facts.devices.filter(({ isReleased }) => !isReleased)) {
         this.#checkMembership(device, group, members)
         if (device.isOpen) await this.#checkIsOneChat(device, group)
@@ -49,10 +51,19 @@ export class GroupChecks {
     return expectation
   }
 
+  /** A name that has blocked a member, and has not joined, may have declined the invitation. */
+  #doubtIfDeclined(name: string, group: string, members: readonly Device[]): void {
+    const { facts } = this
+    const { ledger, decisions } = facts.simulation
+    if (!members.some((one) => decisions.isBlocked(name, one.name))) return
+    if (!facts.devicesOf(name).some((one) => facts.chatOn(one, group)))
+      ledger.doubtMembership(group, name)
+  }
+
   /** A device must know whether it is a member one turn after it has been online for a day with any member that is in the group. */
   #checkMembership(device: Device, group: string, members: readonly Device[]): void {
     const { facts, verdicts } = this
-    const { ledger, decisions } = facts.simulation
+    const { ledger } = facts.simulation
     const { id, name } = device
     const isMember = members.includes(device)
     if (isMember === (facts.chatOn(device, group) !== undefined)) return
@@ -63,9 +74,7 @@ export class GroupChecks {
       facts.originOf(successor) !== group
     if (members.some((one) => facts.viewOf(one).chats.some(isReplaced))) return
     const subject = `${id} in ${group.slice(0, 8)}`
-    const hasJoined = facts.devicesOf(name).some((one) => facts.chatOn(one, group))
-    if (isMember && !hasJoined && members.some((one) => decisions.isBlocked(name, one.name)))
-      ledger.doubtMembership(group, name)
+    if (isMember) this.#doubtIfDeclined(name, group, members)
     const isInDoubt = ledger.isMembershipInDoubt(group, name)
     if (isInDoubt || members.some(({ isReleased }) => isReleased)) {
       verdicts.excuse(isInDoubt ? 'declined' : '0.3.0', subject)

@@ -11,6 +11,7 @@ import { doubtLifetime } from '../../conversations/unconfirmed-lifetime.js'
 import type { MemberMessage } from '../../legacy/implicit-confirmation.js'
 import { confirmsStateImplicitly } from '../../legacy/implicit-confirmation.js'
 import { awaitsLeafUpdates } from '../../legacy/missed-leaf-updates.js'
+import { seemsReplaced } from '../../legacy/missed-successors.js'
 import { probeWithEmptyCommit } from '../../legacy/probes.js'
 import { loadMlsState } from '../../membership/group-states.js'
 import {
@@ -333,6 +334,8 @@ async function awaitMemberAnswer(
   resync: ResyncRow,
 ): Promise<void> {
   const { key, attempts, sinceMs } = resync
+  if (resync.asked.length === 0 && seemsReplaced(transaction, group))
+    return askMembersIfStateIsCurrent(deps, transaction, group, resync)
   if (isMissingCommits(deps, transaction, key)) return seekCommitsWithoutLog(deps, transaction, key)
   if (resync.isAfterGap && isStateCurrent(transaction, key))
     return finishResync(deps, transaction, key)
