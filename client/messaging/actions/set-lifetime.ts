@@ -2,6 +2,7 @@
  * Sets and receives the lifetime of disappearing messages in a conversation. Any member may set it, unless admins
  * restrict that right. Each message also carries the lifetime that its author knew.
  */
+
 import { messageIdBytes } from '../../../proto/limits.js'
 import { ClientError } from '../../core/errors.js'
 import { acceptOrWithholdUpdate, type MessageContext } from '../account/message-context.js'
@@ -26,6 +27,7 @@ import { queueMessageUpdate } from '../send/outgoing-message-updates.js'
 import { makePostponedWorkDueNow } from '../send/retry-now.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { probeAfterSignOfLoss } from '../streams/gaps.js'
 
 /**
  * Validates a lifetime in milliseconds and returns it in seconds.
@@ -121,12 +123,26 @@ export async function handleLifetime(
   const { sender } = scene
   const contact = transaction.find('contacts', sender.name)
   // After a key change the sender may be a different person. No receipt is sent, so the sender repeats the setting.
-  if (contact && hasKeyChanged(contact)) return doubtLifetime(transaction, scene.group)
+  if (contact && hasKeyChanged(contact)) {
+    askAboutIgnoredLifetime(deps, transaction, scene.conversation, lifetime)
+    return doubtLifetime(transaction, scene.group)
+  }
   if (!acceptOrWithholdUpdate(deps, transaction, scene, id, '')) return
   // A setting from a wrong clock counts from its arrival.
   const isMisdated = !isKnown && isFromFuture(deps, lifetime.setAtMs)
   const dated = isMisdated ? { ...lifetime, setAtMs: Math.floor(scene.arrivedAtMs) } : lifetime
   await handleStatedLifetime(deps, transaction, scene, dated, isKnown ? 'reported' : 'set')
+}
+
+/** Asks a group about a lifetime from a name whose key we have not accepted. The members who have accepted it may vouch for it. */
+export function askAboutIgnoredLifetime(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { key, kind, lifetime: known }: ConversationRow,
+  stated: MessageLifetime | undefined,
+): void {
+  if (kind === 'group' && stated && takesPrecedence(deps, stated, known))
+    probeAfterSignOfLoss(deps, transaction, key)
 }
 
 /** Handles the lifetime that a member has stated or relayed, or its statement that there is none. */

@@ -7,7 +7,7 @@ import {
 } from '../account/message-context.js'
 import { applyEarlyRead, repeatReadReceipt } from '../account/read-state.js'
 import { markRequestAccepted } from '../account/requests-and-blocking.js'
-import { handleStatedLifetime } from '../actions/set-lifetime.js'
+import { askAboutIgnoredLifetime, handleStatedLifetime } from '../actions/set-lifetime.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { authorshipFieldsOf, recordIfBackdated } from '../contacts/late-removals.js'
 import { suspensionOf } from '../contacts/suspended-names.js'
@@ -115,7 +115,8 @@ export async function handleText(
     !context.isAfterRemoval && !context.isBrought && !(contact && hasKeyChanged(contact))
   if (isTrusted && !content.lifetime?.isUnverified && context.senderRights.includes('timer')) {
     await handleStatedLifetime(deps, transaction, context, content.lifetime, 'reported')
-  }
+  } else if (contact && hasKeyChanged(contact))
+    askAboutIgnoredLifetime(deps, transaction, conversation, content.lifetime)
   // The user has replied on another device, which accepts the message request.
   if (isOwn && !context.isAfterRemoval) markRequestAccepted(deps, transaction, conversation.key)
   await putNewText(deps, transaction, context, content, isEdit ? version : undefined)

@@ -222,3 +222,17 @@ t.test('a name with two devices gets a second copy of a direct Welcome at once',
   await clock.pass(minute)
   t.strictSame([...copiesFor], ['carol'])
 })
+
+t.test('a timer that came with an unaccepted key follows from another member', async (t) => {
+  const { world, clock, alice, bob, phone, key, expectAllRead } = await createWalks(t)
+  await expectAllRead('Hello', bob, alice, phone)
+  register(world, 'bob', [bob], 2, new Device(world, 'bob').signer.publicKey)
+  for (const { messenger } of [alice, phone]) await messenger.checkContact('bob')
+  await alice.messenger.accept('bob')
+  await bob.messenger.setLifetime(key, day)
+  await clock.pass(minute)
+  await bob.messenger.close()
+  await phone.messenger.accept('bob')
+  await clock.pass(2 * hour)
+  t.equal(phone.messenger.conversation(key)?.lifetimeMs, day)
+})
