@@ -3,6 +3,7 @@
  * accept, dismiss or block. A sender learns only that a message is withheld, whether it is over the quota or blocked.
  * Decisions are sent to our other devices.
  */
+
 import { ClientError } from '../../core/errors.js'
 import { contactFromRow, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import type { DecisionContent } from '../content/content.js'
@@ -30,6 +31,7 @@ import {
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { expectWithheldMessages, forgetWithheldMessages } from '../streams/gaps.js'
 import { sendDecisionToOwnDevices } from './own-devices.js'
 import { removeRejectedContactProfile } from './receive-profile.js'
 
@@ -100,6 +102,7 @@ export function acceptRowAndRequestWithheld(
   { requestCharacters: _, ...before }: ConversationRow,
 ): ConversationRow {
   requestResendOfWithheld(deps, transaction, before.key)
+  if (before.kind === 'pair') expectWithheldMessages(deps, transaction, before.key)
   const name = before.key.slice(1)
   // The stranger's profile becomes visible with the acceptance.
   if (transaction.find('profiles', name)?.said)
@@ -180,6 +183,7 @@ async function clearMessageRequestHistory(
   const staying = rows.filter(({ arrivedAtMs }) => arrivedAtMs > untilMs)
   const below = staying.length === 0 ? Number.MAX_SAFE_INTEGER : 0
   rememberDeletedMessages(transaction, gone)
+  forgetWithheldMessages(transaction, key)
   await clearHistory(transaction, key, { gone, staying, below, untilMs })
   // This stops downloads, which would otherwise store further chunks.
   for (const row of gone) if (row.file !== undefined) emitRemoved(transaction, row)

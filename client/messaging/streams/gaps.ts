@@ -10,6 +10,7 @@ import { probeRepeatsMax, storedRangesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import {
   forkCheckIntervalMs,
+  gapNoteDelayMs,
   longestDelayMs,
   probeIntervalMs,
   randomDelayMs,
@@ -249,4 +250,37 @@ export function probeRejoinedDevices(
     if (hasKey(memberDevicesOf(before, name), deviceKey))
       scheduleRequest(deps, transaction, before.conversation, name, { isProbe: true })
   }
+}
+
+/**
+ * Turns the withheld messages between the shown ones of an accepted request into a gap, which gets a note. Home nodes are read in
+ * any order, so a request need not hold the first messages.
+ */
+export function expectWithheldMessages(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): void {
+  const { streams, note } = streamsRowOf(transaction, key)
+  for (const stream of streams) {
+    const lastShown = withoutRanges(stream.received, stream.unshown).at(-1)?.last ?? 0
+    const holes = (stream.withheld ?? []).filter(({ last }) => last < lastShown)
+    if (holes.length === 0) continue
+    putStream(deps, transaction, key, {
+      ...stream,
+      received: withoutRanges(stream.received, holes),
+    })
+    scheduleRequest(deps, transaction, key, stream.name)
+    if (note === undefined)
+      updateStreamsRow(transaction, key, { noteDueAtMs: deps.clock.nowMs() + gapNoteDelayMs })
+  }
+}
+
+/** Stops expecting the withheld messages of a request that the user has dismissed. */
+export function forgetWithheldMessages(transaction: Transaction, key: string): void {
+  const { streams } = streamsRowOf(transaction, key)
+  if (streams.some(({ withheld }) => withheld))
+    updateStreamsRow(transaction, key, {
+      streams: streams.map(({ withheld: _, ...stream }) => stream),
+    })
 }

@@ -1,7 +1,8 @@
 /** Tests that a chat shows no note about lost messages if none is lost. */
+
 import t from 'tap'
 import { countGapNotes, day, hour, minute, openBeforeFetching } from './gaps.js'
-import { register } from './people.js'
+import { openUser, register } from './people.js'
 import { createWalks } from './walks.js'
 
 /** Closes bob while he owes alice a receipt, until the group has left his epoch far behind. Carol's laptop stays closed. */
@@ -42,3 +43,31 @@ t.test('a note goes with the removal of the last device that has not answered', 
   await clock.pass(hour)
   t.equal(await countGapNotes(alice, key), 0)
 })
+
+t.test(
+  'an accepted request has a note until its earlier, withheld messages have come',
+  async (t) => {
+    const { world, clock, office, bob } = await createWalks(t)
+    const erin = await openUser(world, 'erin')
+    t.teardown(() => erin.messenger.close())
+    await erin.messenger.send('bob', 'Hello')
+    await clock.pass(hour)
+    await bob.messenger.close()
+    for (let i = 0; i < 14; i++) await erin.messenger.send('bob', `${i}`.padEnd(16_000, '.'))
+    await clock.pass(hour)
+    await erin.messenger.close()
+    office.reverseQueue('bob', bob.signer.publicKey)
+    await bob.open()
+    await clock.pass(hour)
+    await bob.messenger.acceptRequest('@erin')
+    await clock.pass(hour)
+    const counts = async () => [
+      (await bob.texts('@erin')).length,
+      await countGapNotes(bob, '@erin'),
+    ]
+    t.strictSame(await counts(), [13, 1])
+    await erin.open()
+    await clock.pass(3 * hour)
+    t.strictSame(await counts(), [15, 0])
+  },
+)
