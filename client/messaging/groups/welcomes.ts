@@ -26,7 +26,7 @@ import { directConversationKey, type MessengerDeps } from '../runtime/messenger-
 import { declineInvitation, isBeingDeclined } from '../send/decline-invitation.js'
 import { requestResendOfWithheld } from '../send/receipts.js'
 import { retryDraftsNow } from '../send/retry-now.js'
-import { believedInviters } from '../store/group-records.js'
+import { believedInviters, unvouchedJoins } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { KeyPackageRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -239,6 +239,8 @@ async function acceptWelcome(
     (isAdmin(group, inviter) || [inviter, group.roles.admins.join()].includes(deps.name))
   )
     believedInviters.put(transaction, key, { atMs: arrivedAtMs, inviter })
+  else if (known === undefined && group.roles)
+    unvouchedJoins.put(transaction, key, { atMs: arrivedAtMs })
   clearRemovalsOfMembers(transaction, group)
   // Commits from before the Welcome may belong to another branch.
   pruneLeafUpdates(transaction, key, 0)

@@ -2,6 +2,7 @@
  * Lets every member pass on a title or lifetime that only admins may set, so that no device waits for an admin to learn it.
  * Admins sign these settings, and members keep the signatures.
  */
+
 import { equalBytes, hexToBytes } from '../../../proto/basics/bytes.js'
 import { encode } from '../../../proto/codec.js'
 import { domainSeparatedBytes } from '../../../proto/signatures/domains.js'
@@ -9,7 +10,7 @@ import * as wire from '../../../proto/wire.js'
 import type { Content } from '../content/content.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { firstSettingsMs } from '../runtime/timings.js'
-import { believedInviters, signedSettings } from '../store/group-records.js'
+import { believedInviters, signedSettings, unvouchedJoins } from '../store/group-records.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { isAdmin } from './permissions.js'
@@ -132,7 +133,7 @@ export function storeSettingSignature(
  * Returns the form in which a setting counts although its sender may not change it, or undefined if it does not count.
  *
  * The devices that signed may be gone. A new device then believes its inviter if that is an admin or its own name, or if its
- * own name is the only admin.
+ * own name is the only admin. Otherwise it believes the first admin who states the setting.
  * @throws LookupNeeded
  */
 export function verifyRelayedSetting(
@@ -152,7 +153,7 @@ export function verifyRelayedSetting(
   const statement = statementOf(content)
   // A setting from a wrong clock could be replayed against all later ones.
   if (!statement?.isReported || statement.setAtMs > deps.timeMs()) return undefined
-  const { title, lifetime, titleSetAtMs, isTitleUnverified } =
+  const { title, lifetime, titleSetAtMs, isTitleUnverified, isLifetimeUnconfirmed } =
     reading.find('conversations', group.conversation) ?? {}
   const isTitle = statement.setting === 'rename'
   const knownMs = (isTitle ? titleSetAtMs : lifetime?.setAtMs) ?? 0
@@ -164,5 +165,9 @@ export function verifyRelayedSetting(
   const believed = believedInviters.find(reading, group.key)
   const isInviter =
     believed?.inviter === sender.name && arrivedAtMs - believed.atMs < firstSettingsMs
-  return isInviter && knownMs === 0 ? withVersion(content, unverified) : undefined
+  const isFirstAdmin =
+    isAdmin(group, sender.name) &&
+    unvouchedJoins.find(reading, group.key) &&
+    (isTitle || isLifetimeUnconfirmed)
+  return (isInviter || isFirstAdmin) && knownMs === 0 ? withVersion(content, unverified) : undefined
 }

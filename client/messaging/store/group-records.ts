@@ -60,6 +60,9 @@ export const removedDevices: GroupRecords<RemovalDoubts> = recordsOfKind('remove
 /** When a device was told that it cannot get the messages of a replaced group. The id is its key (hex). */
 export const toldOfLoss: GroupRecords = recordsOfKind('told-of-loss')
 
+/** When this device was added by a member whose word for the settings does not count. */
+export const unvouchedJoins: GroupRecords = recordsOfKind('unvouched-join')
+
 /** When a Welcome introduced new admins, who may delete no earlier messages. */
 export const adminsSince: GroupRecords = recordsOfKind('admins-since')
 

@@ -115,3 +115,20 @@ t.test('a newcomer gets a title whose author went offline before learning of her
   await clock.pass(hour)
   t.equal(dave.messenger.conversation(key)?.title, 'Hikes')
 })
+
+t.test('a newcomer gets the settings from an admin who has them only from a member', async (t) => {
+  const { world, clock, alice, bob, key, addDevice, restrict, changeSettings, expectAllRead } =
+    await createWalks(t)
+  await restrict()
+  await changeSettings(alice)
+  await alice.messenger.close()
+  const admin = await addDevice('alice')
+  await clock.pass(day)
+  await expectAllRead('Back', admin, bob)
+  const dave = await openUser(world, 'dave')
+  t.teardown(() => dave.messenger.close())
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(day)
+  const { title, lifetimeMs } = dave.messenger.conversation(key) ?? {}
+  t.strictSame({ title, lifetimeMs }, settings)
+})
