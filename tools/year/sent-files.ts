@@ -4,9 +4,11 @@
  */
 import { createHash, randomBytes } from 'node:crypto'
 import { ClientError } from '../../client/core/errors.js'
-// The library imports this module lazily when the first file is sent. That takes real time, which the seed does not
-// determine, so load it in advance.
+// The library imports these modules lazily when the first file is sent. That takes real time, which the seed does not
+// determine, so load them in advance.
 import '../../client/messaging/files/picture-details/strip-metadata.js'
+import '../../client/messaging/files/file-downloader.js'
+import '../../client/messaging/files/file-uploader.js'
 import type { SentMessage } from '../../client/library/interface/messages.js'
 import type { Rookery } from '../../client/library/rookery.js'
 import type { Message } from '../../client/messaging/events.js'

@@ -15,10 +15,10 @@ import type { WriteOptions } from '../messenger.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import type { Upload } from '../store/rows/history-rows.js'
 import { countChunks, encryptChunk, fileSizeMax } from './encrypted-chunks.js'
-import { FileDownloader } from './file-downloader.js'
+import type { FileDownloader } from './file-downloader.js'
 import { FileNodes, type FileTransfersDeps } from './file-nodes.js'
 import { expectFileSize } from './file-size.js'
-import { FileUploader } from './file-uploader.js'
+import type { FileUploader } from './file-uploader.js'
 import { downloadTimeoutMs, prefetchBytesMax, prefetchDelayMs } from './limits.js'
 import { LocalFiles, withStoreErrors } from './local-files.js'
 import { mediaTypeOf } from './media-type.js'
@@ -61,8 +61,9 @@ export class FileTransfers {
   readonly #tasks = new Set<Promise<void>>()
   readonly #closing = new AbortController()
   readonly #nodes: FileNodes
-  readonly #uploader: FileUploader
-  readonly #downloader: FileDownloader
+  /** These two are loaded on demand, so that the chat page opens sooner. */
+  #uploader: FileUploader | undefined
+  #downloader: FileDownloader | undefined
   readonly #stopListening: () => void
   #resuming: Promise<void> | undefined
 
@@ -76,14 +77,6 @@ export class FileTransfers {
     this.#localFiles = localFiles
     this.#progress = new ProgressTracker(deps.clock)
     this.#nodes = new FileNodes(deps)
-    this.#uploader = new FileUploader(
-      deps,
-      localFiles,
-      this.#nodes,
-      this.#progress,
-      this.#closing.signal,
-    )
-    this.#downloader = new FileDownloader(deps, localFiles, this.#nodes, this.#progress)
     this.#stopListening = deps.messenger.onEvent((event) => this.#handleEvent(event))
   }
 
@@ -119,6 +112,7 @@ export class FileTransfers {
     signal?: AbortSignal,
   ): Promise<PreparedFile> {
     expectFileSize(content.length)
+    if (this.#uploader === undefined) await this.#loadUploader()
     const { name, memory, random, clock } = this.#deps
     const { owner, nodes } = await this.#nodes.quotaOwnerAndHomeNodes(
       { conversation, sender: name },
@@ -170,8 +164,11 @@ export class FileTransfers {
       const message = await this.#loadMessage(key)
       // The file's message was never sent, or has been deleted.
       if (message?.file === undefined) await this.#localFiles.remove(key)
-      else if (isLeaving || message.upload?.state === 'waiting')
+      else if (isLeaving || message.upload?.state === 'waiting') {
+        // The upload must have reported its progress when resuming ends.
+        await this.#loadUploader()
         this.#startUpload(message, message.file)
+      }
     }
   }
 
@@ -222,6 +219,7 @@ export class FileTransfers {
     key: string,
     { signal, patienceMs: timeoutMs = downloadTimeoutMs }: DownloadOptions = {},
   ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, undefined> {
+    const downloader = this.#downloader ?? (await this.#loadDownloader())
     const message = await this.#requireMessageWithFile(key)
     expectValidSizeAndChunkCount(message.file)
     const stopping = new AbortController()
@@ -233,10 +231,33 @@ export class FileTransfers {
     const underWay: ActiveTransfer = { message: key, stopping }
     this.#activeTransfers.add(underWay)
     try {
-      yield* this.#downloader.download(message, stopping, ended, timeoutMs)
+      yield* downloader.download(message, stopping, ended, timeoutMs)
     } finally {
       this.#activeTransfers.delete(underWay)
     }
+  }
+
+  async #loadUploader(): Promise<FileUploader> {
+    const module = await import('./file-uploader.js')
+    this.#uploader ??= new module.FileUploader(
+      this.#deps,
+      this.#localFiles,
+      this.#nodes,
+      this.#progress,
+      this.#closing.signal,
+    )
+    return this.#uploader
+  }
+
+  async #loadDownloader(): Promise<FileDownloader> {
+    const module = await import('./file-downloader.js')
+    this.#downloader ??= new module.FileDownloader(
+      this.#deps,
+      this.#localFiles,
+      this.#nodes,
+      this.#progress,
+    )
+    return this.#downloader
   }
 
   /** Stops all transfers. Unfinished uploads resume in the next run. */
@@ -310,7 +331,8 @@ export class FileTransfers {
     this.#activeTransfers.add(underWay)
     const sending = this.#runBackgroundTask(async () => {
       try {
-        await this.#uploader.uploadAndSaveOutcome(message, file, underWay.stopping.signal)
+        const uploader = this.#uploader ?? (await this.#loadUploader())
+        await uploader.uploadAndSaveOutcome(message, file, underWay.stopping.signal)
       } finally {
         this.#uploading.delete(key)
         this.#activeTransfers.delete(underWay)

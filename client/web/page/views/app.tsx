@@ -4,14 +4,15 @@ import { language, translations } from '../i18n/translations.js'
 import type { PageController } from '../page.js'
 import { ChatScreen } from './chat-screen.js'
 import { lazyComponent } from './lazy-component.js'
-import {
-  DataLostScreen,
-  EnterInviteScreen,
-  OtherTabScreen,
-  ReencryptionProgressScreen,
-  UnlockScreen,
-} from './startup-screens.js'
 
+const loadStartupScreens = () => import('./startup-screens.js')
+const DataLostScreen = lazyComponent(async () => (await loadStartupScreens()).DataLostScreen)
+const EnterInviteScreen = lazyComponent(async () => (await loadStartupScreens()).EnterInviteScreen)
+const OtherTabScreen = lazyComponent(async () => (await loadStartupScreens()).OtherTabScreen)
+const ReencryptionProgressScreen = lazyComponent(
+  async () => (await loadStartupScreens()).ReencryptionProgressScreen,
+)
+const UnlockScreen = lazyComponent(async () => (await loadStartupScreens()).UnlockScreen)
 const RegistrationScreen = lazyComponent(
   async () => (await import('./registration-screen.js')).RegistrationScreen,
 )
