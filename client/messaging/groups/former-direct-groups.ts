@@ -2,12 +2,18 @@
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { mayLackWelcome } from '../membership/device-upkeep.js'
-import { hasKey, memberDevicesOf, mlsGroupRowKeysOf } from '../membership/group-states.js'
+import {
+  activeGroupOf,
+  hasKey,
+  memberDevicesOf,
+  mlsGroupRowKeysOf,
+} from '../membership/group-states.js'
 import type { GroupDescription, Member } from '../mls/group.js'
 import { pairGroupsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { restartDirectConversation } from '../send/resend.js'
 import { endedEpochs } from '../store/group-records.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { removeMlsGroupRows } from './group-removal.js'
@@ -61,5 +67,21 @@ function wasUsedByCreator(
     description.epoch === 1 &&
     firstCommitAtMs < storedAtMs &&
     (hasUpdatedLeaf || former.inviter === inviter.name)
+  )
+}
+
+/** Whether this device has just created a group while another was adding it to the existing one. The others then give up the latter. */
+export function isCrossedByOwnGroup(
+  reading: RowReader,
+  conversation: ConversationRow,
+  { description }: DirectWelcome,
+): boolean {
+  const own = conversation.groups.length === 1 ? activeGroupOf(reading, conversation) : undefined
+  return (
+    description.kind === 'pair' &&
+    description.epoch > 1 &&
+    own?.epoch === 1 &&
+    own.ownLeaf === 0 &&
+    own.creator === description.creatorName
   )
 }

@@ -14,7 +14,6 @@ import {
   memberDevicesOf,
   mlsGroupRowKeysOf,
 } from '../membership/group-states.js'
-import { wasRestoredAround } from '../membership/own-absence.js'
 import { pairGroupsMax } from '../runtime/limits.js'
 import {
   directConversationKey,
@@ -96,9 +95,7 @@ export async function createDirectGroup(
   await refreshReaders(deps, transaction, row)
   const known = [deps.engine.deviceKey, ...memberDevicesOf(former ?? row, deps.name)]
   const added = row.members.filter(({ deviceKey }) => !hasKey(known, deviceKey))
-  // A restored device may have lost the user's acceptance.
-  if (standing === 'request' && !wasRestoredAround(deps, transaction, deps.timeMs()))
-    await syncNewOwnDevices(deps, transaction, row.key, added)
+  if (standing === 'request') await syncNewOwnDevices(deps, transaction, row.key, added)
   if (former !== undefined) probeAllMembers(deps, transaction, row.conversation)
   if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, row)
   for (const one of others.slice(0, -pairGroupsMax)) removeMlsGroupRows(transaction, one)

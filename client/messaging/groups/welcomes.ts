@@ -36,7 +36,7 @@ import { retryWaitingMessages } from './commits/after-commit.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
 import { repeatChangesOfLostBranch } from './commits/sequencer-moves.js'
 import { forgetDepartedNames } from './departures.js'
-import { supersedeFormerGroups } from './former-direct-groups.js'
+import { isCrossedByOwnGroup, supersedeFormerGroups } from './former-direct-groups.js'
 import { removeMlsGroupRows } from './group-removal.js'
 import {
   endFulfilledJoinRequest,
@@ -198,7 +198,12 @@ async function acceptWelcome(
     saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation: `declined-${key}` })
     return declineInvitation(deps, transaction, key)
   }
-  if (before && !known && isOvertakenWelcome(deps, before, storedAtMs)) {
+  if (
+    before &&
+    !known &&
+    (isOvertakenWelcome(deps, before, storedAtMs) ||
+      isCrossedByOwnGroup(transaction, before, welcome))
+  ) {
     // The group is only read, and must not replace the newer one.
     if (before.groups.length > pairGroupsMax) return
     transaction.put('conversations', { ...before, groups: [key, ...before.groups] })

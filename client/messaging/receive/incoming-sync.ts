@@ -19,7 +19,7 @@ import { confirmLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { recordReportedDepartures } from '../groups/departures.js'
 import { hasKey } from '../membership/group-states.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
-import { hasPermission } from '../membership/permissions.js'
+import { hasPermission, isAdmin } from '../membership/permissions.js'
 import { senderRightsOf } from '../membership/sender-rights.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -27,6 +27,7 @@ import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { reorderingMs } from '../runtime/timings.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
 import { isReceiptPending } from '../send/receipts.js'
+import { unvouchedJoins } from '../store/group-records.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import {
   hasExpectedGap,
@@ -122,6 +123,8 @@ export async function handleGapAnswer(
   const maySetLifetime = !isOwn && hasPermission(context.group, sender.name, 'timer')
   if (report && maySetLifetime && !awaitsTrustedKey(transaction, sender, { kind: 'lifetime' }))
     confirmLifetime(transaction, key)
+  if (report && isAdmin(context.group, sender.name) && unvouchedJoins.find(transaction, key))
+    unvouchedJoins.remove(transaction, key)
   const row = streamsRowOf(transaction, key)
   const stream = streamOf(row, sender)
   const hasProgressed = row.streams.some(
@@ -185,7 +188,9 @@ async function applyPart(
     (entry) =>
       entry.isLost &&
       entry.last >= (before.expectedFrom ?? 0) &&
-      !containsRange(before.received, entry),
+      !containsRange(before.received, entry) &&
+      // Withheld messages are resent whatever their age.
+      !(key.startsWith('@') && containsRange(before.withheld ?? [], entry)),
   )
   if (isLost)
     await apply(encodeContent({ kind: 'history-note', note: 'messages-lost', text: '' }), {})

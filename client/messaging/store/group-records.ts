@@ -60,7 +60,7 @@ export const removedDevices: GroupRecords<RemovalDoubts> = recordsOfKind('remove
 /** When a device was told that it cannot get the messages of a replaced group. The id is its key (hex). */
 export const toldOfLoss: GroupRecords = recordsOfKind('told-of-loss')
 
-/** When this device was added by a member whose word for the settings does not count. */
+/** When this device was added by a member whose word for the settings does not count. It ends with an admin's first answer. */
 export const unvouchedJoins: GroupRecords = recordsOfKind('unvouched-join')
 
 /** When a Welcome introduced new admins, who may delete no earlier messages. */

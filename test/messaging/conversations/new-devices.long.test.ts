@@ -1,7 +1,7 @@
 /** Tests that new devices of a name join its conversations and receive the messages meant for them. */
 
 import t from 'tap'
-import { hour, minute } from './gaps.js'
+import { hour, minute, openBeforeFetching } from './gaps.js'
 import { createWorld, Device, openUser, register } from './people.js'
 import { closeAll, createGroupOfThree, joined } from './three-members.js'
 import { createWalks } from './walks.js'
@@ -208,3 +208,24 @@ for (const isSeen of [true, false]) {
     },
   )
 }
+
+t.test('all devices use one group if a new one writes before its Welcome arrives', async (t) => {
+  const { world, clock, alice, bob } = await createWalks(t)
+  await alice.messenger.send('bob', 'Hello')
+  await clock.pass(hour)
+  const second = new Device(world, 'alice')
+  register(world, 'alice', [alice, second], 2)
+  const fetch = await openBeforeFetching(second)
+  t.teardown(() => second.messenger.close())
+  await alice.messenger.checkContact('alice')
+  await clock.pass(minute)
+  await second.messenger.send('bob', 'Early')
+  await clock.pass(5_000)
+  fetch()
+  await clock.pass(hour)
+  const rows = await Promise.all([alice, second, bob].map(({ memory }) => memory.all('groups')))
+  const direct = rows.flat().filter(({ conversation }) => conversation.startsWith('@'))
+  t.equal(direct.length, 6)
+  t.equal(new Set(direct.filter((row) => !row.isSuperseded).map(({ key }) => key)).size, 1)
+  t.strictSame(await bob.texts('@alice'), ['Hello', 'Early'])
+})

@@ -14,6 +14,7 @@ import {
   isConditionalCommit,
   wasTakeoverAllowed,
 } from '../../membership/permissions.js'
+import { removedAtMs } from '../../membership/removed-senders.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import { nextCommitOrder } from '../../mls/order.js'
 import { commitSlotsMax } from '../../runtime/limits.js'
@@ -251,7 +252,9 @@ async function applyFromLog(
   const { summary, madeAtMs = 0 } = received
   const isAllowed =
     isCommitAllowed(deps, transaction, row, summary) ||
-    (madeAtMs > absentSinceMs(deps, transaction) &&
+    (!copyAt &&
+      removedAtMs(transaction, row, received.committer) === undefined &&
+      madeAtMs > absentSinceMs(deps, transaction) &&
       wasTakeoverAllowed(deps, transaction, row, summary, madeAtMs))
   const isConditional = isConditionalCommit(deps, row, summary)
   if (!isAllowed && !isConditional) return 'forbidden'
