@@ -6,6 +6,7 @@
  * conversation is recreated, which may have happened for such a device.
  */
 
+import { deliveryTo } from '../conversations/history.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
 import { resentMessagesMax } from '../runtime/limits.js'
@@ -94,6 +95,8 @@ async function resendRecentMessagesToName(
     return kind === 'text' && sender === deps.name && arrivedAtMs >= sinceMs && !isDraft
   })
   for (const text of missed.reverse()) {
+    // The name was no member when this message was written.
+    if (!conversation.startsWith('@') && deliveryTo(text, name) === undefined) continue
     const group = transaction.find('groups', key)
     if (group === undefined) return
     await queueHistoryRow(deps, transaction, group, text, { names: [name], isExpendable: true })

@@ -3,6 +3,7 @@
 import t from 'tap'
 import { hour, minute, openBeforeFetching } from './gaps.js'
 import { createWorld, Device, openUser, register } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { closeAll, createGroupOfThree, joined } from './three-members.js'
 import { createWalks } from './walks.js'
 
@@ -229,3 +230,22 @@ t.test('all devices use one group if a new one writes before its Welcome arrives
   t.equal(new Set(direct.filter((row) => !row.isSuperseded).map(({ key }) => key)).size, 1)
   t.strictSame(await bob.texts('@alice'), ['Hello', 'Early'])
 })
+
+t.test(
+  'the new device of an older client brings no message from before its user joined',
+  async (t) => {
+    const { world, clock, alice, bob, key, addDevice, expectAllRead } = await createWalks(t)
+    await expectAllRead('Private', bob, alice)
+    await bob.messenger.close()
+    const [olga] = await openReleasedDevices(world, 'olga', await loadReleasedMessenger('cc07c4f'))
+    t.teardown(() => olga.messenger.close())
+    await alice.messenger.invite(key, ['olga'])
+    await clock.pass(hour)
+    await addDevice('olga', olga)
+    await clock.pass(7 * hour)
+    await bob.open()
+    await clock.pass(hour)
+    await expectAllRead('Public', bob, olga)
+    t.strictSame(await olga.texts(key), ['Public'])
+  },
+)
