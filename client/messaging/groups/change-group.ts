@@ -25,6 +25,7 @@ import { flushReceipts } from '../send/receipts.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { refreshReaders } from '../streams/readers.js'
 import { announceAndQueueRemoval } from './announced-removals.js'
 import { queueLeaveNote } from './leave-notes.js'
 import { createMlsGroup, gatherKeyPackages } from './new-group.js'
@@ -58,7 +59,7 @@ export async function createGroupConversation(
     assertKeysTrusted(transaction, others)
     const claim = hasAdmins ? initialRoleClaim(deps.name) : undefined
     const group = await createMlsGroup(deps, transaction, { kind: 'group', title, members, claim })
-    putNewGroupConversation(deps, transaction, group, title)
+    await putNewGroupConversation(deps, transaction, group, title)
     addSystemMessage(deps, transaction, {
       conversation: group.key,
       note: 'created',
@@ -70,12 +71,12 @@ export async function createGroupConversation(
   })
 }
 
-export function putNewGroupConversation(
+export async function putNewGroupConversation(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   title: string,
-): void {
+): Promise<void> {
   const conversation: ConversationRow = {
     key: group.key,
     kind: 'group',
@@ -86,6 +87,7 @@ export function putNewGroupConversation(
     requestTexts: 0,
   }
   transaction.put('conversations', conversation)
+  await refreshReaders(deps, transaction, group)
   transaction.emitAfterCommit({
     kind: 'group-changed',
     conversation: conversationOf(transaction, conversation, deps.name),

@@ -86,7 +86,7 @@ export async function continueInNewMlsGroup(
       rights: current.roles.rights,
     }
     const group = await createMlsGroup(deps, transaction, { kind, title, members, claim })
-    putNewGroupConversation(deps, transaction, group, title)
+    await putNewGroupConversation(deps, transaction, group, title)
     const next = transaction.find('conversations', group.key)
     const { lifetime } = before
     const gone = memberNamesOf(current).filter((one) => !remaining.includes(one))

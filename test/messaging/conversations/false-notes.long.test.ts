@@ -1,7 +1,7 @@
 /** Tests that a chat shows no note about lost messages if none is lost. */
 
 import t from 'tap'
-import { countGapNotes, day, hour, minute, openBeforeFetching } from './gaps.js'
+import { countGapNotes, day, hour, minute, openBeforeFetching, whileLosing } from './gaps.js'
 import { openUser, register } from './people.js'
 import { createWalks } from './walks.js'
 
@@ -69,5 +69,22 @@ t.test(
     await erin.open()
     await clock.pass(3 * hour)
     t.strictSame(await counts(), [15, 0])
+  },
+)
+
+t.test(
+  'a creator who has not written yet gets a note for the first message of a member',
+  async (t) => {
+    const { clock, alice, bob } = await createWalks(t)
+    const key = await alice.messenger.createGroup('Choir', ['bob'])
+    await clock.pass(hour)
+    await whileLosing(alice, () => bob.messenger.sendGroup(key, 'Lost'))
+    await bob.messenger.invite(key, ['carol'])
+    await clock.pass(10_000)
+    await bob.messenger.sendGroup(key, 'Shown')
+    await clock.pass(20_000)
+    await bob.messenger.close()
+    await clock.pass(hour)
+    t.strictSame([await alice.texts(key), await countGapNotes(alice, key)], [['Shown'], 1])
   },
 )
