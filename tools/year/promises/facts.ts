@@ -240,7 +240,10 @@ export class Facts {
     for (const [head, copy] of before.copies)
       if (copy.isRemoved && copy.shownAtMs < savedAtMs && !after.copies.has(head))
         after.copies.set(head, copy)
-    after.chatsBeforeRestore = new Set(before.chats.map(({ key }) => key))
+    after.chatsBeforeRestore = new Set([
+      ...before.chatsBeforeRestore,
+      ...before.chats.map(({ key }) => key),
+    ])
     const hasWitness = this.devicesOf(device.name).some(
       (one) => one.isOpen && this.viewOf(one).sinceMs < savedAtMs,
     )
