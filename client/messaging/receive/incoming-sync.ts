@@ -59,13 +59,13 @@ export type ApplyContent = (
 export function handleGapRequest(
   deps: MessengerDeps,
   transaction: Transaction,
-  { group, sender }: Omit<MessageContext, 'conversation'>,
+  { group, sender, arrivedAtMs }: Omit<MessageContext, 'conversation'>,
   { isKeyReused, report }: GapRequestContent & ContentExtensions,
 ): void {
   const { conversation: key } = group
   const row = streamsRowOf(transaction, key)
   const isRepeat = findByDevice(row.answers, sender.deviceKey)
-  scheduleAnswer(deps, transaction, group, sender, report?.streams ?? [])
+  scheduleAnswer(deps, transaction, group, sender, report?.streams ?? [], arrivedAtMs)
   // The sender is back, and our own requests may have been lost or have ended meanwhile.
   const owesAnswer =
     hasGap(streamOf(row, sender)) || hasKey(row.unreadable?.devices ?? [], sender.deviceKey)

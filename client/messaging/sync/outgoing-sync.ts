@@ -233,7 +233,7 @@ async function sendAnswer(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
-  { device, streams, askedIn = group.key }: PendingAnswer,
+  { device, streams, askedIn = group.key, askedAtMs = deps.timeMs() }: PendingAnswer,
 ): Promise<void> {
   await refreshReaders(deps, transaction, group)
   const row = streamsRowOf(transaction, group.conversation)
@@ -248,6 +248,7 @@ async function sendAnswer(
     row.key,
     reader,
     streams,
+    askedAtMs,
   )
   // A content of the largest size leaves no room for lists.
   const hasRoom = bytes <= answerBytesMax
@@ -300,7 +301,7 @@ async function sendAnswer(
   // A round trip can take days, so the rest follows at once, as far as the saved bytes allow. It must not overtake a reset.
   const continues = streams !== undefined && hasMore && !isReset && paidAtMs < nowMs
   const next = continues
-    ? [{ device, askedIn, dueAtMs: nowMs, streams: progressAfter(streams, parts) }]
+    ? [{ device, askedIn, askedAtMs, dueAtMs: nowMs, streams: progressAfter(streams, parts) }]
     : []
   updateStreamsRow(transaction, row.key, {
     readers: [...withoutDevice(row.readers, device), { ...reader, paidAtMs }],

@@ -149,6 +149,7 @@ export function scheduleAnswer(
   { key: askedIn, conversation: key }: GroupRow,
   { name, deviceKey: device }: Pick<Member, 'name' | 'deviceKey'>,
   reported: readonly StreamProgress[],
+  arrivedAtMs = deps.timeMs(),
 ): void {
   const { readers, answers } = streamsRowOf(transaction, key)
   const reader = findByDevice(readers, device)
@@ -156,9 +157,10 @@ export function scheduleAnswer(
   const dueAtMs =
     findByDevice(answers, device)?.dueAtMs ??
     Math.max(deps.clock.nowMs(), reader.paidAtMs ?? 0) + syncDelayMs(deps, name)
+  const askedAtMs = Math.min(arrivedAtMs, findByDevice(answers, device)?.askedAtMs ?? arrivedAtMs)
   const streams = name === deps.name ? reported : reported.slice(-devicesMax)
   updateStreamsRow(transaction, key, {
-    answers: [...withoutDevice(answers, device), { device, dueAtMs, streams, askedIn }],
+    answers: [...withoutDevice(answers, device), { device, dueAtMs, streams, askedIn, askedAtMs }],
   })
 }
 

@@ -35,6 +35,7 @@ interface Selection {
   readonly transaction: Transaction
   readonly key: string
   readonly reader: Reader
+  readonly askedAtMs: number
   /** The entries and bytes that the answer has so far. */
   count: number
   bytes: number
@@ -51,12 +52,14 @@ export async function selectStreamParts(
   key: string,
   reader: Reader,
   reported: readonly StreamProgress[] | undefined,
+  askedAtMs: number,
 ): Promise<{ parts: StreamPart[]; bytes: number; hasMore: boolean }> {
   const selection: Selection = {
     deps,
     transaction,
     key,
     reader,
+    askedAtMs,
     count: 0,
     bytes: 0,
     hasMore: false,
@@ -210,12 +213,12 @@ async function readNextRows(
 
 /** A device that has acknowledged a content needs it again only after a restore. A thief must not get all of the past. */
 function isTooOld(
-  { deps, reader }: Selection,
+  { reader, askedAtMs }: Selection,
   { acknowledged = {} }: Stream,
   { place = 0, atMs }: JournalRow,
 ): boolean {
   return (
-    place <= (acknowledged[bytesToHex(reader.device)] ?? 0) && atMs < deps.timeMs() - resendAgeMsMax
+    place <= (acknowledged[bytesToHex(reader.device)] ?? 0) && atMs < askedAtMs - resendAgeMsMax
   )
 }
 

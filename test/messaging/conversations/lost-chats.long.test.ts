@@ -219,3 +219,18 @@ t.test(
     t.strictSame(await bob.texts('@dave'), ['Lost'])
   },
 )
+
+t.test('a restored device gets a message from an author who answers six weeks later', async (t) => {
+  const { clock, alice, bob } = await createWalks(t)
+  await alice.messenger.send('bob', 'Hello')
+  await clock.pass(hour)
+  const restore = await backUpWithPositions(bob)
+  await alice.messenger.send('bob', 'Lost')
+  await clock.pass(hour)
+  await alice.messenger.close()
+  await restore()
+  await clock.pass(42 * day)
+  await alice.open()
+  await clock.pass(3 * hour)
+  t.strictSame(await bob.texts('@alice'), ['Hello', 'Lost'])
+})

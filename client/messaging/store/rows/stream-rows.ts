@@ -53,6 +53,8 @@ export interface PendingAnswer {
   readonly streams?: readonly StreamProgress[]
   /** The MLS group of the request. The device may not know a later one of a direct conversation. */
   readonly askedIn?: string
+  /** When the first unanswered request reached our mailbox. */
+  readonly askedAtMs?: number
 }
 
 /** A member who had joined before this device wrote some messages without it. */
