@@ -27,7 +27,7 @@ import { queueMessageUpdate } from '../send/outgoing-message-updates.js'
 import { makePostponedWorkDueNow } from '../send/retry-now.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { probeAfterSignOfLoss } from '../streams/gaps.js'
+import { probeAfterSignOfLoss } from '../streams/gap-requests.js'
 
 /**
  * Validates a lifetime in milliseconds and returns it in seconds.

@@ -15,7 +15,7 @@ import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import { sentLeaveNotes } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { syncDelayMs } from '../streams/gaps.js'
+import { syncDelayMs } from '../streams/gap-requests.js'
 
 const leaveNote = { kind: 'group-note', note: 'left', text: '' } as const
 

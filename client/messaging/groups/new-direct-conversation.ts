@@ -29,7 +29,7 @@ import { draftsOf, encryptOldestDrafts, isOutboxFull, runGroupDrafts } from '../
 import { nextUnreachableRetry, retryDueAtOf, shouldWaitForUser } from '../send/unreachable-names.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { probeAllMembers } from '../streams/gaps.js'
+import { probeAllMembers } from '../streams/gap-requests.js'
 import { refreshReaders } from '../streams/readers.js'
 import { removeMlsGroupRows } from './group-removal.js'
 import { createMlsGroup, gatherKeyPackages } from './new-group.js'

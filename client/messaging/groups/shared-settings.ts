@@ -16,7 +16,7 @@ import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Setting } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { scheduleRequest } from '../streams/gaps.js'
+import { scheduleRequest } from '../streams/gap-requests.js'
 import { streamsRowOf, updateStreamsRow } from '../streams/streams.js'
 import { reportedTitleOf } from './group-title.js'
 

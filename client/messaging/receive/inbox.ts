@@ -56,7 +56,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { WaitingRow } from '../store/rows/queue-rows.js'
 import { markEnvelopeSeen, seenEnvelopes } from '../store/seen-records.js'
 import type { Transaction } from '../store/transactions.js'
-import { scheduleRequest } from '../streams/gaps.js'
+import { scheduleRequest } from '../streams/gap-requests.js'
 import { handleApplicationMessage } from './incoming-messages.js'
 import {
   deferMessage,

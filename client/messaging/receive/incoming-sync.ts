@@ -29,14 +29,8 @@ import { confirmDelivery } from '../send/confirm-delivery.js'
 import { isReceiptPending } from '../send/receipts.js'
 import { unvouchedJoins } from '../store/group-records.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import {
-  hasExpectedGap,
-  hasGap,
-  hastenRequest,
-  hasUnansweredProbe,
-  recordArrival,
-  scheduleRequest,
-} from '../streams/gaps.js'
+import { hastenRequest, hasUnansweredProbe, scheduleRequest } from '../streams/gap-requests.js'
+import { hasExpectedGap, hasGap, recordArrival } from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
 import { containsRange } from '../streams/number-ranges.js'
 import { resetStream } from '../streams/orphans.js'

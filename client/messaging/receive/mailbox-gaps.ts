@@ -14,7 +14,7 @@ import { probeIntervalMs } from '../runtime/timings.js'
 import { restores } from '../store/group-records.js'
 import type { HomeNodeRow } from '../store/rows/queue-rows.js'
 import { isDiskFullError, type Transaction } from '../store/transactions.js'
-import { probeAfterAbsence, probeAfterSignOfLoss } from '../streams/gaps.js'
+import { probeAfterAbsence, probeAfterSignOfLoss } from '../streams/gap-requests.js'
 
 const sentence =
   'Some messages may be missing: a home node deleted them before this device could fetch them.'

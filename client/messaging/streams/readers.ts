@@ -11,7 +11,7 @@ import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Reader } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { scheduleRequest } from './gaps.js'
+import { scheduleRequest } from './gap-requests.js'
 import { findByDevice, ownStreamOf, streamsRowOf, updateStreamsRow } from './streams.js'
 
 /**

@@ -16,7 +16,8 @@ import { groupsForOwnDevices, otherOwnDevices } from '../send/sync-own-devices.j
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { probeAfterSignOfLoss, recordHead, syncDelayMs } from '../streams/gaps.js'
+import { probeAfterSignOfLoss, syncDelayMs } from '../streams/gap-requests.js'
+import { recordHead } from '../streams/gaps.js'
 import { readJournal } from '../streams/journal.js'
 import {
   containsRange,

@@ -27,7 +27,7 @@ import {
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Setting } from '../../store/rows/stream-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { probeRejoinedDevices } from '../../streams/gaps.js'
+import { probeRejoinedDevices } from '../../streams/gap-requests.js'
 import { endRecovery, refreshReaders } from '../../streams/readers.js'
 import { endUnauthorizedRemovals, repeatAnnouncements } from '../announced-removals.js'
 import { type DeviceRemovalReason, handleNamesWithoutDevices } from '../departures.js'

@@ -6,7 +6,7 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { ConversationRow } from '../../store/rows/conversation-rows.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { probeConversationAfterAbsence } from '../../streams/gaps.js'
+import { probeConversationAfterAbsence } from '../../streams/gap-requests.js'
 import { startResync } from './stale-groups.js'
 
 function isOld({ timeMs, timings }: MessengerDeps, atMs: number): boolean {
