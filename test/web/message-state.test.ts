@@ -1,6 +1,8 @@
 /** Tests what the page shows about a message: the delivery state of its latest version, and its reactions. */
+
 import t from 'tap'
 import type { Message } from '../../client/library/index.js'
+import { formatDeliveryState } from '../../client/tui/text/format-messages.js'
 import {
   hasUploadFailed,
   iconStateOf,
@@ -59,4 +61,10 @@ t.test('a message is shown as delivered only for a receipt', async (t) => {
     'stored',
     'Fetched, not confirmed yet. Delivered to 1 of 2',
   ])
+})
+
+t.test('a message without recipients is not shown as delivered', async (t) => {
+  t.equal(overallDeliveryText(message), 'No recipients')
+  t.not(iconStateOf(message), 'delivered')
+  t.equal(formatDeliveryState(message), 'no recipients')
 })

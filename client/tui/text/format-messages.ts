@@ -213,12 +213,13 @@ function keyChangeSuffixOf(text: string): string {
  */
 export function formatDeliveryState({
   state,
-  deliveries = {},
+  deliveries,
   isDoubtful,
 }: DeliveryProgress & { readonly isDoubtful?: boolean | undefined }): string | undefined {
   if (isDoubtful) return 'may be from somebody else: the key had changed'
   if (state === undefined) return undefined
-  const all = Object.values(deliveries).map(shownDeliveryOf)
+  const all = Object.values(deliveries ?? {}).map(shownDeliveryOf)
+  if (state === 'delivered' && deliveries && all.length === 0) return 'no recipients'
   const arrived = all.filter(({ label }) => label === 'delivered').length
   const slowest = all.filter((one) => one.state === state && one.label !== 'delivered')
   if (state === 'delivered' && slowest.length === 0) return state

@@ -138,7 +138,6 @@ t.test('a user who was offline for weeks learns that a member has left', async (
   await bob.messenger.leave(group)
   await clock.pass(20 * dayMs)
   await alice.open()
-  await clock.pass(3_600_000)
   await alice.messenger.sendGroup(group, 'Anybody there?')
   await clock.pass(6 * dayMs)
   t.strictSame(alice.messenger.conversation(group)?.members, [])

@@ -292,6 +292,7 @@ export const english = {
   heldLater: (name: string) =>
     `${name} has not accepted your message request yet. Your message will be delivered once ${name} accepts.`,
   fetched: 'Fetched, not confirmed yet',
+  noRecipients: 'No recipients',
   toldByNode: (name: string) =>
     `Fetched, according to ${name}’s home node. A receipt can take some minutes.`,
 

@@ -283,6 +283,7 @@ export const german: Translations = {
   heldLater: (name) =>
     `${name} hat deine Nachrichtenanfrage noch nicht angenommen. Sobald ${name} sie annimmt, wird deine Nachricht zugestellt.`,
   fetched: 'Abgeholt, noch nicht bestätigt',
+  noRecipients: 'Keine Empfänger',
   toldByNode: (name) =>
     `Abgeholt, laut dem Heimatknoten von ${name}. Die Bestätigung kann einige Minuten dauern.`,
 

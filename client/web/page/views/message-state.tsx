@@ -45,7 +45,8 @@ export function shownTextDeliveryProgress(
 
 /** Returns the state whose icon is shown. That of `delivered` needs a receipt from every recipient. */
 export function iconStateOf({ state, deliveries = {} }: DeliveryProgress): Message['state'] {
-  const lacksReceipt = Object.values(deliveries).some(({ isConfirmed }) => !isConfirmed)
+  const all = Object.values(deliveries)
+  const lacksReceipt = all.length === 0 || all.some(({ isConfirmed }) => !isConfirmed)
   return state === 'delivered' && lacksReceipt ? 'stored' : state
 }
 
@@ -91,11 +92,12 @@ function recipientDeliveryText(name: string, delivery: Delivery): string {
 }
 
 export function overallDeliveryText({ state, deliveries = {} }: DeliveryProgress): string {
-  const { states, deliveredTo, heldBy, fetched } = translations.value
+  const { states, deliveredTo, heldBy, fetched, noRecipients } = translations.value
   const all = Object.values(deliveries)
   const [only = ''] = Object.keys(deliveries)
   const arrived = all.filter(({ isConfirmed }) => isConfirmed).length
   if (state === undefined) return ''
+  if (state === 'delivered' && all.length === 0) return noRecipients
   if (state === 'held' && all.length === 1) return heldBy(only)
   const text = state === 'delivered' && arrived < all.length ? fetched : states[state]
   if (all.length < 2 || arrived === all.length) return text
