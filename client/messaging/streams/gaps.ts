@@ -85,6 +85,7 @@ export function recordHead(
 ): void {
   const row = streamsRowOf(transaction, key)
   const stream = streamOf(row, author)
+  if (number <= stream.highest && stream.expectedFrom !== undefined) return
   // A device that has not joined before us has written everything for us.
   const hasSeenJoin =
     stream.highest === 0 && findByDevice(row.readers, author.deviceKey)?.joinedEpoch !== undefined
@@ -93,7 +94,6 @@ export function recordHead(
     row.absence !== undefined &&
     deps.timeMs() - row.absence.untilMs < deps.timings.awayMs &&
     row.readers.some(({ name, joinedEpoch }) => name !== author.name && joinedEpoch !== undefined)
-  if (number <= stream.highest && stream.expectedFrom !== undefined) return
   const highest = Math.max(stream.highest, number)
   putStream(deps, transaction, key, {
     ...stream,

@@ -132,19 +132,18 @@ async function addEarlierUpdates(
   // Each becomes a range of its own, and the reader's reports must not overflow.
   let room = Math.min(answerEntriesMax - selection.count, reportedRangesMax - 1 - received.length)
   for (const gap of missingRanges(received, 1, (entries[0]?.first ?? 0) - 1).reverse()) {
-    for (const row of room > 0
-      ? await readJournal(transaction, key, own.device, gap, 4 * answerEntriesMax)
-      : []) {
+    if (room <= 0) return
+    for (const row of await readJournal(transaction, key, own.device, gap, 4 * answerEntriesMax)) {
       const { id, target } = row
       const isUpdate = id && target && target.what !== 'reaction' && !equalBytes(id, target.id)
-      if (room === 0 || !isUpdate || isTooOld(selection, own, row) || !wasReader(reader, row))
-        continue
+      if (!isUpdate || isTooOld(selection, own, row) || !wasReader(reader, row)) continue
       const entry = await entryOf(selection, own, row, await findTarget(selection, row))
       if (entry.content === undefined || bytesOf(entry) > earlyUpdateBytesMax) continue
-      room -= 1
       selection.count += 1
       selection.bytes += bytesOf(entry)
       entries.unshift(entry)
+      room -= 1
+      if (room === 0) return
     }
   }
 }

@@ -87,11 +87,8 @@ export class HistoryChecks {
       if (previous?.conversation === shown.conversation && previous.place >= shown.place)
         report(1, 'out of order')
       if (view.revived.has(text)) report(2, 'back after its deletion')
-      if (!permitted.includes(name) && !this.facts.firstAudiences.get(text)?.includes(name)) {
-        // 0.3.0 resends its last messages to a member's new device, even those from before that member joined.
-        if (message.writer.isReleased) this.verdicts.excuse('0.3.0', `${text} ${id}`)
-        else report(2, 'from a time without membership')
-      }
+      if (!permitted.includes(name) && !this.facts.firstAudiences.get(text)?.includes(name))
+        report(2, 'from a time without membership')
       previous = shown
     }
   }
