@@ -88,6 +88,7 @@ export class RightsLedger {
   readonly #reportFault: (fault: SimulationFault) => void
   /** Maps an automatic successor to the group that it continues. */
   readonly #predecessors = new Map<string, string>()
+  readonly #sequences = new Map<string, number>()
   readonly #everMembers = new Set<RevocableRight>()
   readonly #revocations = new Map<RevocableRight, Revocation>()
   /**
@@ -142,6 +143,13 @@ export class RightsLedger {
     for (const revocation of this.#revocations.values()) {
       if (revocation.name === name) revocation.changedAtMs = atMs
     }
+  }
+
+  /** Records a registration when the first device stores it. Clients also make one by themselves, to replace a home node. */
+  recordRegistrationSeen(name: string, sequence: number, atMs: number): void {
+    if (sequence <= (this.#sequences.get(name) ?? -1)) return
+    this.#sequences.set(name, sequence)
+    this.recordNameChange(name, atMs)
   }
 
   /**

@@ -123,13 +123,14 @@ function recordRevocationNotices(
   rights: RightsLedger,
   change: RowChange,
   owner: string,
-  { device }: DeviceMoment,
+  { device, nowMs }: DeviceMoment,
 ): void {
   if (!('put' in change)) return
   if (change.table === 'conversations' && change.put.continuedIn !== undefined) {
     rights.recordSuccessor(change.put.key, change.put.continuedIn)
   } else if (change.table === 'contacts') {
-    const { key, isBlocked, unlistedAtMs = {} } = change.put
+    const { key, isBlocked, sequence, unlistedAtMs = {} } = change.put
+    rights.recordRegistrationSeen(key, sequence, nowMs)
     if (isBlocked) rights.notice(contactSubject(owner, key), device)
     for (const deviceKey of Object.keys(unlistedAtMs))
       rights.notice(deviceSubject(deviceKey), device)

@@ -11,6 +11,7 @@ import { ClientError } from '../../core/errors.js'
 import { pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
 import { adaptTextForOlderClients } from '../legacy/older-client-text.js'
 import type { RecipientInfo } from '../mail/mail.js'
+import { nextCreationTimeMs } from '../membership/direct-group-order.js'
 import { hasKey, memberDevicesOf, saveMlsStateAndRow } from '../membership/group-states.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
 import { createPendingMlsCommit } from '../mls/committing.js'
@@ -22,6 +23,7 @@ import { staleKeyPackagesMax } from '../runtime/limits.js'
 import { errorMessageOf, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
 import { assertHasMailbox } from '../send/unreachable-names.js'
+import { creationTimes } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 
@@ -159,7 +161,7 @@ export interface NewGroupOptions {
   readonly kind: 'pair' | 'group'
   readonly title: string
   readonly members: readonly AddableDevice[]
-  /** The key of the conversation that the group belongs to. Defaults to the key of the group itself. */
+  /** The key of the direct conversation that the group belongs to. Any other conversation has the key of its group. */
   readonly conversation?: string
   /** The initial roles, if the group has admins. */
   readonly claim?: RoleClaim | undefined
@@ -210,9 +212,11 @@ export async function createMlsGroup(
   }
   const groupId = random(groupIdBytes)
   const empty = await createGroup(engine, { groupId, ...facts }, clock.nowMs())
+  const createdAtMs = conversation ? nextCreationTimeMs(deps, transaction, conversation) : undefined
   const { welcome, current, next } = await createPendingMlsCommit(engine, empty, {
     add,
     claim,
+    createdAtMs,
   }).catch(throwInvalidInput)
   wipeGroupSecrets(current)
   for (const member of members) pinOwnerKeyIfNewContact(deps, transaction, member.name)
@@ -223,6 +227,7 @@ export async function createMlsGroup(
     isSuperseded: false,
     encrypted: 0,
   })
+  if (createdAtMs) creationTimes.put(transaction, key, { atMs: createdAtMs })
   // An own device that was listed a moment ago may not have published key packages yet.
   for (const deviceKey of deps.nameCache.cachedRegistrationOf(name)?.devices ?? []) {
     if (!hasKey(memberDevicesOf(row, name), deviceKey))

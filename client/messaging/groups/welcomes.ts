@@ -26,7 +26,7 @@ import { directConversationKey, type MessengerDeps } from '../runtime/messenger-
 import { declineInvitation, isBeingDeclined } from '../send/decline-invitation.js'
 import { requestResendOfWithheld } from '../send/receipts.js'
 import { retryDraftsNow } from '../send/retry-now.js'
-import { believedInviters, unvouchedJoins } from '../store/group-records.js'
+import { believedInviters, creationTimes, unvouchedJoins } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { KeyPackageRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -36,7 +36,7 @@ import { retryWaitingMessages } from './commits/after-commit.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
 import { repeatChangesOfLostBranch } from './commits/sequencer-moves.js'
 import { forgetDepartedNames } from './departures.js'
-import { isCrossedByOwnGroup, supersedeFormerGroups } from './former-direct-groups.js'
+import { isWelcomeReplaced, supersedeFormerGroups } from './former-direct-groups.js'
 import { removeMlsGroupRows } from './group-removal.js'
 import {
   endFulfilledJoinRequest,
@@ -46,7 +46,7 @@ import {
 import { consumeKeyPackage } from './key-packages.js'
 import { queueLeaveNote } from './leave-notes.js'
 import { requestAnotherWelcome } from './resync/lost-welcomes.js'
-import { isOvertakenWelcome, resyncIfWelcomeIsOld } from './resync/old-welcomes.js'
+import { resyncIfWelcomeIsOld } from './resync/old-welcomes.js'
 import { isUnconfirmedAfterAbsence, resyncStateOf } from './resync/resync-state.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
 import { requestFurtherSnapshots } from './shared-settings.js'
@@ -160,15 +160,24 @@ async function acceptWelcome(
   const isUnwanted =
     (!wasRequested && isBeingDeclined(transaction, key)) ||
     isUnwantedWelcome(deps, transaction, description, inviter, before)
+  const createdAtMs = description.kind === 'pair' ? joined.createdAtMs : undefined
+  const welcome = { description, inviter: joined.inviter, storedAtMs, createdAtMs }
+  const isSuperseded = isWelcomeReplaced(
+    deps,
+    transaction,
+    conversationKey(deps, description),
+    welcome,
+  )
+  if (isSuperseded && !known && (before?.groups.length ?? 0) > pairGroupsMax) return
+  if (createdAtMs) creationTimes.put(transaction, key, { atMs: createdAtMs })
   const fresh = {
     isConfirmed: false,
-    isSuperseded: false,
+    isSuperseded,
     encrypted: 0,
     unchecked,
     leafUpdate: firstLeafUpdate(deps, description.members.length),
     ...(trust === 'full' && { inviter }),
   }
-  const welcome = { description, inviter: joined.inviter, storedAtMs }
   if (before === undefined && isUnwanted) {
     const conversation = conversationKey(deps, description)
     if (description.kind === 'pair' && known === undefined)
@@ -198,20 +207,9 @@ async function acceptWelcome(
     saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation: `declined-${key}` })
     return declineInvitation(deps, transaction, key)
   }
-  if (
-    before &&
-    !known &&
-    (isOvertakenWelcome(deps, before, storedAtMs) ||
-      isCrossedByOwnGroup(transaction, before, welcome))
-  ) {
-    // The group is only read, and must not replace the newer one.
-    if (before.groups.length > pairGroupsMax) return
+  if (before && !known && isSuperseded) {
     transaction.put('conversations', { ...before, groups: [key, ...before.groups] })
-    saveMlsStateAndRow(transaction, joined.group, {
-      ...fresh,
-      conversation: before.key,
-      isSuperseded: true,
-    })
+    saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation: before.key })
     return retryWaitingMessages(transaction, key)
   }
   const conversation = {

@@ -10,6 +10,7 @@ import { groupDevicesMax } from '../../../proto/limits.js'
 import { describeReason } from '../../../proto/reasons.js'
 import { expectAddProposalsValid } from './check-additions.js'
 import { encodeCommitData } from './commit-data.js'
+import { creationTimeExtension } from './creation-time.js'
 import { CertificationUnknown, type DeviceMlsEngine } from './engine.js'
 import {
   decodeGroup,
@@ -48,6 +49,8 @@ export interface MembershipChange {
   readonly sequencer?: Uint8Array
   /** The name that has created the group. The Welcome states it if the group has moved. */
   readonly founder?: string
+  /** When the group of a direct conversation was created. The Welcome states it. */
+  readonly createdAtMs?: number | undefined
   /** The present time. The commit states it only if the group is movable. */
   readonly madeAtMs?: number
 }
@@ -98,6 +101,7 @@ async function createCommitFromState(
     ratchetTreeExtension: true,
     authenticatedData: encodeCommitData(isMovable(state) ? change : { ...change, madeAtMs: 0 }),
     groupInfoExtensions: [
+      ...(change.createdAtMs ? [creationTimeExtension(change.createdAtMs)] : []),
       ...(roles ? [{ extensionType: rolesType, extensionData: encodeRoles(roles) }] : []),
       ...(change.founder && hasMoved(Number(state.groupContext.epoch))
         ? [founderExtension(change.founder)]

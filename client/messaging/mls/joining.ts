@@ -3,6 +3,7 @@
  * join function of ts-mls itself refuses some valid trees (see tree-checks.ts), and does not report who signed the
  * Welcome.
  */
+
 import { p256 } from '@noble/curves/nist.js'
 import type {
   ClientState,
@@ -31,6 +32,7 @@ import { decryptGroupInfo, decryptGroupSecrets } from 'ts-mls/welcome.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupIdBytes } from '../../../proto/limits.js'
+import { creationTimeIn } from './creation-time.js'
 import { CertificationUnknown, type DeviceMlsEngine, isOwnLeaf, suiteName } from './engine.js'
 import { type Member, type MlsGroupHandle, memberAt } from './group.js'
 import { groupMetadataOf } from './group-metadata.js'
@@ -45,6 +47,8 @@ export interface JoinResult {
   readonly inviter: Member
   /** The name that has created the group, according to the inviter. Undefined unless the group has moved. */
   readonly founder: string | undefined
+  /** When the group of a direct conversation was created, according to the inviter. */
+  readonly createdAtMs: number | undefined
 }
 
 /**
@@ -134,7 +138,12 @@ async function joinFromDecodedWelcome(
   }
   const founder = hasMoved(Number(groupContext.epoch)) ? founderIn(groupInfo.extensions) : undefined
   const roles = rolesIn(groupInfo.extensions)
-  return { group: { mls: roles ? { ...mls, roles } : mls }, inviter, founder }
+  return {
+    group: { mls: roles ? { ...mls, roles } : mls },
+    inviter,
+    founder,
+    createdAtMs: creationTimeIn(groupInfo.extensions),
+  }
 }
 
 function expectOurContext(context: GroupContext): void {

@@ -5,7 +5,7 @@
  */
 
 import { explain } from '../../../proto/reasons.js'
-import { recordDeliveryReport } from '../conversations/history.js'
+import { deliveryTo, recordDeliveryReport } from '../conversations/history.js'
 import { activeGroupOf, memberNamesOf } from '../membership/group-states.js'
 import { draftsAtOnceMax, envelopesPerGroupMax } from '../runtime/limits.js'
 import { type MessengerDeps, queueTimeMs } from '../runtime/messenger-deps.js'
@@ -13,8 +13,8 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { DraftRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { encryptAndQueueMessage } from './outgoing-messages.js'
-import { isWaitingCopy } from './own-copies.js'
+import { encryptAndQueueMessage, queueHistoryRow } from './outgoing-messages.js'
+import { isOtherDeviceInUse, isWaitingCopy } from './own-copies.js'
 import { queueProfileIfNeeded } from './send-profile.js'
 import { hasOwnQueue } from './unreachable-names.js'
 
@@ -39,6 +39,22 @@ export function queueForLaterEncryption(
     dueAtMs: nowMs,
     ...(timesAgain > 0 && { timesAgain }),
   })
+}
+
+/**
+ * Queues a new message or update behind a full outbox, which can last for days. An own device that is in use gets it at once, and its
+ * number later. That device takes all names of the group for recipients, so a message for fewer names waits.
+ */
+export async function queueDraftWithOwnCopy(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow | undefined,
+  row: HistoryRow,
+): Promise<void> {
+  queueForLaterEncryption(deps, transaction, row)
+  if (group === undefined || !isOtherDeviceInUse(deps, transaction)) return
+  if (memberNamesOf(group).every((name) => name === deps.name || deliveryTo(row, name)))
+    await queueHistoryRow(deps, transaction, group, row, { names: [deps.name], text: row.key })
 }
 
 /** Returns the drafts of a conversation in the order in which they were queued. */

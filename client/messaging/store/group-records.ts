@@ -178,3 +178,6 @@ export const forkChecks: GroupRecords = recordsOfKind('fork-check')
 
 /** When a read of the log reached the commits that the mailbox has too. */
 export const reachedMailboxes: GroupRecords = recordsOfKind('reached-mailbox')
+
+/** When the MLS group of a direct conversation was created, according to its creator. */
+export const creationTimes: GroupRecords = recordsOfKind('created')

@@ -41,3 +41,44 @@ t.test(
     for (const each of [phone, tablet, carol, laptop]) await each.messenger.close()
   },
 )
+
+async function activeGroupsOf({ memory }: Device) {
+  return (await memory.all('groups')).filter((one) => !one.isSuperseded).map(({ key }) => key)
+}
+
+for (const isReversed of [false, true]) {
+  t.test(
+    `all devices use the latest group, with Welcomes in ${isReversed ? 'reverse' : 'their'} order`,
+    async (t) => {
+      const world = createWorld(691)
+      const { clock, office } = world
+      const [bob, phone] = [await openUser(world, 'bob'), await openUser(world, 'frank')]
+      await bob.messenger.send('frank', 'Hello')
+      await clock.pass(hourMs)
+      await phone.messenger.send('bob', 'Hello yourself')
+      await clock.pass(hourMs)
+      const laptop = new Device(world, 'frank')
+      register(world, 'frank', [phone, laptop], 2)
+      await laptop.open()
+      await clock.pass(1_000)
+      await laptop.messenger.close()
+      await phone.messenger.syncDevices()
+      await clock.pass(hourMs)
+      await phone.messenger.recreate('@bob', '')
+      await clock.pass(hourMs)
+      await bob.messenger.recreate('@frank', '')
+      await clock.pass(hourMs)
+      if (isReversed) office.reverseQueue('frank', laptop.signer.publicKey)
+      await laptop.open()
+      await clock.pass(hourMs)
+      const latest = await activeGroupsOf(bob)
+      t.equal(latest.length, 1)
+      for (const one of [phone, laptop]) t.strictSame(await activeGroupsOf(one), latest)
+      await laptop.messenger.send('bob', 'From the laptop')
+      await clock.pass(hourMs)
+      t.equal((await phone.texts('@bob')).at(-1), 'From the laptop')
+      t.equal((await bob.texts('@frank')).at(-1), 'From the laptop')
+      for (const one of [phone, laptop, bob]) await one.messenger.close()
+    },
+  )
+}

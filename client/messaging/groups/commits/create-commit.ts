@@ -15,6 +15,7 @@ import {
 } from '../../mls/committing.js'
 import { encodeGroup } from '../../mls/group.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { creationTimes } from '../../store/group-records.js'
 import type { GroupChangeRow, GroupRow, LeafRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { isOnlyUnlisted } from '../departures.js'
@@ -112,6 +113,7 @@ export async function createPendingCommit(
     ...(remove.length > 0 && { remove: removed, unlisted }),
     claim,
     founder: founderOf(transaction, row),
+    createdAtMs: creationTimes.find(transaction, key)?.atMs,
     madeAtMs: Math.floor(deps.timeMs()),
   }
   const made = await createPendingMlsCommit(deps.engine, group, contents)

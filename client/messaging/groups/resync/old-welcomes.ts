@@ -3,24 +3,10 @@
 import { doubtLifetime } from '../../conversations/unconfirmed-lifetime.js'
 import { hasRecentlyReturned } from '../../membership/own-absence.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import type { ConversationRow } from '../../store/rows/conversation-rows.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { probeConversationAfterAbsence } from '../../streams/gap-requests.js'
 import { startResync } from './stale-groups.js'
-
-function isOld({ timeMs, timings }: MessengerDeps, atMs: number): boolean {
-  return timeMs() - atMs > timings.awayMs
-}
-
-/** Whether a direct conversation has been recreated since an old Welcome to it. Home nodes are read in any order. */
-export function isOvertakenWelcome(
-  deps: MessengerDeps,
-  conversation: ConversationRow | undefined,
-  storedAtMs: number,
-): boolean {
-  return isOld(deps, storedAtMs) && storedAtMs < (conversation?.welcomedAtMs ?? 0)
-}
 
 /** Catches up with a group that this device has just joined, if the Welcome is old. */
 export function resyncIfWelcomeIsOld(
@@ -29,7 +15,7 @@ export function resyncIfWelcomeIsOld(
   group: GroupRow,
   storedAtMs: number,
 ): void {
-  if (!isOld(deps, storedAtMs)) return
+  if (deps.timeMs() - storedAtMs <= deps.timings.awayMs) return
   // The lifetime that followed the Welcome has probably expired.
   doubtLifetime(transaction, group)
   // An absence widens the trust in further Welcomes, so a home node's word is not enough. If `absence.ts` has yet to notice
