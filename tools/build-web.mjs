@@ -46,6 +46,18 @@ function minifyAgain(file, format) {
   writeFileSync(file, code)
 }
 
+/** The packages of @hpke declare `sideEffects: false`, but their `esm/package.json` hides that from esbuild. */
+const pureHpke = {
+  name: 'pure-hpke',
+  setup({ onResolve }) {
+    onResolve({ filter: /^\./ }, ({ path, resolveDir }) =>
+      /[/\\]@hpke[/\\]/.test(resolveDir)
+        ? { path: join(resolveDir, path), sideEffects: false }
+        : undefined,
+    )
+  },
+}
+
 /**
  * Bundles the chat page.
  * @param root the repository's root, whose dist/ the compiler has already filled
@@ -67,7 +79,7 @@ export async function buildWeb(root) {
     legalComments: 'none',
     preserveSymlinks: true,
     logLevel: 'warning',
-    plugins: [shortMessages(root)],
+    plugins: [shortMessages(root), pureHpke],
   }
   const bundle = (entryPoints, format, more = {}) => {
     return build({ ...common, entryPoints, format, ...more })

@@ -8,6 +8,7 @@ import { ClientError } from '../../client/core/errors.js'
 // determine, so load them in advance.
 import '../../client/messaging/files/picture-details/strip-metadata.js'
 import '../../client/messaging/files/file-downloader.js'
+import '../../client/messaging/files/file-nodes.js'
 import '../../client/messaging/files/file-uploader.js'
 import type { SentMessage } from '../../client/library/interface/messages.js'
 import type { Rookery } from '../../client/library/rookery.js'

@@ -22,12 +22,7 @@ import {
   type MessengerDeps,
   messageKeyOf,
 } from '../runtime/messenger-deps.js'
-import {
-  countUnsentMessages,
-  mustQueueAsDraft,
-  queueDraftWithOwnCopy,
-  queueForLaterEncryption,
-} from '../send/drafts.js'
+import { countUnsentMessages, mustQueueAsDraft, queueForLaterEncryption } from '../send/drafts.js'
 import { encryptAndQueueMessage, requireWritableGroup } from '../send/outgoing-messages.js'
 import { makePostponedWorkDueNow } from '../send/retry-now.js'
 import { shareUnarchiving } from '../send/send-marks.js'
@@ -113,7 +108,7 @@ export function sendDirectMessage(
     if (canSendNow) {
       await encryptAndQueueMessage(deps, transaction, group, row, [peer])
       await queueProfileIfNeeded(deps, transaction, key)
-    } else await queueDraftWithOwnCopy(deps, transaction, group, row)
+    } else queueForLaterEncryption(deps, transaction, row)
     makePostponedWorkDueNow(deps, transaction, key)
     return row
   })
@@ -134,8 +129,7 @@ export function sendGroupMessage(
     assertKeysTrusted(transaction, names)
     assertNotSuspended(deps)
     const row = await putOwnMessage(deps, transaction, key, names, input)
-    if (mustQueueAsDraft(transaction, group))
-      await queueDraftWithOwnCopy(deps, transaction, group, row)
+    if (mustQueueAsDraft(transaction, group)) queueForLaterEncryption(deps, transaction, row)
     else {
       await encryptAndQueueMessage(deps, transaction, group, row, names)
       await queueProfileIfNeeded(deps, transaction, key)

@@ -4,15 +4,18 @@ import { bytesToHex, concatBytes, equalBytes } from '../../../proto/basics/bytes
 import { dayMs } from '../../../proto/basics/days.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
-import type { NumberRange } from '../content/content-extensions.js'
+import type { NumberRange, StreamPosition } from '../content/content-extensions.js'
 import { hasKey } from '../membership/group-states.js'
+import type { Member } from '../mls/group.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs } from '../runtime/timings.js'
 import type { Transaction } from '../store/transactions.js'
-import { probeAfterSignOfLoss } from '../streams/gap-requests.js'
+import { probeAfterSignOfLoss, scheduleRequest } from '../streams/gap-requests.js'
 import { hasExpectedGap } from '../streams/gaps.js'
+import { readJournal } from '../streams/journal.js'
+import { doTagsAgree } from '../streams/number-ranges.js'
 import { areOwnContentsReturned } from '../streams/orphans.js'
-import { findByDevice, streamsRowOf, updateStreamsRow } from '../streams/streams.js'
+import { findByDevice, streamOf, streamsRowOf, updateStreamsRow } from '../streams/streams.js'
 import { addSystemMessage, positionFromTimestamps } from './history.js'
 import { removeMessages } from './message-removal.js'
 
@@ -90,19 +93,55 @@ export async function noteUnreadableMessage(
   epoch = Infinity,
 ): Promise<boolean> {
   if (transaction.find('conversations', conversation) === undefined) return false
-  const { key, isNew } = await findOrAddNote(deps, transaction, conversation, arrivedAtMs)
   const { readers, unreadable } = streamsRowOf(transaction, conversation)
-  const notes = [...new Set([...(unreadable?.notes ?? []), key])].slice(-removableNotesMax)
   const authors = readers.filter(
     ({ device, reportedEpoch = 0 }) =>
       reportedEpoch <= epoch || hasKey(unreadable?.devices ?? [], device),
   )
   // If no device is left, a restored one has gone back to that epoch.
   const awaited = authors.length > 0 ? authors : readers
-  updateStreamsRow(transaction, conversation, {
-    unreadable: { notes, devices: awaited.map(({ device }) => device) },
-  })
   probeAfterSignOfLoss(deps, transaction, conversation)
+  return noteUntilAnswered(
+    deps,
+    transaction,
+    conversation,
+    arrivedAtMs,
+    awaited.map(({ device }) => device),
+  )
+}
+
+/** Marks the gap before a content whose predecessor is not the one that we have. Its author was restored, and has reused numbers. */
+export async function noteIfNumberWasReused(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  { sender, arrivedAtMs }: { readonly sender: Member; readonly arrivedAtMs: number },
+  { number, previousTag }: StreamPosition,
+): Promise<void> {
+  const row = streamsRowOf(transaction, key)
+  const { device, received } = streamOf(row, sender)
+  const before = { first: number - 1, last: number - 1 }
+  const known =
+    received.find(({ last }) => last === before.last) ??
+    (await readJournal(transaction, key, device, before, 1))[0]
+  if (doTagsAgree(known?.tag ?? 0, previousTag) || !transaction.find('conversations', key)) return
+  const others = (row.unreadable?.devices ?? []).filter((one) => !equalBytes(one, device))
+  scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
+  await noteUntilAnswered(deps, transaction, key, arrivedAtMs, [...others, device])
+}
+
+/** Shows a note until these devices have answered our request, and returns whether it is new. */
+async function noteUntilAnswered(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  conversation: string,
+  atMs: number,
+  devices: readonly Uint8Array[],
+): Promise<boolean> {
+  const { key, isNew } = await findOrAddNote(deps, transaction, conversation, atMs)
+  const { notes: earlier = [] } = streamsRowOf(transaction, conversation).unreadable ?? {}
+  const notes = [...new Set([...earlier, key])].slice(-removableNotesMax)
+  updateStreamsRow(transaction, conversation, { unreadable: { notes, devices } })
   return isNew
 }
 

@@ -16,7 +16,7 @@ import { messageKeyOf } from '../runtime/messenger-deps.js'
 import type { Upload } from '../store/rows/history-rows.js'
 import { countChunks, encryptChunk, fileSizeMax } from './encrypted-chunks.js'
 import type { FileDownloader } from './file-downloader.js'
-import { FileNodes, type FileTransfersDeps } from './file-nodes.js'
+import type { FileNodes, FileTransfersDeps } from './file-nodes.js'
 import { expectFileSize } from './file-size.js'
 import type { FileUploader } from './file-uploader.js'
 import { downloadTimeoutMs, prefetchBytesMax, prefetchDelayMs } from './limits.js'
@@ -60,8 +60,8 @@ export class FileTransfers {
   readonly #uploading = new Map<string, Promise<void>>()
   readonly #tasks = new Set<Promise<void>>()
   readonly #closing = new AbortController()
-  readonly #nodes: FileNodes
-  /** These two are loaded on demand, so that the chat page opens sooner. */
+  /** These three are loaded on demand, so that the chat page opens sooner. */
+  #nodes: FileNodes | undefined
   #uploader: FileUploader | undefined
   #downloader: FileDownloader | undefined
   readonly #stopListening: () => void
@@ -76,7 +76,6 @@ export class FileTransfers {
     this.#deps = deps
     this.#localFiles = localFiles
     this.#progress = new ProgressTracker(deps.clock)
-    this.#nodes = new FileNodes(deps)
     this.#stopListening = deps.messenger.onEvent((event) => this.#handleEvent(event))
   }
 
@@ -114,11 +113,12 @@ export class FileTransfers {
     expectFileSize(content.length)
     if (this.#uploader === undefined) await this.#loadUploader()
     const { name, memory, random, clock } = this.#deps
-    const { owner, nodes } = await this.#nodes.quotaOwnerAndHomeNodes(
+    const fileNodes = this.#nodes ?? (await this.#loadNodes())
+    const { owner, nodes } = await fileNodes.quotaOwnerAndHomeNodes(
       { conversation, sender: name },
       signal,
     )
-    const node = await this.#nodes.chooseUploadNode(owner, nodes, signal)
+    const node = await fileNodes.chooseUploadNode(owner, nodes, signal)
     const [token] = (await memory.get('words', owner))?.words ?? []
     const [messageId, id, key] = [
       random(messageIdBytes),
@@ -237,12 +237,18 @@ export class FileTransfers {
     }
   }
 
+  async #loadNodes(): Promise<FileNodes> {
+    const module = await import('./file-nodes.js')
+    this.#nodes ??= new module.FileNodes(this.#deps)
+    return this.#nodes
+  }
+
   async #loadUploader(): Promise<FileUploader> {
-    const module = await import('./file-uploader.js')
+    const [module, nodes] = await Promise.all([import('./file-uploader.js'), this.#loadNodes()])
     this.#uploader ??= new module.FileUploader(
       this.#deps,
       this.#localFiles,
-      this.#nodes,
+      nodes,
       this.#progress,
       this.#closing.signal,
     )
@@ -250,11 +256,11 @@ export class FileTransfers {
   }
 
   async #loadDownloader(): Promise<FileDownloader> {
-    const module = await import('./file-downloader.js')
+    const [module, nodes] = await Promise.all([import('./file-downloader.js'), this.#loadNodes()])
     this.#downloader ??= new module.FileDownloader(
       this.#deps,
       this.#localFiles,
-      this.#nodes,
+      nodes,
       this.#progress,
     )
     return this.#downloader

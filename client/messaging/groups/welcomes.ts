@@ -168,7 +168,6 @@ async function acceptWelcome(
     conversationKey(deps, description),
     welcome,
   )
-  if (isSuperseded && !known && (before?.groups.length ?? 0) > pairGroupsMax) return
   if (createdAtMs) creationTimes.put(transaction, key, { atMs: createdAtMs })
   const fresh = {
     isConfirmed: false,
@@ -210,6 +209,8 @@ async function acceptWelcome(
   if (before && !known && isSuperseded) {
     transaction.put('conversations', { ...before, groups: [key, ...before.groups] })
     saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation: before.key })
+    const oldest = before.groups.find((one) => transaction.find('groups', one)?.isSuperseded)
+    if (before.groups.length > pairGroupsMax) removeMlsGroupRows(transaction, oldest ?? key)
     return retryWaitingMessages(transaction, key)
   }
   const conversation = {

@@ -6,7 +6,6 @@
  * it, and names it in the old group. Two members may do so at once: then all members choose the successor with the lower id.
  */
 
-import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { trustedDevicesOf } from '../contacts/contacts.js'
 import type { Content } from '../content/content.js'
@@ -34,15 +33,11 @@ import {
   syncGroupsWithRegistration,
 } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
-import type { Member } from '../mls/group.js'
 import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
-import {
-  type ContentSendOptions,
-  contentFromHistoryRow,
-  encryptAndQueueContent,
-} from '../send/outgoing-messages.js'
+import { announceSuccessor } from '../send/announce-successor.js'
+import { contentFromHistoryRow, encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { SuccessorOffer } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -111,45 +106,8 @@ export async function acceptSuccessor(
   const [winner, loser] = offeredKey < currentKey ? [offered, rival] : [rival, offered]
   await switchToSuccessorGroup(deps, transaction, loser, winner)
   // A member who never joined the old group has not seen that the two are rivals.
-  if (winner.creator === deps.name) await announceSuccessor(deps, transaction, loser, winner)
-}
-
-/**
- * Announces our successor to the devices that a commit has added to a replaced group. That commit has crossed the first
- * announcement, which they cannot decrypt. They would keep writing in a group whose membership is no longer maintained.
- */
-export async function announceSuccessorToNewDevices(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  key: string,
-  added: readonly Pick<Member, 'name' | 'deviceKey'>[],
-): Promise<void> {
-  const old = transaction.find('groups', key)
-  const next = transaction.find('groups', latestSuccessorKeyOf(transaction, key))
-  if (added.length === 0 || old === undefined || next?.creator !== deps.name || next.key === key)
-    return
-  await announceSuccessor(deps, transaction, old, next, {
-    names: [...new Set(added.map(({ name }) => name))],
-    devices: added.map(({ deviceKey }) => deviceKey),
-  })
-}
-
-async function announceSuccessor(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  old: GroupRow,
-  next: GroupRow,
-  addressing: ContentSendOptions = {},
-): Promise<void> {
-  if (transaction.find('conversations', old.key)?.standing !== 'open') return
-  const note = { kind: 'group-note', note: 'recreated', text: sequencerGoneReason } as const
-  await encryptAndQueueContent(
-    deps,
-    transaction,
-    old,
-    { ...note, groupId: hexToBytes(next.key) },
-    addressing,
-  )
+  if (winner.creator === deps.name)
+    await announceSuccessor(deps, transaction, loser, winner, sequencerGoneReason)
 }
 
 async function switchToSuccessorGroup(

@@ -35,14 +35,15 @@ export function nextCreationTimeMs(
   return Math.max(Math.floor(deps.timeMs()), ...known.map((atMs) => atMs + 1))
 }
 
-/** Whether a Welcome's group replaces a known one. Returns undefined if a time is missing, both are equal, or a client ignores them. */
+/** Whether a Welcome's group replaces a known one. Returns undefined if it states no time, both times are equal, or a client ignores them. */
 export function isLaterGroup(
   deps: MessengerDeps,
   reading: RowReader,
   { description, createdAtMs }: DirectWelcome,
   known: GroupRow,
 ): boolean | undefined {
-  const knownAtMs = creationTimes.find(reading, known.key)?.atMs
+  // A group without a time was created before its members had upgraded.
+  const knownAtMs = creationTimes.find(reading, known.key)?.atMs ?? 0
   if (!description.upkeep || !isPlausible(deps, createdAtMs) || !isPlausible(deps, knownAtMs))
     return undefined
   return createdAtMs === knownAtMs ? undefined : createdAtMs > knownAtMs

@@ -30,7 +30,7 @@ import {
 import type { OwnDeviceContent } from '../content/own-device-content.js'
 import type { SyncContent } from '../content/sync-content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
-import { reviewGaps } from '../conversations/gap-notes.js'
+import { noteIfNumberWasReused, reviewGaps } from '../conversations/gap-notes.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { retryWaitingMessages } from '../groups/commits/after-commit.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
@@ -63,6 +63,7 @@ import {
 } from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { repeatSuccessorAnnouncement } from '../send/announce-successor.js'
 import { scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
@@ -122,6 +123,8 @@ export async function handleApplicationMessage(
     informLaterDevices(deps, transaction, group, received.epoch)
   const { position, report } = content
   if (!(position || report || content.kind === 'gap-answer')) return
+  if (outcome === 'accepted' && ['text', 'gap-request'].includes(content.kind))
+    await repeatSuccessorAnnouncement(deps, transaction, group.key, [sender])
   if (outcome === 'ignored' || checkSenderOfUnreadable(deps, transaction, context) !== 'accepted') {
     // The device may have come and gone while we were away. Those who were there can vouch for what it has written.
     const hasWaited = deps.timeMs() - arrivedAtMs > deps.timings.catchUpMs
@@ -141,6 +144,7 @@ export async function handleApplicationMessage(
     const { number, tag, previousTag } = position
     const isShown = outcome === 'accepted' && wasShown(deps, transaction, key, sender, content)
     const range = { first: number, last: number, tag }
+    if (isShown) await noteIfNumberWasReused(deps, transaction, key, context, position)
     recordHead(deps, transaction, key, sender, position, true)
     recordArrival(deps, transaction, key, sender, {
       range,

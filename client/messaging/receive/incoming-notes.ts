@@ -44,6 +44,7 @@ export async function handleGroupNote(
   content: MembershipNote,
 ): Promise<void> {
   const { group, conversation, sender } = context
+  if (content.note === 'recreated' && conversation.successor === bytesToHex(content.groupId)) return
   if (content.note !== 'left') putMemberNote(deps, transaction, context, content)
   // A former member may repeat this note until a commit removes it. Its text would be shown as the cause of the departure.
   else if (removedAtMs(transaction, group, sender) === undefined)

@@ -5,7 +5,7 @@
  */
 
 import { explain } from '../../../proto/reasons.js'
-import { deliveryTo, recordDeliveryReport } from '../conversations/history.js'
+import { recordDeliveryReport } from '../conversations/history.js'
 import { activeGroupOf, memberNamesOf } from '../membership/group-states.js'
 import { draftsAtOnceMax, envelopesPerGroupMax } from '../runtime/limits.js'
 import { type MessengerDeps, queueTimeMs } from '../runtime/messenger-deps.js'
@@ -13,8 +13,8 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { DraftRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { encryptAndQueueMessage, queueHistoryRow } from './outgoing-messages.js'
-import { isOtherDeviceInUse, isWaitingCopy } from './own-copies.js'
+import { encryptAndQueueMessage } from './outgoing-messages.js'
+import { isWaitingCopy } from './own-copies.js'
 import { queueProfileIfNeeded } from './send-profile.js'
 import { hasOwnQueue } from './unreachable-names.js'
 
@@ -41,22 +41,6 @@ export function queueForLaterEncryption(
   })
 }
 
-/**
- * Queues a new message or update behind a full outbox, which can last for days. An own device that is in use gets it at once, and its
- * number later. That device takes all names of the group for recipients, so a message for fewer names waits.
- */
-export async function queueDraftWithOwnCopy(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  group: GroupRow | undefined,
-  row: HistoryRow,
-): Promise<void> {
-  queueForLaterEncryption(deps, transaction, row)
-  if (group === undefined || !isOtherDeviceInUse(deps, transaction)) return
-  if (memberNamesOf(group).every((name) => name === deps.name || deliveryTo(row, name)))
-    await queueHistoryRow(deps, transaction, group, row, { names: [deps.name], text: row.key })
-}
-
 /** Returns the drafts of a conversation in the order in which they were queued. */
 export function draftsOf(reading: RowReader, conversation: string): DraftRow[] {
   const own = reading.list('drafts').filter((draft) => draft.conversation === conversation)
@@ -70,10 +54,14 @@ export function mustQueueAsDraft(reading: RowReader, group: GroupRow): boolean {
 
 /** Whether so many envelopes of a group are waiting that its next messages stay drafts. */
 export function isOutboxFull(reading: RowReader, group: string): boolean {
+  const rows = reading.list('outbox')
+  const refused = new Set(
+    rows.filter((row) => row.isMailboxFull && row.stage === 'waiting').map((row) => row.recipient),
+  )
   let count = 0
-  for (const row of reading.list('outbox')) {
-    // Envelopes that wait for one member must not stop the messages to the others.
-    if (hasOwnQueue(row)) continue
+  for (const row of rows) {
+    // Envelopes that wait for one member must not stop the messages to the others, or to our own devices.
+    if (hasOwnQueue(row) || refused.has(row.recipient)) continue
     if (row.group === group && row.stage === 'waiting' && !isWaitingCopy(row)) count += 1
   }
   return count >= envelopesPerGroupMax

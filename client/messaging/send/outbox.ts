@@ -218,7 +218,14 @@ async function handleSendFailure(
       await recordDelivery(transaction, current, { state: 'waiting', ...reason })
     } else {
       const dueAtMs = retryAtMs(deps, attempts)
-      transaction.put('outbox', { ...current, attempts, dueAtMs, unreadyAtMs: undefined })
+      const isFull = error instanceof ClientError && error.details.refusal?.code === 'mailbox-full'
+      transaction.put('outbox', {
+        ...current,
+        attempts,
+        dueAtMs,
+        unreadyAtMs: undefined,
+        ...(isFull && { isMailboxFull: true }),
+      })
     }
   })
 }

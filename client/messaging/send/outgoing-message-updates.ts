@@ -1,10 +1,9 @@
 /** Sends message updates (reactions, edits and deletions) in the same way as messages. */
-
 import { activeGroupOf } from '../membership/group-states.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { mustQueueAsDraft, pendingRecipientsOf, queueDraftWithOwnCopy } from './drafts.js'
+import { mustQueueAsDraft, pendingRecipientsOf, queueForLaterEncryption } from './drafts.js'
 import { encryptAndQueueMessage } from './outgoing-messages.js'
 
 /** Encrypts and queues a message update, or stores it as a draft if it cannot be sent yet. */
@@ -17,7 +16,7 @@ export async function queueMessageUpdate(
   if (conversation?.standing !== 'open') return
   const group = activeGroupOf(transaction, conversation)
   if (group === undefined || mustQueueAsDraft(transaction, group)) {
-    return queueDraftWithOwnCopy(deps, transaction, group, row)
+    return queueForLaterEncryption(deps, transaction, row)
   }
   await encryptAndQueueMessage(deps, transaction, group, row, pendingRecipientsOf(row, group))
 }

@@ -29,14 +29,12 @@ export function nextCopyDueAtMs(deps: MessengerDeps, reading: RowReader): number
   const { clock, timings, random } = deps
   const before = waitingCopies(reading).map((row) => copyDueAtOf(deps, row))
   if (before.length > 0) return Math.min(...before)
-  const averageMs = isOtherDeviceInUse(deps, reading)
+  const { attendedAtMs = 0 } = reading.find('contacts', deps.name) ?? {}
+  const isAttended = Math.abs(deps.timeMs() - attendedAtMs) < attendedMs
+  const averageMs = isAttended
     ? Math.min(timings.soonReceiptDelayMs, timings.receiptDelayMs)
     : timings.receiptDelayMs
   return clock.nowMs() + randomDelayMs(averageMs, random)
-}
-
-export function isOtherDeviceInUse({ name, timeMs }: MessengerDeps, reading: RowReader): boolean {
-  return Math.abs(timeMs() - (reading.find('contacts', name)?.attendedAtMs ?? 0)) < attendedMs
 }
 
 /** Records that another of our devices was in use at this time, and sends it the waiting copies. */

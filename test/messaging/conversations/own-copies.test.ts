@@ -4,7 +4,6 @@
  */
 
 import t from 'tap'
-import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
 import { createWorld, Device, openDevices, openUser, register, type World } from './people.js'
 
 const minuteMs = 60_000
@@ -133,23 +132,4 @@ t.test('a new device is asked for copies although the latest chat lacks it', asy
   await clock.pass(2_000)
   t.ok(await isThere(laptop, 'written on the tablet')())
   await close([laptop, tablet, bob])
-})
-
-t.test('a device in use gets messages and edits that wait behind a full outbox', async (t) => {
-  const { place, laptop, phone, bob } = await acquainted(68)
-  place.office.full.add('bob')
-  for (let i = 0; i < envelopesPerGroupMax; i++) await laptop.messenger.send('bob', `${i}`)
-  await phone.messenger.attend()
-  await place.clock.pass(minuteMs)
-  const { key } = await laptop.messenger.send('bob', 'late')
-  await place.clock.pass(minuteMs / 2)
-  t.equal((await phone.texts('@bob')).at(-1), 'late')
-  await laptop.messenger.edit(key, 'later')
-  await place.clock.pass(minuteMs / 2)
-  t.equal((await phone.texts('@bob')).at(-1), 'later')
-  place.office.full.clear()
-  await place.clock.pass(120 * minuteMs)
-  t.strictSame(await phone.texts('@bob'), await laptop.texts('@bob'))
-  t.strictSame(await bob.texts('@alice'), await laptop.texts('@bob'))
-  await close([laptop, phone, bob])
 })

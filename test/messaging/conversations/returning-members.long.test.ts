@@ -1,7 +1,8 @@
 /** Tests what a member gets when she returns to a group, after weeks offline or after leaving it. */
 import t from 'tap'
-import { countGapNotes, createSettledGroup, day, hour, minute } from './gaps.js'
+import { countGapNotes, createSettledGroup, day, hour, minute, whileLosing } from './gaps.js'
 import { createWorld, Device, openDevices, openUser, register } from './people.js'
+import { createWalks } from './walks.js'
 
 t.test('a gap is filled although author and reader are online in turn, weeks apart', async (t) => {
   const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(5)
@@ -184,5 +185,23 @@ t.test(
       ),
     )
     t.strictSame(actual, expected)
+  },
+)
+
+t.test(
+  'a member who has missed a recreation is told when he writes in the old group',
+  async (t) => {
+    const { clock, alice, bob, key } = await createWalks(t)
+    await whileLosing(bob, () => alice.messenger.recreate(key, 'A fresh start'))
+    for (const text of ['One', 'Two']) await bob.messenger.sendGroup(key, text)
+    await clock.pass(hour)
+    const { successor } = alice.messenger.conversation(key)
+    t.ok(successor)
+    t.equal(bob.messenger.conversation(key).successor, successor)
+    const notes = (await bob.messenger.history(key)).filter(({ note }) => note === 'recreated')
+    t.strictSame(
+      notes.map(({ text }) => text),
+      ['A fresh start'],
+    )
   },
 )

@@ -130,3 +130,24 @@ t.test(
       t.strictSame(messenger.conversation(key)?.members, ['alice'])
   },
 )
+
+t.test(
+  'each new device waits only for its own turn after the only admin has retired',
+  async (t) => {
+    const { clock, office, alice, bob, phone, laptop, key, addDevice, expectAllRead } =
+      await createWalks(t)
+    for (const one of [alice, bob]) await one.messenger.close()
+    office.retire('alice')
+    const devices = [phone, laptop]
+    for (let i = 0; i < 2; i++) {
+      const added = await addDevice('carol', ...devices)
+      devices.push(added)
+      await phone.messenger.syncDevices()
+      await clock.pass(3 * hour)
+      for (const one of devices.slice(0, -1)) await one.messenger.sendGroup(key, 'Meanwhile')
+      await clock.pass(4 * hour)
+      t.ok(added.messenger.conversation(key), `device ${devices.length} has joined`)
+    }
+    await expectAllRead('One', laptop, ...devices)
+  },
+)

@@ -17,6 +17,7 @@ import { describeGroup, type Member, type MlsGroupHandle } from '../../mls/group
 import { nextCommitOrder } from '../../mls/order.js'
 import { endedEpochsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { repeatSuccessorAnnouncement } from '../../send/announce-successor.js'
 import { resendToRejoined } from '../../send/resend.js'
 import {
   addedDevices,
@@ -131,6 +132,7 @@ export async function runStepsAfterCommit(
   markRejoinRequestsDone(deps, transaction, before, added, committer.name)
   dropRequestedRenewal(transaction, key, committer)
   recordAddedDevices(transaction, commit)
+  await repeatSuccessorAnnouncement(deps, transaction, key, added)
   await repeatAnnouncements(deps, transaction, key)
   retryWaitingMessages(transaction, key)
 }

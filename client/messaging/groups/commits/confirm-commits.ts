@@ -44,7 +44,7 @@ import {
   replaceSequencerIfGone,
   silentSinceMs,
 } from './sequencer-failover.js'
-import { requeueUnorderedAdditions } from './unordered-commits.js'
+import { nextClaimAtMs, requeueUnorderedAdditions } from './unordered-commits.js'
 
 export function commitConfirmationDueTimes(deps: MessengerDeps): WorkQueue[] {
   const delayMsMax = longestRetryDelayMs(deps.timings)
@@ -283,7 +283,7 @@ async function postponeConfirmation(
     const attempts = isQuiet ? Math.min(row.attempts + 1, commitTriesMax - 1) : row.attempts + 1
     const dueAtMs = isWorthRepeating
       ? retryAtMs(deps, attempts)
-      : deps.clock.nowMs() + deps.timings.checkMaxMs
+      : nextClaimAtMs(deps, transaction, row.key)
     transaction.put('unconfirmedCommits', {
       ...current,
       attempts,

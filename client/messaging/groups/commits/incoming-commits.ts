@@ -6,7 +6,6 @@
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { describeReason } from '../../../../proto/reasons.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
-import { announceSuccessorToNewDevices } from '../../legacy/successors.js'
 import { plantedDevicesAfter } from '../../membership/device-upkeep.js'
 import {
   dropUnsettledCommitRows,
@@ -137,7 +136,6 @@ export async function applyCommit(
     leafUpdate: received.added.length + received.removed.length === 0 ? message : undefined,
   })
   sendMissedRoles(deps, transaction, after, received)
-  await announceSuccessorToNewDevices(deps, transaction, after.key, received.added)
   // A member who is no admin may have removed a device that its name still lists.
   const displaced = hasPermission(before, received.committer.name, 'manage') ? [] : received.removed
   for (const { name } of [...unlisted, ...displaced]) {

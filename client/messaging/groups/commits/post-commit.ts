@@ -53,7 +53,7 @@ import {
   silentSinceMs,
 } from './sequencer-failover.js'
 import { scheduleMoveRecord } from './sequencer-moves.js'
-import { claimStandbySlot, upcomingBypassTimes } from './unordered-commits.js'
+import { claimStandbySlot, nextClaimAtMs } from './unordered-commits.js'
 
 export async function postPendingCommit(
   deps: MessengerDeps,
@@ -241,10 +241,7 @@ async function postponePendingCommit(
     // A sequencer that has refused permanently is still asked now and then, because it may have been wrong.
     const dueAtMs = isWorthRepeating
       ? retryAtMs(deps, attempts)
-      : Math.min(
-          deps.clock.nowMs() + deps.timings.checkMaxMs,
-          ...upcomingBypassTimes(deps, transaction, pending.key),
-        )
+      : nextClaimAtMs(deps, transaction, pending.key)
     const { silentSinceMs: sinceMs } = pending
     transaction.put('pendingCommits', { ...current, attempts, dueAtMs, silentSinceMs: sinceMs })
     if (isQuiet || (isWorthRepeating && attempts !== commitTriesMax)) return

@@ -35,16 +35,12 @@ export function mayBypassSequencer(
   return bypassTimesOf(deps, reading, group).some((atMs) => atMs <= deps.clock.nowMs())
 }
 
-/** Returns the future times at which an addition will have waited long enough. */
-export function upcomingBypassTimes(
-  deps: MessengerDeps,
-  reading: RowReader,
-  key: string,
-): number[] {
+/** Returns when to ask a sequencer again that has refused for good. An addition that has waited long enough goes then. */
+export function nextClaimAtMs(deps: MessengerDeps, reading: RowReader, key: string): number {
+  const nowMs = deps.clock.nowMs()
   const group = reading.find('groups', key)
-  return group
-    ? bypassTimesOf(deps, reading, group).filter((atMs) => atMs > deps.clock.nowMs())
-    : []
+  const times = group ? bypassTimesOf(deps, reading, group) : []
+  return Math.min(nowMs + deps.timings.checkMaxMs, ...times.filter((atMs) => atMs > nowMs))
 }
 
 function bypassTimesOf({ timings }: MessengerDeps, reading: RowReader, group: GroupRow): number[] {

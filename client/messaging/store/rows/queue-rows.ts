@@ -61,6 +61,8 @@ export interface OutboxRow extends Row, StoredEnvelope, AwaitsRecipient {
   readonly untilMs?: number
   /** True if a redundant copy goes to a second home node once the first has the envelope. */
   readonly needsSpare?: boolean
+  /** True if the recipient's full mailbox has refused the envelope. */
+  readonly isMailboxFull?: boolean
   /** The bytes of a Welcome to a direct conversation, which gets its redundant copy only if it is not fetched at once. */
   readonly spare?: Uint8Array | undefined
   /** Set if this row is such a redundant copy: the key of the home node that already has the envelope. */
