@@ -28,6 +28,8 @@ export interface ChangeProgress {
    * with admins, only an admin's program does either."
    */
   readonly needsAdmin: boolean
+  /** Whether the device was restored, and no member has been online for long enough to add it again. */
+  readonly needsMember?: boolean
 }
 
 /**
@@ -72,9 +74,9 @@ export class GroupChanges {
     for (const change of this.#pending) {
       const progress = await progressOf(change)
       if (progress === undefined) continue
-      const { group, onlineMs, needsAdmin } = progress
+      const { group, onlineMs, needsAdmin, needsMember } = progress
       if (group !== undefined && !change.isMade(group)) {
-        if (needsAdmin || onlineMs <= changeMsMax) continue
+        if (needsAdmin || needsMember || onlineMs <= changeMsMax) continue
         const day = Math.floor(change.atMs / dayMs) + 1
         const sentence = `'${change.description}' of day ${day} was never made on ${change.device}`
         this.#reportFault({ kind: 'not changed', sentence, about: `not changed ${change.group}` })

@@ -10,6 +10,7 @@ import { type ClientBuild, type Device, type StoreKind, storeKinds } from './dev
 import { LifetimeChecker } from './disappearing-messages.js'
 import { logEventsOfFollowedMessages } from './follow-messages.js'
 import type { ChangeProgress, RequestedChange } from './group-changes.js'
+import { changeMsMax } from './group-changes.js'
 import {
   countDeviceRows,
   countNodeRows,
@@ -260,6 +261,7 @@ export class Simulation {
     return {
       group,
       needsAdmin,
+      needsMember: this.judge?.facts.isAloneSinceRestore(device, origin, changeMsMax) ?? false,
       onlineMs: this.#stableOnlineDurationMs(Math.max(atMs, device.openedAtMs ?? 0)),
     }
   }

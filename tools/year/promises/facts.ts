@@ -178,6 +178,19 @@ export class Facts {
     return people.map(({ name }) => name).filter((name) => ledger.rights.isMember(group, name))
   }
 
+  /** Returns whether a restored device has been online for less than `ms` with each other device of a group. */
+  isAloneSinceRestore(device: Device, group: string, ms: number): boolean {
+    const { sinceMs, chatsBeforeRestore } = this.viewOf(device)
+    const others = this.membersOf(group)
+      .flatMap((name) => this.devicesOf(name))
+      .filter((one) => one !== device)
+    return (
+      chatsBeforeRestore.has(group) &&
+      others.length > 0 &&
+      others.every(({ id }) => this.online.afterTogether([device.id, id], sinceMs, ms) > this.nowMs)
+    )
+  }
+
   isEitherBlocked(one: string, other: string): boolean {
     const { decisions } = this.simulation
     return decisions.isBlocked(one, other) || decisions.isBlocked(other, one)

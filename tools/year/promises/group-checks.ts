@@ -165,8 +165,9 @@ export class GroupChecks {
       const chat = device && facts.chatOn(device, group)
       if (device === undefined || chat === undefined || isMade(chat)) continue
       const expectation = this.#expectationOf(description)
+      const alone = facts.isAloneSinceRestore(device, group, turnMs) ? 'alone' : undefined
       const awaitsKey = facts.awaitsKeyDecision(device, facts.membersOf(group))
-      const excuse = town.nodes.some(({ isOn }) => !isOn) ? 'node off' : undefined
+      const excuse = town.nodes.some(({ isOn }) => !isOn) ? 'node off' : alone
       if (verdicts.postpone(expectation, awaitsKey ? 'key changed' : excuse, description)) continue
       if (
         verdicts.isOverdue(facts.online.afterTogether([id, running], expectation.sinceMs, turnMs))
