@@ -174,7 +174,7 @@ export async function handleUnreadList(
   await makeOwnCopiesDueWithin(deps, transaction, 0)
 }
 
-/** Sends the read receipt for a message again, if it was read. A transferred message is not unread, but may not have been read. */
+/** Sends the read receipt for a message again, if it was read. A transferred or deleted message is not unread, but may not have been read. */
 export async function repeatReadReceipt(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -183,7 +183,7 @@ export async function repeatReadReceipt(
 ): Promise<void> {
   if (row.direction === 'out') return
   const isRead =
-    (!row.isBrought && !(await transaction.get('unread', row.key))) ||
+    (!row.isBrought && !row.isDeleted && !(await transaction.get('unread', row.key))) ||
     (await findReadAtMs(transaction, row.key)) !== undefined
   if (isRead) scheduleReadReceipt(deps, transaction, row, atMs)
 }

@@ -209,9 +209,15 @@ export async function addMessageToHistory(
     ...others
   } = input
   const { sentAtMs, arrivedAtMs } = input
+  // A missed message gets the same position whether it is resent or requested, and however long our absence was.
+  const { absence } = transaction.find('streams', conversation) ?? {}
+  const dueAtMs =
+    absence && sentAtMs <= absence.untilMs
+      ? Math.min(arrivedAtMs, Math.max(sentAtMs, absence.sinceMs))
+      : arrivedAtMs
   const byTimes = positionBefore(
-    positionFromTimestamps(sentAtMs, arrivedAtMs, transaction.nextNumber()),
-    arrivedAtMs - ageMaxMs - sentAtMs,
+    positionFromTimestamps(sentAtMs, dueAtMs, transaction.nextNumber()),
+    dueAtMs - ageMaxMs - sentAtMs,
   )
   const nowMs = deps.timeMs()
   const future = (nowMs + 60_000) * 1_000

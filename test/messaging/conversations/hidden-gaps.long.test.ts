@@ -1,7 +1,7 @@
-/** Tests that neither a full mailbox nor a reused number keeps messages from a device unnoticed. */
+/** Tests gaps that a full mailbox, a reused number or a later absence could hide. */
 import t from 'tap'
 import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
-import { backUp, countGapNotes, day, hour, minute } from './gaps.js'
+import { backUp, countGapNotes, day, hour, minute, whileLosing } from './gaps.js'
 import { createWalks } from './walks.js'
 
 t.test("one member's full mailbox stops no message to the others", async (t) => {
@@ -48,3 +48,40 @@ for (const lost of [1, 3]) {
     },
   )
 }
+
+t.test('a message that was missed before an absence precedes all those within it', async (t) => {
+  const { clock, alice, bob, phone, laptop, key } = await createWalks(t)
+  for (const one of [phone, laptop]) await one.messenger.close()
+  await whileLosing(bob, () => alice.messenger.sendGroup(key, 'First'))
+  await clock.pass(2 * hour)
+  await bob.messenger.close()
+  await clock.pass(hour)
+  await alice.messenger.sendGroup(key, 'Second')
+  await clock.pass(hour)
+  await alice.messenger.close()
+  await phone.open()
+  for (let i = 0; i < 210; i++) await phone.messenger.sendGroup(key, `${i}`)
+  await clock.pass(hour)
+  await phone.messenger.close()
+  await clock.pass(40 * day)
+  for (const one of [bob, phone, alice]) {
+    await one.open()
+    await clock.pass(2 * hour)
+  }
+  const rows = (await bob.memory.all('history')).filter(({ kind }) => kind === 'text')
+  const texts = rows.sort((a, b) => a.place - b.place).map(({ text }) => text)
+  t.strictSame(texts.slice(0, 3), ['First', 'Second', '0'])
+})
+
+t.test('a deleted message that nobody has read starts no timer on another device', async (t) => {
+  const { clock, alice, phone, laptop, key } = await createWalks(t)
+  await alice.messenger.setLifetime(key, day)
+  await clock.pass(hour)
+  const message = await alice.messenger.sendGroup(key, 'Unread')
+  await clock.pass(hour)
+  await whileLosing(laptop, () => alice.messenger.deleteForAll(message.key))
+  await alice.messenger.sendGroup(key, 'Next')
+  await clock.pass(2 * day)
+  for (const one of [phone, laptop])
+    t.equal((await one.memory.get('history', message.key))?.isDeleted, true)
+})
