@@ -97,6 +97,11 @@ t.test('detects lost messages and false delivery states', (t) => {
       [{ shown: shownOn('a'), told: told('expired') }, { ...at(2), writerBackAtMs: 28 * dayMs }, 0],
       undefined,
     ],
+    [
+      'its receipt waited at a node that was off for weeks',
+      [{ shown: shownOn('a'), told: told('expired') }, { ...at(2), mayLackReceipt: true }, 0],
+      undefined,
+    ],
     ['not accepted', [{ shown: shownOn(), told: told('held') }, at(9), 0], undefined],
     [
       'just accepted',
@@ -465,6 +470,7 @@ t.test('an unconfirmed change must eventually be applied or refused', async (t) 
   }
   request()
   t.equal(await faultsAfter([], { onlineMs: changeMsMax }), 0, 'it may still be made')
+  t.equal(await faultsAfter([], { needsMember: true }), 0, 'it waits for a member')
   t.equal(await faultsAfter([], { needsAdmin: true }), 0, 'it waits for an admin')
   t.equal(await faultsAfter([]), 1)
   request()

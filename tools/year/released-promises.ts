@@ -34,6 +34,8 @@ export interface DeliveryConditions {
   /** Its reader has left the group or was removed, and has not been invited again. */
   readonly isReaderOut?: boolean
   readonly isNodeOff?: boolean
+  /** Whether the receipt may have waited at a node that was off for weeks. 0.3.0 has deleted its keys by then. */
+  readonly mayLackReceipt?: boolean
   /** The devices that may be unable to follow the message's group until a node is back. */
   readonly cutOff?: readonly string[]
 }
@@ -149,7 +151,8 @@ export function findDeliveryFault(
   }
   if (!isOverdue || isUnconfirmableAfterLeaving(reported)) return undefined
   // The receipt expired while the sender was offline, so the sender rightly sees the message as not confirmed.
-  if (state === 'expired' && sentAtMs < writerBackAtMs) return undefined
+  if (state === 'expired' && (sentAtMs < writerBackAtMs || conditions.mayLackReceipt))
+    return undefined
   // The sender has resent the message, and the node with that copy is off.
   if (state === 'stored' && sentAtMs < writerBackAtMs && conditions.isNodeOff) return undefined
   if (state !== 'delivered') return `was shown, and is called ${state}`
@@ -221,6 +224,8 @@ export class ReleasedAllowances {
   readonly #roles = new Map<string, Roles & { readonly epoch: number }>()
   /** Each entry is a device and the key of a group that it has ever joined. */
   readonly #joined = new Set<string>()
+  /** The starts of the node outages that have outlasted a message. */
+  readonly #longOutages = new Set<number>()
 
   constructor(private readonly simulation: AllowanceContext) {}
 
@@ -276,6 +281,7 @@ export class ReleasedAllowances {
       devices: hasRecipientLeft ? [] : devicesDueToShow(recipient, atMs, nowMs),
       writerBackAtMs: hasSenderLeft ? Number.POSITIVE_INFINITY : sendingDevice?.returnedAtMs,
       isNodeOff: this.simulation.town.nodes.some(({ isOn, isGone }) => !isOn && !isGone),
+      mayLackReceipt: this.#precedesLongOutage(atMs, nowMs),
       isReaderOut:
         hasRecipientLeft && rights.isRevoked(rights.membershipRightOf(tracked.conversation, name)),
       cutOff: [
@@ -283,6 +289,12 @@ export class ReleasedAllowances {
         ...this.#devicesAwaitingAdminInvite(tracked, recipient),
       ],
     }
+  }
+
+  #precedesLongOutage(sentAtMs: number, nowMs: number): boolean {
+    for (const { isOn, stoppedAtMs } of this.simulation.town.nodes)
+      if (!isOn && nowMs - stoppedAtMs > giveUpMsMin) this.#longOutages.add(stoppedAtMs)
+    return [...this.#longOutages].some((atMs) => atMs > sentAtMs && atMs - sentAtMs < giveUpMsMin)
   }
 
   /**
