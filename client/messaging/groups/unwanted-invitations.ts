@@ -33,7 +33,8 @@ export function isUnwantedWelcome(
     const isOut = before.standing === 'left' || (before.standing === 'removed' && !before.isAwaited)
     return isGroup && isOut && isBlocked
   }
-  if (isBlocked) return true
+  if (isBlocked)
+    return isSenderSuspended(deps, inviter) || !isAnnouncedSuccessor(transaction, description)
   if (inviter === deps.name || sharesOpenConversation(transaction, inviter)) return false
   // The inviter may have recreated the conversation only to resend messages that the user has deleted.
   if (!isGroup) return mlsGroupRowKeysOf(transaction, directConversationKey(inviter)).length > 0
@@ -43,6 +44,21 @@ export function isUnwantedWelcome(
   return unanswered.length >= requestsPerInviterMax
 }
 
+/** Whether a new group replaces one of ours. A block does not end the user's membership of a group that both are in. */
+function isAnnouncedSuccessor(reading: RowReader, { kind, groupId }: GroupDescription): boolean {
+  const key = bytesToHex(groupId)
+  return (
+    kind === 'group' &&
+    reading
+      .list('conversations')
+      .some(
+        ({ standing, successor, successorOffers }) =>
+          standing === 'open' &&
+          (successor === key || successorOffers?.some((offer) => offer.key === key)),
+      )
+  )
+}
+
 /**
  * Decides what becomes of an unwanted Welcome. Declining takes the whole name out of the group, although another of our devices
  * may know better. If that device has accepted the group, it adds this one again after an ignored Welcome.
@@ -50,7 +66,7 @@ export function isUnwantedWelcome(
 export function responseToUnwantedWelcome(
   deps: MessengerDeps,
   reading: RowReader,
-  { kind, members, epoch, creatorName, upkeep }: GroupDescription,
+  { kind, title, members, epoch, creatorName, upkeep }: GroupDescription,
   {
     inviter,
     arrivedAtMs,
@@ -61,7 +77,14 @@ export function responseToUnwantedWelcome(
   const others = members.filter(
     (leaf) => leaf.name === name && !equalBytes(leaf.deviceKey, engine.deviceKey),
   )
-  if (kind === 'pair' || others.length === 0) return 'decline'
+  if (kind === 'pair') return 'decline'
+  // The note that announces a successor follows its Welcome.
+  const mayBeSuccessor = reading
+    .list('conversations')
+    .some((row) => row.standing === 'open' && row.title === title)
+  const isEarly = !hasWaited || timeMs() - arrivedAtMs < decisionWaitMs
+  if (mayBeSuccessor && isEarly) return 'wait'
+  if (others.length === 0) return 'decline'
   const isNewMember =
     epoch === 1 ||
     (creatorName !== name &&
@@ -76,7 +99,7 @@ export function responseToUnwantedWelcome(
   // Our other devices may not know of so new a block, and would join.
   if (mayDecline && timeMs() - blockedAtMs <= longestDelayMs(timings.receiptDelayMs))
     return 'decline'
-  if (!hasWaited || timeMs() - arrivedAtMs < decisionWaitMs) return 'wait'
+  if (isEarly) return 'wait'
   return mayDecline ? 'decline' : 'ignore'
 }
 

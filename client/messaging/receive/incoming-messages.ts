@@ -289,15 +289,14 @@ async function applyContent(
     const announcement = { name: content.name, by: sender.name, epoch, atMs: arrivedAtMs }
     return recordAnnouncedRemoval(deps, transaction, group.key, announcement)
   }
-  if (
-    content.kind === 'group-note' &&
-    content.note === 'recreated' &&
-    content.text === sequencerGoneReason
-  ) {
-    return recordSuccessorOffer(transaction, group.conversation, {
-      key: bytesToHex(content.groupId),
-      by: sender.name,
-    })
+  if (content.kind === 'group-note' && content.note === 'recreated') {
+    // The Welcome of a blocked member waits for this note.
+    if (transaction.find('contacts', sender.name)?.isBlocked) retryWaitingMessages(transaction, '')
+    if (content.text === sequencerGoneReason)
+      return recordSuccessorOffer(transaction, group.conversation, {
+        key: bytesToHex(content.groupId),
+        by: sender.name,
+      })
   }
   if (conversation !== undefined) {
     await dispatchContent(deps, transaction, { ...context, conversation }, content)

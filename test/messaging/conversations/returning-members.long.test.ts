@@ -205,3 +205,17 @@ t.test(
     )
   },
 )
+
+t.test('a member stays in a group that a name recreates which he has blocked', async (t) => {
+  const { clock, alice, bob, phone, key } = await createWalks(t)
+  await bob.messenger.block('alice')
+  const next = await alice.messenger.recreate(key, '')
+  const other = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
+  await clock.pass(minute)
+  await phone.messenger.sendGroup(next, 'Still here')
+  await clock.pass(minute)
+  t.strictSame(await bob.texts(next), ['Still here'])
+  await clock.pass(3 * hour)
+  t.equal(bob.messenger.conversation(other), undefined)
+  t.strictSame(alice.messenger.conversation(other).members, ['carol'])
+})
