@@ -1,14 +1,15 @@
 /**
  * Repeats leaf updates in conversations with a client of 0.3.0 or older, which does not read the sequencer's log. A mailbox
  * drops a commit after 14 days, and its owner could then read none of the newer messages that it still holds.
- * Each device therefore keeps the latest commits that neither add nor remove a device, and sends them again in two cases:
+ * Each device therefore keeps the latest commits, and sends them again in two cases:
  *
  * - Along with its own messages, until another name has shown that it has them. In a direct conversation, no third
  *   member could help.
  * - To a device that is back and sends a rejoin request.
  *
  * A repeat is the same MLS message in a new envelope, which every released client applies or silently ignores. Commits
- * that add or remove devices are never repeated, because receivers date a removal by the arrival of its commit.
+ * that add or remove devices are repeated only in a replaced group, to which no device can be added again. Elsewhere they would do
+ * harm, because receivers date a removal by the arrival of its commit.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
@@ -32,26 +33,34 @@ export function pruneLeafUpdates(transaction: Transaction, group: string, epoch:
   }
 }
 
-/** Keeps a commit that has added and removed no device. Once all clients are current, nothing is kept, and so nothing repeated. */
+/** Keeps a commit. Once all clients are current, nothing is kept, and so nothing repeated. */
 export function keepLeafUpdate(
   deps: MessengerDeps,
   transaction: Transaction,
   {
     before: { key: group, epoch },
     after,
-    leafUpdate: commit,
+    message: commit,
+    isLeafUpdate,
     committer: { name, deviceKey },
   }: {
     readonly before: GroupRow
     readonly after: GroupRow
-    readonly leafUpdate: Uint8Array | undefined
+    readonly message: Uint8Array | undefined
+    readonly isLeafUpdate: boolean
     readonly committer: Pick<Member, 'name' | 'deviceKey'>
   },
 ): void {
   pruneLeafUpdates(transaction, group, after.upkeep ? 0 : after.epoch - 1)
-  if (after.upkeep || commit === undefined) return
-  const isOwn = name === deps.name
-  const update = { atMs: deps.timeMs(), commit, committer: deviceKey }
+  if (after.upkeep || commit === undefined || (!isLeafUpdate && after.conversation !== group))
+    return
+  const isOwn = isLeafUpdate && name === deps.name
+  const update = {
+    atMs: deps.timeMs(),
+    commit,
+    committer: deviceKey,
+    ...(!isLeafUpdate && { changesDevices: true }),
+  }
   keptUpdates.put(transaction, group, { ...update, ...(isOwn && { repeatedAtMs: 0 }) }, epoch)
 }
 
@@ -104,14 +113,15 @@ export async function sendMissedLeafUpdates(
 ): Promise<boolean> {
   const { timeMs, timings } = deps
   if (hasUncommittedRemoval(group, name)) return false
+  const isReplaced = transaction.find('conversations', group.key)?.continuedIn !== undefined
   const missed: KeptUpdate[] = []
   for (let epoch = firstEpoch; epoch < group.epoch; epoch++) {
     const update = keptUpdates.find(transaction, group.key, epoch)
-    if (update === undefined) break
+    if (update === undefined || (update.changesDevices && !isReplaced)) break
     // A device cannot apply its own commit once it has lost the state that follows it.
     if (equalBytes(update.committer, deviceKey)) return false
     // Newer commits are still in the device's mailbox.
-    if (missed.length > 0 && timeMs() - update.atMs < timings.awayMs) break
+    if (!isReplaced && missed.length > 0 && timeMs() - update.atMs < timings.awayMs) break
     missed.push(update)
   }
   if (missed.length === 0) return false

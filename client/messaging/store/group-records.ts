@@ -87,6 +87,8 @@ export interface KeptUpdate {
   readonly commit: Uint8Array
   /** The key of the device that made the update. */
   readonly committer: Uint8Array
+  /** True if the commit also adds or removes a device. */
+  readonly changesDevices?: boolean
   /** When the update was last repeated, by this device's clock. Absent unless our name made it, and it is unconfirmed. */
   readonly repeatedAtMs?: number
 }

@@ -415,7 +415,7 @@ t.test(
     await carol.messenger.close()
     await bob.messenger.invite(key, ['dave'])
     await clock.pass(15 * dayMs)
-    await bob.messenger.sendGroup(key, 'Unreadable')
+    await bob.messenger.sendGroup(key, 'Behind the commit')
     office.silent.add('alice')
     await bob.messenger.remove(key, 'dave')
     await clock.pass(2 * dayMs)
@@ -423,6 +423,29 @@ t.test(
     await carol.open()
     await clock.pass(hourMs / 4)
     t.equal(current(carol), current(bob))
-    t.match((await notesOf(carol, current(bob))).join(), /messages-lost/)
+    t.equal((await carol.texts(current(bob))).at(-1), 'Behind the commit')
+  },
+)
+
+t.test(
+  'a returning member gets the expired messages of a replaced group after many commits',
+  async (t) => {
+    const { clock, office, bob, carol, key, current } = await walks(t, 5034)
+    await carol.messenger.close()
+    for (let i = 0; i < 10; i++) {
+      await bob.messenger.invite(key, ['dave'])
+      await clock.pass(60_000)
+      await bob.messenger.remove(key, 'dave')
+      await clock.pass(60_000)
+    }
+    await bob.messenger.sendGroup(key, 'Expired')
+    await clock.pass(15 * dayMs)
+    office.silent.add('alice')
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(2 * dayMs)
+    t.not(current(bob), key)
+    await carol.open()
+    await clock.pass(3 * hourMs)
+    t.equal((await carol.texts(current(bob))).at(-1), 'Expired')
   },
 )

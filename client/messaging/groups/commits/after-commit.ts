@@ -83,8 +83,9 @@ export interface AppliedCommit {
   readonly effectiveAtMs: number
   readonly added: readonly Device[]
   readonly departure: DeviceRemovalReason
-  /** The commit's bytes, if it adds and removes no device. */
-  readonly leafUpdate: Uint8Array | undefined
+  readonly message: Uint8Array | undefined
+  /** True if the commit adds and removes no device. */
+  readonly isLeafUpdate: boolean
 }
 
 /** Updates the conversation and informs the added devices, once the state after a commit is saved. */

@@ -36,7 +36,7 @@ import { isOnlyUnlisted } from '../departures.js'
 import { deviceKeysByName } from '../new-group.js'
 import { markStateStale } from '../resync/stale-groups.js'
 import { retryWaitingMessages } from './after-commit.js'
-import { isSlotForgotten, openWinningCommit } from './commit-order.js'
+import { isChainFull, isSlotForgotten, openWinningCommit } from './commit-order.js'
 import { claimSlot } from './commit-slots.js'
 import { applyCommit } from './incoming-commits.js'
 import {
@@ -70,7 +70,10 @@ export async function runCommitConfirmation(deps: MessengerDeps, key: string): P
     if (signal.aborted) return
     // A move stands unless the old sequencer shows a commit that came first.
     if (row.movedFrom) rethrowIfFault(error)
-    if (row.movedFrom || isSlotForgotten(error))
+    // The sequencer of a replaced group may never answer, and further commits wait behind a full chain.
+    const isAbandoned =
+      !row.isHeld && isChainFull(row) && deps.transactions.find('conversations', key)?.continuedIn
+    if (row.movedFrom || isAbandoned || isSlotForgotten(error))
       return deps.transactions.step((transaction) => confirmAndApplyCommit(deps, transaction, row))
     const sinceMs = silentSinceMs(deps, error, row.silentSinceMs)
     // Our own changes wait for this confirmation, so they would never find out by themselves that the sequencer is

@@ -133,7 +133,8 @@ export async function applyCommit(
     effectiveAtMs: isMissed ? Math.min(arrivedAtMs, received.madeAtMs ?? 0) : arrivedAtMs,
     added: received.added,
     departure: deviceRemovalReasonOf(deps, transaction, before, after, received),
-    leafUpdate: received.added.length + received.removed.length === 0 ? message : undefined,
+    message,
+    isLeafUpdate: received.added.length + received.removed.length === 0,
   })
   sendMissedRoles(deps, transaction, after, received)
   // A member who is no admin may have removed a device that its name still lists.

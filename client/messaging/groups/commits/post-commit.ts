@@ -163,7 +163,8 @@ async function applyOwnCommit(
     effectiveAtMs: deps.timeMs(),
     added,
     departure: { unlisted: pending.unlisted ?? [], mayReturn: true },
-    leafUpdate: isLeafUpdate ? pending.commit : undefined,
+    message: pending.commit,
+    isLeafUpdate,
   })
 }
 
