@@ -16,13 +16,13 @@ import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import { scheduleReceipt } from '../send/receipts.js'
-import { toldOfLoss, unansweredAbsences } from '../store/group-records.js'
+import { unansweredAbsences } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../streams/streams.js'
 import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
+import { resendInSuccessor } from './resend-in-successor.js'
 import { recordSuccessorOffer } from './successors.js'
 
 export function groupReplacedReceiptIdOf(request: Uint8Array): Uint8Array {
@@ -44,37 +44,17 @@ export async function answerInSuccessor(
   if (wasRemovedInSuccessor(transaction, next, name))
     return queueRemovalNotice(deps, transaction, old, request)
   if (!hasKey(memberDevicesOf(next, name), deviceKey)) return
-  if (request.epoch === 0) await tellOfLoss(deps, transaction, old, next, request)
+  const { readers, nextIndex } = streamsRowOf(transaction, old.key)
+  const reader = findByDevice(readers, deviceKey)
+  if (request.epoch === 0 && reader && reader.fromIndex < nextIndex) {
+    // Older clients resend nothing. The user's other device says so, if there is one.
+    const needsNote = name === deps.name || memberDevicesOf(old, name).length === 1
+    await resendInSuccessor(deps, transaction, { old, next }, reader, { needsNote })
+  }
   await sendMissedLeafUpdates(deps, transaction, old, request)
   const id = groupReplacedReceiptIdOf(request.id)
   const { conversation } = next
   scheduleReceipt(deps, transaction, { conversation, sender: name, id, isUrgent: true })
-}
-
-/** Sends one note to a device that has no state of the replaced group, and so can never request its messages. */
-async function tellOfLoss(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  old: GroupRow,
-  next: GroupRow,
-  { name, deviceKey }: RejoinClaim,
-): Promise<void> {
-  const { readers, nextIndex } = streamsRowOf(transaction, old.conversation)
-  const reader = findByDevice(readers, deviceKey)
-  const id = bytesToHex(deviceKey)
-  if (
-    !reader?.isSupported ||
-    reader.fromIndex === nextIndex ||
-    toldOfLoss.find(transaction, old.key, id)
-  )
-    return
-  toldOfLoss.put(transaction, old.key, { atMs: deps.timeMs() }, id)
-  const note = { kind: 'history-note', note: 'messages-lost', text: '' } as const
-  await encryptAndQueueContent(deps, transaction, next, note, {
-    names: [name],
-    devices: [deviceKey],
-    isLasting: true,
-  })
 }
 
 function wasRemovedInSuccessor(transaction: Transaction, next: GroupRow, name: string): boolean {

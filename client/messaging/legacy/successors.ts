@@ -7,11 +7,9 @@
  */
 
 import { groupDevicesMax } from '../../../proto/limits.js'
-import { trustedDevicesOf } from '../contacts/contacts.js'
-import type { Content } from '../content/content.js'
 import { putConversationAndEmit } from '../conversations/conversation-view.js'
 import { noteUnreadableMessage } from '../conversations/gap-notes.js'
-import { addSystemMessage, deliveryTo } from '../conversations/history.js'
+import { addSystemMessage } from '../conversations/history.js'
 import { marksOf, winningMarks, withMarks } from '../conversations/stored-marks.js'
 import {
   announceAndQueueRemoval,
@@ -20,7 +18,6 @@ import {
 } from '../groups/announced-removals.js'
 import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
 import { isUnconfirmedAfterAbsence } from '../groups/resync/resync-state.js'
-import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import {
   hasUncommittedRemoval,
   latestSuccessorKeyOf,
@@ -33,18 +30,14 @@ import {
   syncGroupsWithRegistration,
 } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
-import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import { announceSuccessor } from '../send/announce-successor.js'
-import { contentFromHistoryRow, encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { SuccessorOffer } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { findOwnPosition } from '../streams/journal.js'
-import { refreshReaders } from '../streams/readers.js'
-import { streamsRowOf, supportingDevicesOf } from '../streams/streams.js'
 import { sequencerGoneReason } from './recreation-reasons.js'
+import { resendToWaitingDevices } from './resend-in-successor.js'
 
 /** Records that a member has created a successor of the group `key`. Its Welcome may arrive before or after this. */
 export function recordSuccessorOffer(
@@ -170,52 +163,4 @@ async function moveChangesToSuccessor(
       syncGroupsWithRegistration(deps, transaction, contact)
   }
   dropPendingChangesAndCommits(transaction, old.key)
-}
-
-/**
- * Sends our messages again to the devices that have waited in vain to join the old group, and so cannot request them. They
- * store them in the successor. If there may be earlier ones, they also get a note.
- */
-async function resendToWaitingDevices(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  old: GroupRow,
-  next: GroupRow,
-): Promise<void> {
-  await refreshReaders(deps, transaction, next)
-  const rows = [...(await transaction.readNewestHistory(old.conversation))].reverse()
-  const { lastSentAtMs = 0 } = streamsRowOf(transaction, old.conversation)
-  for (const name of recipientNamesWithOwn(old)) {
-    const { devicesSinceMs = Infinity } = transaction.find('contacts', name) ?? {}
-    const devices = supportingDevicesOf(streamsRowOf(transaction, next.key), name).filter(
-      (device) =>
-        !hasKey(memberDevicesOf(old, name), device) &&
-        hasKey(trustedDevicesOf(transaction, name), device),
-    )
-    if (devices.length === 0 || lastSentAtMs < (devices.length > 1 ? 1 : devicesSinceMs)) continue
-    const send = (content: Content): Promise<void> =>
-      encryptAndQueueContent(
-        deps,
-        transaction,
-        transaction.find('groups', next.key) ?? next,
-        content,
-        { names: [name], devices },
-      )
-    // We know only since when the latest device is listed.
-    if (
-      devices.length > 1 ||
-      (rows.length === historyPageMax && (rows[0]?.arrivedAtMs ?? 0) > devicesSinceMs)
-    )
-      await send({ kind: 'history-note', note: 'messages-lost', text: '' })
-    for (const row of rows) {
-      const isFor = name === deps.name || (deliveryTo(row, name)?.state ?? 'failed') !== 'failed'
-      if (
-        isFor &&
-        !row.isDeleted &&
-        row.sentAtMs >= devicesSinceMs &&
-        (await findOwnPosition(deps, transaction, row))
-      )
-        await send(contentFromHistoryRow(row))
-    }
-  }
 }

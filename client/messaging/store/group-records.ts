@@ -57,8 +57,8 @@ export interface RemovalDoubts {
 /** When a device left or was removed, and so lost its rights. The id is its key (hex). */
 export const removedDevices: GroupRecords<RemovalDoubts> = recordsOfKind('removed')
 
-/** When a device was told that it cannot get the messages of a replaced group. The id is its key (hex). */
-export const toldOfLoss: GroupRecords = recordsOfKind('told-of-loss')
+/** When the messages of a replaced group were resent to a device that had never joined it. The id is its key (hex). */
+export const resentInSuccessor: GroupRecords = recordsOfKind('resent-in-successor')
 
 /** When this device was added by a member whose word for the settings does not count. It ends with an admin's first answer. */
 export const unvouchedJoins: GroupRecords = recordsOfKind('unvouched-join')

@@ -11,19 +11,29 @@ import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { resentInSuccessor } from '../store/group-records.js'
 import type { Reader } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { findByDevice, streamsRowOf } from '../streams/streams.js'
 
 /** Limits the requests that an invented list can cause. The answers in the groups that are found list the others again. */
 const requestedGroupsMax = 4
 
-/** Returns the ids of the other groups in which we write to a device. */
+/** Returns the ids of the other groups in which we write to a device, and of the replaced ones that it may never have joined. */
 export function groupsSharedWith(
   reading: RowReader,
   { name, device }: Reader,
   except: string,
 ): Uint8Array[] {
-  return joinedUnreplacedGroups(reading)
+  const missed = reading
+    .list('groups')
+    .filter(
+      ({ key }) =>
+        reading.find('conversations', key)?.continuedIn &&
+        !findByDevice(streamsRowOf(reading, key).readers, device)?.reportedEpoch &&
+        !resentInSuccessor.find(reading, key, bytesToHex(device)),
+    )
+  return [...missed, ...joinedUnreplacedGroups(reading)]
     .filter((group) => group.key !== except && hasKey(memberDevicesOf(group, name), device))
     .filter(
       (group) =>

@@ -387,26 +387,32 @@ t.test('a member gains no rights in a group by naming it as the successor', asyn
   t.equal((await bob.memory.get('conversations', other))?.door, undefined)
 })
 
-t.test('a device that has never joined the replaced group gets one note', async (t) => {
-  const { place, clock, office, alice, bob, key, current } = await walks(t, 5032)
-  const [phone, laptop] = await openDevices(place, 'erin', 2)
-  t.teardown(() => closeAll([phone, laptop]))
-  await laptop.messenger.close()
-  await alice.messenger.invite(key, ['erin'])
-  await clock.pass(hourMs)
-  await phone.messenger.acceptRequest(key)
-  await clock.pass(15 * dayMs)
-  await bob.messenger.sendGroup(key, 'Missed')
-  await clock.pass(hourMs)
-  alice.kill()
-  office.forget('alice')
-  await bob.messenger.invite(key, ['dave'])
-  await clock.pass(hourMs)
-  await laptop.open()
-  await clock.pass(dayMs)
-  const notes = await notesOf(laptop, current(bob))
-  t.equal(notes.filter((note) => note.includes('messages-lost')).length, 1)
-})
+t.test(
+  'a device that has never joined the replaced group gets its messages, and one note',
+  async (t) => {
+    const { place, clock, office, alice, bob, key, current } = await walks(t, 5032)
+    const [phone, laptop] = await openDevices(place, 'erin', 2)
+    t.teardown(() => closeAll([phone, laptop]))
+    await laptop.messenger.close()
+    await alice.messenger.invite(key, ['erin'])
+    await clock.pass(hourMs)
+    await phone.messenger.acceptRequest(key)
+    await clock.pass(15 * dayMs)
+    const missed = await bob.messenger.sendGroup(key, 'Mised')
+    await bob.messenger.edit(missed.key, 'Missed')
+    await bob.messenger.deleteForAll((await bob.messenger.sendGroup(key, 'Deleted')).key)
+    await clock.pass(hourMs)
+    alice.kill()
+    office.forget('alice')
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(hourMs)
+    await laptop.open()
+    await clock.pass(dayMs)
+    for (const one of [phone, laptop]) t.strictSame(await one.texts(current(bob)), ['Missed'])
+    const notes = await notesOf(laptop, current(bob))
+    t.equal(notes.filter((note) => note.includes('messages-lost')).length, 1)
+  },
+)
 
 t.test(
   'a returning member finds the successor within minutes while the sequencer is silent',
