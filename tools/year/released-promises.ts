@@ -89,6 +89,8 @@ export const syncWindowMs = 10 * dayMs
  */
 const groupRecoveryMs = 3 * dayMs
 
+const newDeviceReason = /has a new device that has not been added/
+
 /** A `delivered` with a reason rests only on the word of the recipient's home node, so it may be taken back. */
 export const restsOnNodeReport = ({ reason }: ReportedState): boolean => reason !== undefined
 
@@ -127,6 +129,8 @@ export function findDeliveryFault(
       return 'was never shown, and is called delivered'
     }
     if (state === 'expired' && cutOff.length > 0) return undefined
+    // A writer who has missed a leave note waits in vain for the leaver's new device.
+    if (conditions.isReaderOut && newDeviceReason.test(reported?.reason ?? '')) return undefined
     if (state === 'expired' || state === 'failed') {
       const reportedAtMs = reported?.atMs ?? 0
       const lostAtMs = Math.min(reportedAtMs, sentAtMs + resendAgeMsMax)
@@ -171,7 +175,7 @@ export function isStoredButUnconfirmed(reported: ReportedState | undefined): boo
 }
 
 function awaitsNewDevice(reported: ReportedState | undefined): boolean {
-  const hasReason = /has a new device that has not been added/.test(reported?.reason ?? '')
+  const hasReason = newDeviceReason.test(reported?.reason ?? '')
   return hasReason && (reported?.state === 'waiting' || reported?.state === 'stored')
 }
 

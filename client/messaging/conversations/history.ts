@@ -212,7 +212,7 @@ export async function addMessageToHistory(
   // A missed message gets the same position whether it is resent or requested, and however long our absence was.
   const { absence } = transaction.find('streams', conversation) ?? {}
   const dueAtMs =
-    absence && sentAtMs <= absence.untilMs
+    absence && sentAtMs <= absence.untilMs && arrivedAtMs < absence.untilMs + ageMaxMs
       ? Math.min(arrivedAtMs, Math.max(sentAtMs, absence.sinceMs))
       : arrivedAtMs
   const byTimes = positionBefore(

@@ -1,13 +1,11 @@
-/** Sends our messages in a replaced group to a device that has never joined it, and so cannot request them. It stores them in the successor. */
+/** Sends the messages of a replaced group to a device that has never joined it, and so cannot request them. It stores them in the successor. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { trustedDevicesOf } from '../contacts/contacts.js'
 import { type Content, decodeContent } from '../content/content.js'
 import type { StreamProgress } from '../content/content-extensions.js'
-import { answerEntriesMax } from '../content/sync-content.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
-import { answerBytesMax, answerBytesPerDayMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import { resentInSuccessor } from '../store/group-records.js'
@@ -15,10 +13,12 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Reader } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { listedSinceMs, refreshReaders } from '../streams/readers.js'
-import { streamsRowOf } from '../streams/streams.js'
-import { progressAfter, selectStreamParts } from '../sync/stream-parts.js'
+import { streamsRowOf, withoutDevice } from '../streams/streams.js'
+import { isDisappearing, progressAfter, selectStreamParts } from '../sync/stream-parts.js'
 
-/** Sends what a gap answer would contain, once for each device and up to the bytes of one day. A note stands for the rest. */
+const pagesMax = 4
+
+/** Sends what a few gap answers would contain, once for each device. A note stands for the rest. */
 export async function resendInSuccessor(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -37,13 +37,25 @@ export async function resendInSuccessor(
   )
     return
   resentInSuccessor.put(transaction, old.key, { atMs: deps.timeMs() }, bytesToHex(device))
-  const contents: Content[] = []
-  // The streams of other names count as received, because we cannot write in their names.
-  let reported: readonly StreamProgress[] = streamsRowOf(transaction, old.key).streams.filter(
-    (one) => one.name !== deps.name,
-  )
+  const isOwn = name === deps.name
+  const send = (content: Content, isLasting: boolean): Promise<void> =>
+    encryptAndQueueContent(
+      deps,
+      transaction,
+      transaction.find('groups', next.key) ?? next,
+      content,
+      {
+        names: [name],
+        devices: [device],
+        isLasting,
+      },
+    )
+  // Our other devices resend their own streams to other names.
+  let reported: readonly StreamProgress[] = isOwn
+    ? []
+    : withoutDevice(streamsRowOf(transaction, old.key).streams, deps.engine.deviceKey)
   let hasMore = true
-  for (let bytes = 0; hasMore && bytes < answerBytesPerDayMax; bytes += answerBytesMax) {
+  for (let pages = 0; hasMore && pages < pagesMax; pages++) {
     const page = await selectStreamParts(
       deps,
       transaction,
@@ -52,27 +64,23 @@ export async function resendInSuccessor(
       reported,
       deps.timeMs(),
     )
-    const entries = page.parts.flatMap((part) => (part.name === deps.name ? part.entries : []))
-    contents.unshift(...entries.flatMap(({ content }) => (content ? [decodeContent(content)] : [])))
+    for (const part of page.parts) {
+      // An answer keeps the author and the recipients. A part under the receiver's key takes no numbers of the successor.
+      const answer = {
+        kind: 'gap-answer',
+        parts: [{ ...part, device }],
+        snapshot: [],
+        hasMore: false,
+      } as const
+      if (isOwn) await send(answer, !part.entries.some(isDisappearing))
+      for (const entry of isOwn ? [] : part.entries)
+        if (entry.content) await send(decodeContent(entry.content), !isDisappearing(entry))
+    }
     reported = progressAfter(reported, page.parts)
     hasMore = page.hasMore
-    if (contents.length >= answerEntriesMax) break
   }
   if (hasMore || needsNote)
-    contents.unshift({ kind: 'history-note', note: 'messages-lost', text: '' })
-  for (const content of contents) {
-    await encryptAndQueueContent(
-      deps,
-      transaction,
-      transaction.find('groups', next.key) ?? next,
-      content,
-      {
-        names: [name],
-        devices: [device],
-        isLasting: content.kind === 'history-note',
-      },
-    )
-  }
+    await send({ kind: 'history-note', note: 'messages-lost', text: '' }, true)
 }
 
 /** Resends our messages to the devices that have waited in vain to be added to the old group. */

@@ -170,7 +170,8 @@ export function syncGroupsWithRegistration(
     // One commit would remove the old devices of a name that has left, and bring it back with the new one.
     if (isRemovalQueued(transaction, group.key, contact.key)) continue
     // A new device would not learn that the group was recreated, and would let its user write there.
-    if (transaction.find('conversations', group.conversation)?.successor) continue
+    const { successor = '' } = transaction.find('conversations', group.conversation) ?? {}
+    if (transaction.find('conversations', successor) !== undefined) continue
     if (
       gone.length === leaves.length &&
       unprovenDepartures.find(transaction, group.key, contact.key)

@@ -290,8 +290,11 @@ async function applyContent(
     return recordAnnouncedRemoval(deps, transaction, group.key, announcement)
   }
   if (content.kind === 'group-note' && content.note === 'recreated') {
-    // The Welcome of a blocked member waits for this note.
-    if (transaction.find('contacts', sender.name)?.isBlocked) retryWaitingMessages(transaction, '')
+    // The Welcome of a blocked member waits for this note, which must admit only one group.
+    if (transaction.find('contacts', sender.name)?.isBlocked) {
+      if (conversation?.successor) return
+      retryWaitingMessages(transaction, '')
+    }
     if (content.text === sequencerGoneReason)
       return recordSuccessorOffer(transaction, group.conversation, {
         key: bytesToHex(content.groupId),

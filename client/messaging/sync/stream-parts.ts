@@ -294,7 +294,7 @@ function encodeIfValid(content: Content | undefined): Uint8Array | undefined {
   }
 }
 
-function isDisappearing({ content }: StreamEntry): boolean {
+export function isDisappearing({ content }: StreamEntry): boolean {
   const decoded = content && decodeContent(content)
   return decoded !== undefined && 'lifetime' in decoded && Boolean(decoded.lifetime?.seconds)
 }
