@@ -272,6 +272,8 @@ export class ReleasedAllowances {
     const hasRecipientLeft = this.simulation.ledger.isGone(tracked.conversation, name)
     const hasSenderLeft = this.simulation.ledger.isGone(tracked.conversation, from)
     const { rights } = this.simulation.ledger
+    // Devices of 0.3.0 do not pass on what one of them has fetched from a node that is now gone.
+    const isLostWithNode = atMs < this.simulation.nodeLostAtMs && recipient?.first.isReleased
     const sinceMs = Math.max(
       atMs,
       this.simulation.stableSinceMs,
@@ -282,7 +284,7 @@ export class ReleasedAllowances {
       nowMs,
       togetherMs: Math.max(0, nowMs - sinceMs),
       wantedMs: this.simulation.decisions.acceptedDurationMs(tracked, name),
-      devices: hasRecipientLeft ? [] : devicesDueToShow(recipient, atMs, nowMs),
+      devices: hasRecipientLeft || isLostWithNode ? [] : devicesDueToShow(recipient, atMs, nowMs),
       writerBackAtMs: hasSenderLeft ? Number.POSITIVE_INFINITY : sendingDevice?.returnedAtMs,
       isNodeOff: this.simulation.town.nodes.some(({ isOn, isGone }) => !isOn && !isGone),
       mayLackReceipt: this.#precedesLongOutage(atMs, nowMs),

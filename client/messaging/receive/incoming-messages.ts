@@ -47,6 +47,7 @@ import { confirmLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { takeSuccessorAnswer } from '../legacy/missed-successors.js'
 import { sequencerGoneReason } from '../legacy/recreation-reasons.js'
 import { recordSuccessorOffer } from '../legacy/successors.js'
+import { recordUnnumberedContent } from '../legacy/unnumbered-contents.js'
 import { announceUpdateSupport } from '../legacy/update-signals.js'
 import { recordUpdateSupport } from '../legacy/update-support.js'
 import {
@@ -122,6 +123,8 @@ export async function handleApplicationMessage(
   if (outcome === 'accepted' && received.epoch < group.epoch && isSettingChange(content))
     informLaterDevices(deps, transaction, group, received.epoch)
   const { position, report } = content
+  if (!position && outcome === 'accepted' && wasShown(deps, transaction, key, sender, content))
+    recordUnnumberedContent(deps, transaction, context, content)
   if (!(position || report || content.kind === 'gap-answer')) return
   if (outcome === 'accepted' && ['text', 'gap-request'].includes(content.kind))
     await repeatSuccessorAnnouncement(deps, transaction, group.key, [sender])

@@ -29,6 +29,11 @@ const prefixBytes = 8
 /** The number of journal rows that are searched for returned contents. */
 const searchedRowsMax = 1_000
 
+export function orphanStreamIdOf({ engine }: MessengerDeps, author: Uint8Array): Uint8Array {
+  const digest = sha256(concatBytes(author, engine.deviceKey))
+  return concatBytes(author.subarray(0, prefixBytes), digest).slice(0, author.length)
+}
+
 /** Forgets the numbers of a stream, and moves the contents that `reset` does not list to the orphan stream. */
 export async function resetStream(
   deps: MessengerDeps,
@@ -56,8 +61,7 @@ export async function resetStream(
     journalRowsMax,
   )
   const listed = new Set(entries.map(({ tag }) => tag))
-  const digest = sha256(concatBytes(device, deps.engine.deviceKey))
-  const deviceKey = concatBytes(device.subarray(0, prefixBytes), digest).slice(0, device.length)
+  const deviceKey = orphanStreamIdOf(deps, device)
   const orphans = streamOf(streams, { name, deviceKey })
   const shelf = journalPartitionOf(key, deviceKey)
   let { highest } = orphans

@@ -460,3 +460,26 @@ t.test(
     t.equal((await carol.texts(current(bob))).at(-1), 'Expired')
   },
 )
+
+t.test("a user's other device supplies the expired messages of a released client", async (t) => {
+  const { place, clock, office, alice, key } = await walks(t, 5035)
+  office.keepCommitLog()
+  const [phone, laptop] = await openDevices(place, 'erin', 2)
+  t.teardown(() => closeAll([phone, laptop]))
+  await alice.messenger.invite(key, ['erin'])
+  await clock.pass(hourMs)
+  await phone.messenger.acceptRequest(key)
+  const sent = []
+  for (const text of ['Kept', 'Edited', 'Deleted'])
+    sent.push(await alice.messenger.sendGroup(key, text))
+  await clock.pass(2 * hourMs)
+  await laptop.messenger.close()
+  await alice.messenger.edit(sent[1].key, 'Changed')
+  await alice.messenger.deleteForAll(sent[2].key)
+  await alice.messenger.sendGroup(key, 'Missed')
+  await clock.pass(15 * dayMs)
+  await laptop.open()
+  await clock.pass(hourMs)
+  for (const one of [phone, laptop])
+    t.strictSame(await one.texts(key), ['Kept', 'Changed', 'Missed'])
+})
