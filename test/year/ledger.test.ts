@@ -102,6 +102,11 @@ t.test('detects lost messages and false delivery states', (t) => {
       [{ shown: shownOn('a'), told: told('expired') }, { ...at(2), mayLackReceipt: true }, 0],
       undefined,
     ],
+    [
+      'it has just been resent',
+      [{ shown: shownOn('a'), told: { ...told('stored'), atMs: at(2).nowMs } }, at(2), 0],
+      undefined,
+    ],
     ['not accepted', [{ shown: shownOn(), told: told('held') }, at(9), 0], undefined],
     [
       'just accepted',

@@ -159,6 +159,8 @@ export function findDeliveryFault(
     return undefined
   // The sender has resent the message, and the node with that copy is off.
   if (state === 'stored' && sentAtMs < writerBackAtMs && conditions.isNodeOff) return undefined
+  // The sender has just resent the message, because the receipt was lost with a node.
+  if (state === 'stored' && reportedForMs < deliveryDeadlineMs) return undefined
   if (state !== 'delivered') return `was shown, and is called ${state}`
   // A device that was offline may show the message before it learns that the sender is blocked, while the other devices
   // hide it.
