@@ -214,7 +214,10 @@ export class LifetimeChecker {
   }
 
   /** Forgets when a device showed and read the messages of others, because its restored folder does not know that either. */
-  recordRestore(device: Device): void {
+  recordRestore(device: Device, savedAtMs: number): void {
+    // A message that is unsent in the copy is sent again, which starts its timer.
+    for (const one of this.#lifetimes.values())
+      if (one.device === device && (one.leftAtMs ?? 0) > savedAtMs) delete one.leftAtMs
     for (const [key, one] of this.#shown)
       if (one.device === device && !one.isOwn) this.#shown.delete(key)
   }

@@ -154,7 +154,7 @@ async function backUpFolder(
     chmodSync(device.folder, 0o700)
     owned.returnedAtMs = simulation.town.time.elapsedMs
     simulation.ledger.recordRestore(device)
-    simulation.lifetimes.recordRestore(device)
+    simulation.lifetimes.recordRestore(device, savedAtMs)
     simulation.judge?.recordRestore(device, rows, savedAtMs)
     await device.open()
     await simulation.decisions.repeatAfterRestore(person, device, savedAtMs)
