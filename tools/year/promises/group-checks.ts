@@ -28,9 +28,18 @@ export class GroupChecks {
     this.#earlier = this.#unmet
     this.#unmet = new Map()
     const keys = facts.devices.flatMap((device) => facts.chatsOn(device)).map(({ key }) => key)
-    for (const key of new Set(keys))
-      if (!isDirect(key) && !this.#founders.get(key)?.length)
-        this.#founders.set(key, facts.membersOf(key))
+    const { pending } = facts.simulation.ledger.changes
+    for (const key of new Set(keys)) {
+      if (isDirect(key) || this.#founders.get(key)?.length) continue
+      // An invitation that waits for the sequencer is made only in the successor.
+      const invited = pending
+        .filter(({ group }) => group === facts.originOf(key))
+        .map(({ topic }) => topic)
+      this.#founders.set(
+        key,
+        facts.membersOf(key).filter((name) => !invited.includes(name)),
+      )
+    }
     for (const group of new Set(
       keys.filter((key) => !isDirect(key)).map((key) => facts.originOf(key)),
     )) {
