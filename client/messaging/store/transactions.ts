@@ -13,6 +13,9 @@ import type { Row } from './rows/row.js'
 import { type Rows, storedNameOf, type TableName } from './table-names.js'
 import { readTextPage } from './text-pages.js'
 
+/** The number of history pages that a transaction caches. */
+const recentPagesMax = 16
+
 /** The tables that are mirrored in memory. The others are large, and are read one row at a time. */
 const mirroredTables = [
   'conversations',
@@ -188,6 +191,8 @@ export class TransactionRunner implements RowReader {
 }
 
 class RunningTransaction implements Transaction {
+  /** A gap answer has hundreds of messages, each of which is compared with the same newest rows. */
+  readonly #recentPages = new Map<string, readonly HistoryRow[]>()
   readonly changes: RowChange[] = []
   readonly events: MessengerEvent[] = []
   readonly #overlay = new Map<TableName, Map<string, Row | undefined>>()
@@ -226,7 +231,12 @@ class RunningTransaction implements Transaction {
     limit: number,
   ): Promise<readonly HistoryRow[]> {
     const changed = this.#overlay.get('history') ?? new Map<string, Row | undefined>()
-    const rows = await this.memory.page('history', conversation, before, limit)
+    const query = `${conversation} ${before} ${limit}`
+    const rows =
+      this.#recentPages.get(query) ??
+      (await this.memory.page('history', conversation, before, limit))
+    if (this.#recentPages.size >= recentPagesMax) this.#recentPages.clear()
+    if (limit > 1) this.#recentPages.set(query, rows)
     const kept = rows.filter(({ key }) => !changed.has(key))
     const put = [...changed.values()].filter((row) => {
       return row?.shelf === conversation && (row.place ?? 0) < before

@@ -85,3 +85,28 @@ t.test('a deleted message that nobody has read starts no timer on another device
   for (const one of [phone, laptop])
     t.equal((await one.memory.get('history', message.key))?.isDeleted, true)
 })
+
+t.test('an answer does not read the newer history again for each of its messages', async (t) => {
+  const { clock, alice, bob, phone, laptop, key } = await createWalks(t)
+  for (const one of [phone, laptop]) await one.messenger.close()
+  const write = async ({ messenger }, count: number) => {
+    for (let i = 0; i < count; i++) await messenger.sendGroup(key, `${i}`)
+  }
+  await whileLosing(bob, () => write(alice, 50))
+  await alice.messenger.close()
+  await write(bob, 85)
+  const { memory } = bob
+  let rows = 0
+  bob.memory = {
+    ...memory,
+    async page(table, ...query) {
+      const page = await memory.page(table, ...query)
+      if (table === 'history') rows += page.length
+      return page
+    },
+  }
+  await alice.open()
+  await clock.pass(2 * hour)
+  t.equal((await memory.all('history')).filter(({ kind }) => kind === 'text').length, 135)
+  t.ok(rows < 1_000, `${rows} rows`)
+})
