@@ -14,6 +14,7 @@ import {
 import { recordRemovedDevices, removedAtMs } from '../membership/removed-senders.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { failMessagesToLeaver } from '../send/resend.js'
+import { removedDevices } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { endRecovery } from '../streams/readers.js'
@@ -60,7 +61,11 @@ export async function handleGroupNote(
   await failMessagesToLeaver(transaction, group.key, sender.name)
   // In MLS a member cannot commit its own removal, so the remaining devices take turns until one has done it.
   const gone = memberDevicesOf(group, sender.name)
-  const devices = gone.map((deviceKey) => ({ deviceKey }))
+  // If the commit has overtaken this note, the name has no leaves, and its removal is dated too late.
+  const removed = (transaction.find('contacts', sender.name)?.devices ?? []).filter((key) =>
+    removedDevices.find(transaction, group.key, bytesToHex(key)),
+  )
+  const devices = [sender.deviceKey, ...gone, ...removed].map((deviceKey) => ({ deviceKey }))
   recordRemovedDevices(transaction, group.key, devices, context.arrivedAtMs)
   const delayMs = ownTurnIndex(group, '', gone) * deps.timings.turnMs
   dropPendingAdditions(transaction, group.key, sender.name)
