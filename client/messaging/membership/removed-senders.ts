@@ -31,11 +31,11 @@ export function recordRemovedDevices(
   doubts: RemovalDoubts = {},
 ): void {
   for (const device of devices) {
-    const earlierMs = removedDevices.find(transaction, group, idOf(device))?.atMs ?? atMs
+    const earlier = removedDevices.find(transaction, group, idOf(device))
     removedDevices.put(
       transaction,
       group,
-      { atMs: Math.min(atMs, earlierMs), ...doubts },
+      { ...earlier, atMs: Math.min(atMs, earlier?.atMs ?? atMs), ...doubts },
       idOf(device),
     )
   }

@@ -55,3 +55,21 @@ t.test(
     t.equal(phone.messenger.conversation(key)?.title, 'Walks')
   },
 )
+
+t.test(
+  'a leave note ends the rights of its sender although the commit was read first',
+  async (t) => {
+    const { clock, alice, bob, phone, key } = await createWalks(t)
+    const forge = await takeOver(bob, key)
+    const leftAtMs = clock.nowMs()
+    const note = { kind: 'group-note', note: 'left', text: '' } as const
+    await clock.pass(minute)
+    await forge(alice, note)
+    await clock.pass(hour)
+    t.strictSame(phone.messenger.conversation(key)?.members, ['alice'])
+    await forge(phone, note, leftAtMs)
+    await forge(phone, { kind: 'group-note', note: 'renamed', text: 'Forged' }, leftAtMs + 1_000)
+    await clock.pass(minute)
+    t.equal(phone.messenger.conversation(key)?.title, 'Walks')
+  },
+)
