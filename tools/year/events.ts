@@ -182,6 +182,7 @@ export const allEvents: readonly SimulationEvent[] = [
       })
       person.remove(device)
       if (device.isOpen) await device.close()
+      await simulation.decisions.repeatAfterLoss(person, device)
       return device.id
     },
   },
