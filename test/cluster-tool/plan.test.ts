@@ -143,3 +143,10 @@ t.test('allocated ports are free, and exclude reserved ones', async (t) => {
   t.notOk(found.includes(port))
   t.notOk(found.includes(port + 1))
 })
+
+t.test('no port is allocated twice, even if nothing listens at it yet', async (t) => {
+  // Without reservations, 600 random ports out of 12,000 contain about 15 pairs.
+  const found = []
+  for (let i = 0; i < 600; i++) found.push(await findFreePorts(1))
+  t.equal(new Set(found.flat()).size, 600)
+})

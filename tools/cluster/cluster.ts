@@ -24,7 +24,7 @@ import {
 } from './cluster-plan.js'
 import { type HandleRequest, listenOnControlSocket } from './control-server.js'
 import { lockClusterDirectory, waitForPreviousCluster } from './directory-lock.js'
-import { isPortFree, loadOrAllocatePort, loadOrAllocatePorts } from './free-ports.js'
+import { isPortFree, loadOrAllocatePort, loadOrAllocatePorts, reservePort } from './free-ports.js'
 import {
   createMissingMirrors,
   type FoundingOptions,
@@ -148,7 +148,7 @@ export class Cluster {
       await waitForPreviousCluster(paths, plan, options)
       mkdirSync(dirname(paths.log('node-1')), { recursive: true, mode: 0o700 })
       // The mixnet takes a moment to start, so the keys are generated in the meantime.
-      const apiPorts = await nymApiPortsOf(paths, plan)
+      const apiPorts = await reserveNodePorts(paths, plan)
       const starting = startMixnet(paths, options, [...apiPorts.values()].map(apiUrlAt))
       starting.catch(() => {})
       try {
@@ -501,13 +501,16 @@ export class Cluster {
 
 const apiUrlAt = (port: number): string => `http://127.0.0.1:${port}/api`
 
-function nymApiPortsOf(
+/** Reserves all ports of the nodes, and returns those of their Nym APIs. */
+async function reserveNodePorts(
   paths: ClusterPaths,
   { nodes }: ClusterPlan,
 ): Promise<ReadonlyMap<string, number>> {
   const taken = nodes.flatMap(({ multiaddr }) => portOf(multiaddr) ?? [])
   const names = nodes.map(({ name }) => name)
-  return loadOrAllocatePorts(paths.nymApiPorts, names, taken)
+  const apiPorts = await loadOrAllocatePorts(paths.nymApiPorts, names, taken)
+  await Promise.all([...taken, ...apiPorts.values()].map(reservePort))
+  return apiPorts
 }
 
 /** Returns the dashboard's stored port, or 0 (any free port) if another program has taken that one. */

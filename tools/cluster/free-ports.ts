@@ -1,5 +1,6 @@
 /** Finds ports that nodes keep. They are written into the manifest, so they must still be free at the next start. */
 import { randomInt } from 'node:crypto'
+import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { createServer } from 'node:net'
@@ -12,7 +13,7 @@ const portMax = 32_000
 const attemptsMax = 1_000
 
 /**
- * Finds free ports on 127.0.0.1, consecutive ones where possible.
+ * Finds free ports on 127.0.0.1, consecutive ones where possible, and reserves them.
  * @param avoid ports that are reserved for something else
  * @throws ClusterError if there are not enough
  */
@@ -27,9 +28,27 @@ export async function findFreePorts(
       throw new ClusterError(`No ${count} free ports were found on 127.0.0.1.`)
     }
     port = port >= portMax ? portMin : port + 1
-    if (!avoid.includes(port) && (await isPortFree(port))) found.push(port)
+    if (!avoid.includes(port) && (await reservePort(port)) && (await isPortFree(port)))
+      found.push(port)
   }
   return found
+}
+
+/**
+ * Keeps `findFreePorts` from returning a TCP port, in any process, until this process ends. A node takes seconds to start
+ * and may be stopped, and another cluster would find its port free. The lock is the UDP port of the same number.
+ * @returns false if the port is reserved already
+ */
+export async function reservePort(port: number): Promise<boolean> {
+  const socket = createSocket('udp4').unref()
+  try {
+    socket.bind({ address: '127.0.0.1', port, exclusive: true })
+    await once(socket, 'listening')
+    return true
+  } catch {
+    socket.close()
+    return false
+  }
 }
 
 /** Returns the port stored in a file. If the file has none yet, a free port is chosen and stored. */
