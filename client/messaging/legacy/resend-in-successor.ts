@@ -14,7 +14,8 @@ import type { Reader } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { listedSinceMs, refreshReaders } from '../streams/readers.js'
 import { streamsRowOf, withoutDevice } from '../streams/streams.js'
-import { isDisappearing, progressAfter, selectStreamParts } from '../sync/stream-parts.js'
+import { progressAfter } from '../sync/expected-progress.js'
+import { isDisappearing, selectStreamParts } from '../sync/stream-parts.js'
 
 const pagesMax = 4
 

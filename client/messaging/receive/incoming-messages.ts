@@ -162,6 +162,7 @@ export async function handleApplicationMessage(
   if (report && outcome === 'accepted') {
     await handleReport(deps, transaction, group, sender, report, {
       isAnswer: content.kind === 'gap-answer',
+      arrivedAtMs,
     })
     recordReportedEpoch(transaction, key, sender, received.epoch)
   }

@@ -50,9 +50,10 @@ import {
   updateStreamsRow,
   withoutDevice,
 } from '../streams/streams.js'
+import { numbersUnderWay, progressAfter, withReceived } from './expected-progress.js'
 import { groupsSharedWith } from './shared-groups.js'
 import { privateSettingsOf } from './snapshot.js'
-import { progressAfter, selectStreamParts, splitByRetention } from './stream-parts.js'
+import { selectStreamParts, splitByRetention } from './stream-parts.js'
 
 interface Task {
   readonly dueAtMs: number
@@ -300,10 +301,12 @@ async function sendAnswer(
   const fromMs = Math.min(nowMs, Math.max(reader.paidAtMs ?? 0, nowMs - dayMs))
   const paidAtMs = fromMs + Math.ceil((dayMs * cost) / answerBytesPerDayMax)
   // A round trip can take days, so the rest follows at once, as far as the saved bytes allow. It must not overtake a reset.
-  const continues = streams !== undefined && hasMore && !isReset && paidAtMs < nowMs
-  const next = continues
-    ? [{ device, askedIn, askedAtMs, dueAtMs: nowMs, streams: progressAfter(streams, parts) }]
-    : []
+  const next: PendingAnswer[] = []
+  if (streams && hasMore && !isReset && paidAtMs < nowMs) {
+    const underWay = await numbersUnderWay(deps, transaction, row.key, reader, askedAtMs)
+    const expected = withReceived(progressAfter(streams, parts), deps.engine.deviceKey, underWay)
+    next.push({ device, askedIn, askedAtMs, dueAtMs: nowMs, streams: expected })
+  }
   updateStreamsRow(transaction, row.key, {
     readers: [...withoutDevice(row.readers, device), { ...reader, paidAtMs }],
     answers: [...withoutDevice(row.answers, device), ...next],

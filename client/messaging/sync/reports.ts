@@ -37,6 +37,7 @@ import {
   updateStreamsRow,
   withoutDevice,
 } from '../streams/streams.js'
+import { updatePendingAnswer } from './expected-progress.js'
 
 /** Confirms the messages that a report covers, even if their own receipts were lost. */
 export async function handleReport(
@@ -45,7 +46,7 @@ export async function handleReport(
   group: GroupRow,
   sender: Member,
   { head, streams, titleSetAtMs }: StreamReport,
-  { isAnswer }: { readonly isAnswer: boolean },
+  { isAnswer, arrivedAtMs }: { readonly isAnswer: boolean; readonly arrivedAtMs: number },
 ): Promise<void> {
   const key = group.conversation
   if (head) recordHead(deps, transaction, key, sender, head, false)
@@ -61,6 +62,8 @@ export async function handleReport(
     const unknown = await findUnknownRange(transaction, key, stream, progress)
     if (unknown === undefined) {
       await acknowledge(deps, transaction, key, sender, stream, progress)
+      if (sender.name !== deps.name)
+        updatePendingAnswer(transaction, key, sender.deviceKey, progress, arrivedAtMs)
       // The ranges beyond a gap would be read again with every receipt, so only an answer confirms them.
       const later = isAnswer ? progress.received.filter(({ first }) => first > 1) : []
       await confirmRanges(

@@ -20,7 +20,7 @@ import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { JournalRow, Reader, Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { readJournal, rebuildContent } from '../streams/journal.js'
-import { containsRange, missingRanges, withRange } from '../streams/number-ranges.js'
+import { containsRange, missingRanges } from '../streams/number-ranges.js'
 import { findByDevice, ownStreamOf, streamsRowOf, withoutDevice } from '../streams/streams.js'
 import { findUnknownRange } from './reports.js'
 
@@ -320,17 +320,4 @@ export function splitByRetention(all: readonly StreamPart[]): {
   return isLasting && !all.some(({ isReset }) => isReset)
     ? { parts, apart, isLasting }
     : { parts: all, apart: [], isLasting: false }
-}
-
-/** Returns what a device will report once it has received an answer. */
-export function progressAfter(
-  reported: readonly StreamProgress[],
-  parts: readonly StreamPart[],
-): StreamProgress[] {
-  const answered = parts.map(({ device, entries }) => {
-    let received = findByDevice(reported, device)?.received ?? []
-    for (const { first, last, tag } of entries) received = withRange(received, { first, last, tag })
-    return { device, received, unshown: [] }
-  })
-  return [...reported.filter(({ device }) => !findByDevice(parts, device)), ...answered]
 }

@@ -1,7 +1,16 @@
 /** Tests gaps that a full mailbox, a reused number or a later absence could hide. */
+
 import t from 'tap'
 import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
-import { backUp, countGapNotes, day, hour, minute, whileLosing } from './gaps.js'
+import {
+  backUp,
+  countGapNotes,
+  day,
+  hour,
+  minute,
+  openBeforeFetching,
+  whileLosing,
+} from './gaps.js'
 import { createWalks } from './walks.js'
 
 t.test("one member's full mailbox stops no message to the others", async (t) => {
@@ -110,3 +119,33 @@ t.test('an answer does not read the newer history again for each of its messages
   t.equal((await memory.all('history')).filter(({ kind }) => kind === 'text').length, 135)
   t.ok(rows < 1_000, `${rows} rows`)
 })
+
+for (const isConfirmed of [false, true]) {
+  const state = isConfirmed ? 'confirmed' : 'posted'
+  t.test(
+    `an answer spends no bytes on messages that were ${state} after the request`,
+    async (t) => {
+      const { clock, alice, bob, phone, laptop, key } = await createWalks(t)
+      for (const one of [phone, laptop]) await one.messenger.close()
+      await whileLosing(bob, () => alice.messenger.sendGroup(key, 'Missed'))
+      await bob.messenger.close()
+      await alice.messenger.sendGroup(key, 'Next')
+      await clock.pass(minute)
+      await alice.messenger.close()
+      await bob.open()
+      await clock.pass(hour)
+      if (!isConfirmed) await bob.messenger.close()
+      const fetch = await openBeforeFetching(alice)
+      for (let i = 0; i < 50; i++) await alice.messenger.sendGroup(key, 'x'.repeat(15_000))
+      await clock.pass(15 * minute)
+      await bob.messenger.close()
+      fetch()
+      await clock.pass(20 * minute)
+      await alice.messenger.close()
+      await bob.open()
+      await clock.pass(hour)
+      const rows = (await bob.memory.all('history')).filter(({ kind }) => kind === 'text')
+      t.equal(rows.length, 52)
+    },
+  )
+}
