@@ -24,7 +24,7 @@ export interface ChangeProgress {
   /** The time for which the device has been online since it requested the change. */
   readonly onlineMs: number
   /**
-   * Whether the change may have to wait for an admin, because a node is down and the user is not an admin: "In a group
+   * Whether the change may have to wait for an admin, because the sequencer is down and the user is not an admin: "In a group
    * with admins, only an admin's program does either."
    */
   readonly needsAdmin: boolean

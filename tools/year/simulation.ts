@@ -256,7 +256,7 @@ export class Simulation {
         this.ledger.rights.firstGroupInSuccessorChain(key) === origin
       )
     })
-    const isNodeOff = this.town.nodes.some(({ isOn }) => !isOn)
+    const isNodeOff = this.judge?.facts.isPresentSequencerOff(device, origin) ?? false
     const needsAdmin = isNodeOff && group !== undefined && !hasRight(group, device.name, 'manage')
     return {
       group,

@@ -42,6 +42,10 @@ export class DeviceView {
   readonly sentAtMs = new Map<string, number>()
   /** The chats that the device had before its folder was restored. */
   chatsBeforeRestore: ReadonlySet<string> = new Set()
+  /** When the device last created a commit in each MLS group. */
+  readonly committedAtMs = new Map<string, number>()
+  /** The groups in which a restore has taken a commit from the device that made it. MLS cannot process such a commit again. */
+  groupsWithLostCommit: ReadonlySet<string> = new Set()
   /** The keys (hex) of all devices that this one has ever seen in a registration. */
   readonly knownDevices = new Set<string>()
   readonly #requests = new Set<string>()
@@ -65,6 +69,7 @@ export class DeviceView {
       if (change.table === 'contacts')
         for (const key of change.put.devices) this.knownDevices.add(bytesToHex(key))
       if (change.table === 'news') this.unread.add(change.put.key)
+      if (change.table === 'pendings') this.committedAtMs.set(change.put.key, nowMs)
       if (change.table === 'streams') this.streams.set(change.put.key, change.put.streams)
       if (change.table === 'groups' && !this.groups.has(change.put.key))
         this.firstEpochs.set(change.put.key, change.put.epoch)

@@ -97,6 +97,15 @@ export class Facts {
     return nodes.some(({ isOn, key }) => !isOn && this.#sequencers.has(`${group} ${key}`))
   }
 
+  /** Returns whether the sequencer is off that a device uses for a group now. */
+  isPresentSequencerOff(device: Device, origin: string): boolean {
+    const row = this.viewOf(device).groups.get(this.chatOn(device, origin)?.key ?? '')
+    const { nodes } = this.simulation.town
+    return (
+      row !== undefined && nodes.some(({ isOn, key }) => !isOn && key === bytesToHex(row.sequencer))
+    )
+  }
+
   /** Returns whether a device has been back for less than a day at `atMs`, from an absence in which envelopes expire. */
   hasJustReturned({ id }: Device, atMs: number): boolean {
     return this.online.afterTogether([id], atMs - 15 * dayMs, dayMs) >= atMs
@@ -178,14 +187,14 @@ export class Facts {
     return people.map(({ name }) => name).filter((name) => ledger.rights.isMember(group, name))
   }
 
-  /** Returns whether a restored device has been online for less than `ms` with each other device of a group. */
+  /** Returns whether a device has lost a commit of its own in a restore, and been online for less than `ms` with each other device of the group. */
   isAloneSinceRestore(device: Device, group: string, ms: number): boolean {
-    const { sinceMs, chatsBeforeRestore } = this.viewOf(device)
+    const { sinceMs, groupsWithLostCommit } = this.viewOf(device)
     const others = this.membersOf(group)
       .flatMap((name) => this.devicesOf(name))
       .filter((one) => one !== device)
     return (
-      chatsBeforeRestore.has(group) &&
+      groupsWithLostCommit.has(group) &&
       others.length > 0 &&
       others.every(({ id }) => this.online.afterTogether([device.id, id], sinceMs, ms) > this.nowMs)
     )
@@ -256,6 +265,11 @@ export class Facts {
     after.chatsBeforeRestore = new Set([
       ...before.chatsBeforeRestore,
       ...before.chats.map(({ key }) => key),
+    ])
+    const lost = [...before.committedAtMs].filter(([, atMs]) => atMs >= savedAtMs)
+    after.groupsWithLostCommit = new Set([
+      ...before.groupsWithLostCommit,
+      ...lost.map(([key]) => this.originOf(key)),
     ])
     const hasWitness = this.devicesOf(device.name).some(
       (one) => one.isOpen && this.viewOf(one).sinceMs < savedAtMs,

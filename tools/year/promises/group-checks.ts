@@ -165,10 +165,10 @@ export class GroupChecks {
     )
   }
 
-  /** A change takes one turn while all nodes are on. `GroupChanges` has the deadline that also holds in an outage. */
+  /** A change takes one turn while the group's sequencer is on. `GroupChanges` has the deadline that also holds in an outage. */
   #checkRequestedChanges(): void {
     const { facts, verdicts } = this
-    const { ledger, town } = facts.simulation
+    const { ledger } = facts.simulation
     for (const { description, device: id, group, isMade } of ledger.changes.pending) {
       const device = facts.devices.find((one) => one.id === id && !one.isReleased)
       const chat = device && facts.chatOn(device, group)
@@ -176,7 +176,7 @@ export class GroupChecks {
       const expectation = this.#expectationOf(description)
       const alone = facts.isAloneSinceRestore(device, group, turnMs) ? 'alone' : undefined
       const awaitsKey = facts.awaitsKeyDecision(device, facts.membersOf(group))
-      const excuse = town.nodes.some(({ isOn }) => !isOn) ? 'node off' : alone
+      const excuse = facts.isPresentSequencerOff(device, group) ? 'node off' : alone
       if (verdicts.postpone(expectation, awaitsKey ? 'key changed' : excuse, description)) continue
       if (
         verdicts.isOverdue(facts.online.afterTogether([id, running], expectation.sinceMs, turnMs))
