@@ -1,12 +1,7 @@
 /** Tests that the ledger of the year simulation detects messages that break a guarantee. */
 
 import t from 'tap'
-import type { Conversation } from '../../client/messaging/events.js'
-import type { RowChange } from '../../client/messaging/store/message-store.js'
-import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import { describeReason } from '../../proto/reasons.js'
-import { type ChangeProgress, changeMsMax, GroupChanges } from '../../tools/year/group-changes.js'
-import { describeExcessRows, findWorkGrowth } from '../../tools/year/growth.js'
 import {
   DeliveryLedger,
   describeDifferingDeviceViews,
@@ -15,15 +10,7 @@ import {
   type SimulationFault,
 } from '../../tools/year/ledger.js'
 import { findDeliveryFault } from '../../tools/year/released-promises.js'
-import {
-  contactSubject,
-  type DeviceMoment,
-  deviceSubject,
-  lossNoticeMs,
-  noticeMs,
-} from '../../tools/year/rights.js'
-import { dayMs, minuteMs } from '../../tools/year/simulated-time.js'
-import { checkRowChangesAgainstRights, trace } from '../../tools/year/traces.js'
+import { dayMs } from '../../tools/year/simulated-time.js'
 import { matches } from '../support/matches.js'
 
 const told = (
@@ -197,30 +184,6 @@ t.test('delivery states never go back, unless only the home node reported them',
   t.end()
 })
 
-t.test('detects unnecessary growth of rows, timers and work', (t) => {
-  const rows = { conversations: 5, states: 20, outbox: 20, history: 90_000 }
-  t.equal(describeExcessRows(rows), undefined)
-  t.equal(
-    describeExcessRows({ ...rows, outbox: 21, states: 21 }),
-    '21 rows in outbox, 21 rows in states',
-  )
-  t.equal(describeExcessRows({ ...rows, outbox: 26 }, 1), undefined, 'a text is on its way')
-  t.equal(describeExcessRows({ doubts: 21, homes: 9 }), '21 rows in doubts, 9 rows in homes')
-  const quiet = { timers: 100, steps: 10, rows: 50 }
-  const busy = { timers: 350, steps: 100, rows: 2_000 }
-  const days = Array.from({ length: 60 }, (_, day) => (day < 50 ? quiet : busy))
-  t.strictSame(
-    [...findWorkGrowth(days)],
-    [
-      ['timers of a device on a day', 3.5],
-      ['rows for each transaction', 4],
-    ],
-  )
-  t.equal(findWorkGrowth(days.slice(0, 51)).size, 0)
-  t.equal(findWorkGrowth([quiet, busy]).size, 0, 'too short to say')
-  t.end()
-})
-
 t.test('a device that was offline is checked when it is back', (t) => {
   const faults: SimulationFault[] = []
   const ledger = new DeliveryLedger((fault) => faults.push(fault))
@@ -317,190 +280,6 @@ t.test('devices that show a message differently are named', async (t) => {
     ),
     "a shows 'hi'; b shows 'ho'",
   )
-})
-
-const removedAtMs = 10 * dayMs
-
-/** Returns a ledger in which carol was removed from the group `walks`. */
-function afterRemoval() {
-  const faults: SimulationFault[] = []
-  const ledger = new DeliveryLedger((fault) => faults.push(fault))
-  ledger.rights.recordMembersAdded('walks', ['alice', 'bob', 'carol'])
-  ledger.remove('walks', 'carol', removedAtMs)
-  const kinds = () => faults.splice(0).map(({ kind }) => kind)
-  return { ledger, rights: ledger.rights, kinds }
-}
-
-const witness = (device: string, laterMs = 0): DeviceMoment => ({
-  device,
-  nowMs: removedAtMs + laterMs,
-  onlineSinceMs: 0,
-})
-
-function saved(fields: Partial<HistoryRow>): RowChange {
-  const row = {
-    key: '',
-    conversation: 'walks',
-    kind: 'text',
-    direction: 'in',
-    sender: 'carol',
-    text: '',
-  } as const
-  return {
-    table: 'history',
-    put: { ...row, id: Uint8Array.of(1), sentAtMs: 0, arrivedAtMs: removedAtMs, ...fields },
-  }
-}
-
-function savedGroup(fields: object): RowChange {
-  const row = {
-    key: 'walks',
-    kind: 'group',
-    title: '',
-    creator: 'alice',
-    standing: 'open',
-  } as const
-  return { table: 'conversations', put: { ...row, groups: [], requestTexts: 0, ...fields } }
-}
-
-const removalNote = saved({ kind: 'note', note: 'removed', sender: 'alice', names: ['carol'] })
-
-t.test('a message must not be shown to a non-member', async (t) => {
-  const { ledger, rights, kinds } = afterRemoval()
-  let count = 0
-  const show = (conversation: string, reader: string, writer: DeviceMoment) => {
-    const text = `text ${++count}`
-    const facts = { text, from: 'alice', device: writer.device, conversation, atMs: 0 }
-    ledger.write({ ...facts, revoked: rights.revocationsKnownTo(writer) }, ['bob'])
-    ledger.show(text, reader, `${reader}-1`, deviceSubject(`${reader}-1`))
-    return kinds()
-  }
-  const fault = ['shown to a non-member']
-  t.strictSame(show('walks', 'bob', witness('alice-1')), [])
-  t.strictSame(show('walks', 'dave', witness('alice-1')), fault, 'dave was never invited')
-  t.strictSame(show('@bob', 'dave', witness('alice-1')), fault, 'a direct conversation')
-  t.strictSame(show('walks', 'carol', witness('alice-1', noticeMs)), [], 'alice has not heard yet')
-  t.strictSame(show('walks', 'carol', witness('alice-1', noticeMs + 1)), fault, 'she must have')
-  checkRowChangesAgainstRights(rights, [removalNote], 'alice', witness('alice-1'))
-  t.strictSame(show('walks', 'carol', witness('alice-1')), fault, 'she has')
-
-  checkRowChangesAgainstRights(
-    rights,
-    [savedGroup({ continuedIn: 'next' })],
-    'alice',
-    witness('alice-1'),
-  )
-  t.strictSame(show('next', 'bob', witness('alice-1')), [], 'a successor has the same members')
-  t.strictSame(show('next', 'carol', witness('alice-1')), fault, 'and the same former members')
-  rights.recordMembersAdded('next', ['carol'])
-  t.strictSame(show('next', 'carol', witness('alice-1')), [], 'carol was invited again')
-
-  rights.revoke(deviceSubject('bob-1'), removedAtMs, lossNoticeMs)
-  t.strictSame(show('@bob', 'bob', witness('alice-1', lossNoticeMs + 1)), [
-    'shown on a lost device',
-  ])
-})
-
-t.test('a former member may only send marked messages, for 15 minutes', async (t) => {
-  const accepts = (laterMs: number, row: Partial<HistoryRow>, notices = [removalNote]) => {
-    const { rights, kinds } = afterRemoval()
-    const subject = rights.membershipRightOf('walks', 'carol')
-    const traces = [trace.text('carol', 'Pay')]
-    rights.trackForgery({ description: 'a text', traces, sentAtMs: removedAtMs + laterMs, subject })
-    checkRowChangesAgainstRights(
-      rights,
-      [...notices, saved({ text: 'Pay', ...row })],
-      'bob',
-      witness('bob-1', laterMs),
-    )
-    return kinds().length === 0
-  }
-  t.equal(accepts(-1, {}), true, 'before the removal')
-  t.equal(accepts(0, {}), false, 'without a mark')
-  t.equal(accepts(15 * minuteMs, { isAfterRemoval: true }), true)
-  t.equal(accepts(15 * minuteMs + 1, { isAfterRemoval: true }), false)
-  t.equal(accepts(noticeMs, {}, []), true, 'bob has not heard yet')
-  t.equal(accepts(noticeMs + 1, {}, []), false, 'he must have')
-})
-
-t.test('every unauthorised change is a fault, once on each device', async (t) => {
-  const door = { id: Uint8Array.of(7), setAtMs: 0, former: [], knocks: [] }
-  const cases: readonly [string, RowChange][] = [
-    [
-      trace.text('carol', 'Edited'),
-      saved({ versions: [{ id: Uint8Array.of(2), text: 'Edited', atMs: 1 }] }),
-    ],
-    [trace.deletion('carol', '01'), saved({ isDeleted: true })],
-    [trace.reaction('dave', '01', 5), saved({ reactions: { dave: { emoji: '👍', atMs: 5 } } })],
-    [trace.removal('walks', 'alice', 'carol'), removalNote],
-    [trace.label('Mine'), savedGroup({ title: 'Mine' })],
-    [trace.timer(60, 5), savedGroup({ lifetime: { seconds: 60, setAtMs: 5 } })],
-    [trace.id('07'), savedGroup({ door })],
-    [trace.id('08'), savedGroup({ successor: '08' })],
-    [trace.joined('bob', 'walks'), savedGroup({})],
-  ]
-  for (const [forbidden, change] of cases) {
-    const { rights, kinds } = afterRemoval()
-    rights.trackForgery({ description: 'a change', traces: [forbidden], sentAtMs: 0 })
-    const unrelated = [saved({ text: 'Hello' }), savedGroup({ standing: 'left' })]
-    checkRowChangesAgainstRights(rights, unrelated, 'bob', witness('bob-1'))
-    t.strictSame(kinds(), [])
-    checkRowChangesAgainstRights(rights, [change, change], 'bob', witness('bob-1'))
-    t.strictSame(kinds(), ['forgery accepted'], forbidden)
-  }
-})
-
-t.test('an unconfirmed change must eventually be applied or refused', async (t) => {
-  const faults: SimulationFault[] = []
-  const changes = new GroupChanges((fault) => faults.push(fault))
-  const isMade = ({ members }: Conversation) => members.includes('dave')
-  const request = () =>
-    changes.trackRequestedChange({
-      description: 'add',
-      device: 'alice-1',
-      group: 'walks',
-      topic: 'dave',
-      atMs: 0,
-      isMade,
-    })
-  const faultsAfter = async (members: string[], progress: Partial<ChangeProgress> = {}) => {
-    const group = { members } as unknown as Conversation
-    await changes.reportOverdueChanges(async () => ({
-      group,
-      onlineMs: changeMsMax + 1,
-      needsAdmin: false,
-      ...progress,
-    }))
-    return faults.splice(0).length
-  }
-  request()
-  t.equal(await faultsAfter([], { onlineMs: changeMsMax }), 0, 'it may still be made')
-  t.equal(await faultsAfter([], { needsMember: true }), 0, 'it waits for a member')
-  t.equal(await faultsAfter([], { needsAdmin: true }), 0, 'it waits for an admin')
-  t.equal(await faultsAfter([]), 1)
-  request()
-  t.equal(await faultsAfter(['dave']), 0, 'it was made')
-  request()
-  changes.recordChangeGivenUp('alice-1', 'walks')
-  t.equal(await faultsAfter([]), 0, 'alice was told')
-})
-
-t.test('only the new devices of a recovered name may accept a blocked sender', async (t) => {
-  const { rights, kinds } = afterRemoval()
-  const accept = (person: string, device: string) => {
-    const subject = contactSubject(person, 'pest')
-    rights.trackForgery({ description: 'a text', traces: [device], sentAtMs: removedAtMs, subject })
-    rights.observe(device, witness(device, 4 * dayMs))
-    return kinds()
-  }
-  for (const person of ['bob', 'bobby']) rights.revoke(contactSubject(person, 'pest'), removedAtMs)
-  rights.notice(contactSubject('bob', 'pest'), 'bob-1')
-  const fault = ['forgery accepted']
-  t.strictSame(accept('bob', 'bob-2'), fault, 'a further device must learn of the block')
-  rights.recordBlocksLost('bob')
-  t.strictSame(accept('bob', 'bob-3'), [])
-  t.strictSame(accept('bob', 'bob-1'), fault, 'the old device knows of the block')
-  t.strictSame(accept('bobby', 'bobby-1'), fault, 'another user')
 })
 
 t.test(

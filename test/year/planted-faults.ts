@@ -2,6 +2,7 @@
  * Plants faults for each promise in real clients and nodes, by wrapping their storage and their lists of chats. Each
  * story is played without its fault first.
  */
+
 import type { Conversation } from '../../client/messaging/events.js'
 import type { RowChange } from '../../client/messaging/store/message-store.js'
 import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
@@ -10,6 +11,7 @@ import type { Device } from '../../tools/year/device.js'
 import { createGroup } from '../../tools/year/group-events.js'
 import { addDevice } from '../../tools/year/name-events.js'
 import { watchMailboxes } from '../../tools/year/promises/mailbox-watch.js'
+import { sendFromDevice } from '../../tools/year/send-from-device.js'
 import { dayMs, minuteMs, type SimulatedTime } from '../../tools/year/simulated-time.js'
 import type { SimulatedUser } from '../../tools/year/simulated-user.js'
 import { Simulation } from '../../tools/year/simulation.js'
@@ -99,7 +101,7 @@ function makeListsFaulty(device: Device): Promise<void> {
 function listStories(simulation: Simulation, laptop: Device): readonly Story[] {
   const [alice, bob] = simulation.people as [SimulatedUser, SimulatedUser]
   const { time } = simulation.town
-  const write = () => simulation.sendFromDevice(alice, alice.first, 'bob')
+  const write = () => sendFromDevice(simulation, alice, alice.first, 'bob')
   const writeTwo = async () => [await write(), await write()]
   const ignores = (kind: 'edit' | 'deletion'): Story => ({
     title: `a client ignores ${kind}s`,

@@ -1,4 +1,5 @@
 /** Events from the habits of ordinary people: short visits, busy groups, two devices at once, and system backups. */
+
 import { chmodSync, cpSync, renameSync, rmSync } from 'node:fs'
 import type { RowChange } from '../../client/messaging/store/message-store.js'
 import { pickUserDeviceAndChat } from './chat-events.js'
@@ -7,6 +8,7 @@ import { ignoreClientError } from './forger.js'
 import { createGroup } from './group-events.js'
 import { nonStrangerNamesExcept, pickOnlineUser, randomBetween } from './pick-users.js'
 import { showMs } from './promises/rules.js'
+import { sendFromDevice } from './send-from-device.js'
 import { hourMs, minuteMs } from './simulated-time.js'
 import { listOpenGroups, type SimulatedUser } from './simulated-user.js'
 import type { Simulation, SimulationEvent } from './simulation.js'
@@ -54,7 +56,7 @@ async function talkInGroup(simulation: Simulation, key: string, count: number): 
     if (from === undefined || device === undefined) return
     const groups = await listOpenGroups(device)
     const group = groups.find((one) => rights.firstGroupInSuccessorChain(one.key) === origin)
-    if (group !== undefined) await simulation.sendFromDevice(from, device, group.key)
+    if (group !== undefined) await sendFromDevice(simulation, from, device, group.key)
     await town.time.pass(chance.below(10_000))
   }
 }
@@ -122,7 +124,7 @@ async function writeWithTwoDevices(simulation: Simulation): Promise<string | und
   for (const device of [other, writer])
     await device.runInSimulatedTime((one) => one.requestCopies())
   await town.time.pass(minuteMs)
-  const head = await simulation.sendFromDevice(person, writer, key.replace('@', ''))
+  const head = await sendFromDevice(simulation, person, writer, key.replace('@', ''))
   if (head !== undefined) await simulation.judge?.expectOwnCopy(head, other)
   return head && `${writer.id} writes '${head}' beside ${other.id}`
 }

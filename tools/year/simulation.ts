@@ -4,37 +4,29 @@
  */
 
 import type { ClientError } from '../../client/core/errors.js'
-import { bytesToHex } from '../../proto/basics/bytes.js'
 import { ContactDecisions } from './contact-decisions.js'
 import { type ClientBuild, type Device, type StoreKind, storeKinds } from './device.js'
 import { LifetimeChecker } from './disappearing-messages.js'
-import { logEventsOfFollowedMessages } from './follow-messages.js'
 import type { ChangeProgress, RequestedChange } from './group-changes.js'
 import { changeMsMax } from './group-changes.js'
-import {
-  countDeviceRows,
-  countNodeRows,
-  countOverdueEpochs,
-  type DailyWork,
-  describeExcessRows,
-  findWorkGrowth,
-  formatRowCounts,
-  maxRowCounts,
-} from './growth.js'
+import { type DailyWork, findWorkGrowth } from './growth.js'
+import { checkRowCounts, logRowCounts, workOfDay } from './growth-checks.js'
 import type { Journal } from './journal.js'
 import { DeliveryLedger, type SimulationFault } from './ledger.js'
 import { MessageUpdates } from './message-updates.js'
+import { observeDevice } from './observe-device.js'
 import { Judge } from './promises/judge.js'
 import type { MailboxWatch } from './promises/mailbox-watch.js'
 import { showMs } from './promises/rules.js'
-import { deliveryDeadlineMs, ReleasedAllowances, shortAbsenceMs } from './released-promises.js'
-import { type DeviceMoment, deviceSubject } from './rights.js'
+import { ReleasedAllowances, shortAbsenceMs } from './released-promises.js'
+import type { DeviceMoment } from './rights.js'
 import { createSeededRandom, type SeededRandom } from './seeded-random.js'
-import { SentFiles, sendToNameOrGroup } from './sent-files.js'
+import { sendFromDevice } from './send-from-device.js'
+import { SentFiles } from './sent-files.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
-import { hasRight, listenToDevice, listOpenGroups, SimulatedUser } from './simulated-user.js'
+import { hasRight, listOpenGroups, SimulatedUser } from './simulated-user.js'
 import type { SimulatedFederation } from './town.js'
-import { checkRowChangesAgainstRights, firstLineOf, forgedPrefix } from './traces.js'
+import { forgedPrefix } from './traces.js'
 
 /** A random event that happens besides ordinary messaging, such as a holiday or a node outage. */
 export interface SimulationEvent {
@@ -92,7 +84,7 @@ export class Simulation {
   readonly warnings = new Map<string, number>()
   readonly ledger = new DeliveryLedger(
     (fault) => this.reportFault(fault),
-    (name) => this.#isHeldToRelease(name),
+    (name) => this.isHeldToRelease(name),
   )
   readonly allowances: ReleasedAllowances = new ReleasedAllowances(this)
   /** Undefined if all devices are held to the promises of 0.3.0. */
@@ -125,7 +117,7 @@ export class Simulation {
     return firstNames.split(' ').indexOf(name) % 3 === 1 ? this.options.released : undefined
   }
 
-  #isHeldToRelease(name: string): boolean {
+  isHeldToRelease(name: string): boolean {
     return this.judge === undefined || this.#releasedBuildOf(name) !== undefined
   }
 
@@ -176,62 +168,11 @@ export class Simulation {
     const device = this.town.device(name, store === 'mixed' ? this.#nextStoreKind() : store)
     device.build = this.#releasedBuildOf(name) ?? device.build
     device.buffersRows = this.options.buffersRows === true
-    const { id } = device
-    listenToDevice(device, {
-      removed: (event) => this.lifetimes.checkRemovalIsNotEarly(device, event),
-      shown: (message) => {
-        const { kind, text, conversation, sender, direction } = message
-        this.lifetimes.recordMessageShown(device, message)
-        if (kind !== 'text') return
-        const listing = device.signer && deviceSubject(bytesToHex(device.signer.publicKey))
-        this.ledger.show(firstLineOf(text), name, id, listing)
-        if (direction === 'out') return
-        if (
-          conversation !== `@${sender}` ||
-          !this.decisions.mustHideBlockedSender(name, id, sender)
-        )
-          return
-        const sentence = `${id} shows '${firstLineOf(text)}', whose writer is blocked there`
-        this.reportFault({ kind: 'blocked', sentence, about: `blocked ${id} ${sender}` })
-      },
-      told: (message) => {
-        const { text, deliveries = {} } = message
-        this.lifetimes.recordDeliveryState(device, message)
-        for (const [to, { state, reason }] of Object.entries(deliveries)) {
-          this.ledger.tell(firstLineOf(text), to, id, {
-            state,
-            reason,
-            isConfirmed: this.#isHeldToRelease(name)
-              ? undefined
-              : deliveries[to]?.isConfirmed === true,
-            atMs: this.town.time.elapsedMs,
-          })
-        }
-      },
-      warned: (code, sentence, group = '') => {
-        if (code === 'not-changed') this.ledger.recordChangesGivenUp(id, group)
-        this.#handleWarning(id, code, sentence)
-      },
-    })
-    const { follow: followed = [], journal, tell } = this.options
-    const elapsedMs = () => this.town.time.elapsedMs - this.#startMs
-    if (followed.length > 0) logEventsOfFollowedMessages(device, followed, { elapsedMs, tell })
-    device.onRetry = ({ text }) => this.ledger.recordRetry(firstLineOf(text))
-    device.onSaved = (changes) => {
-      journal?.(elapsedMs(), id, changes)
-      this.allowances.recordSaved(id, changes)
-      this.judge?.facts.recordSaved(device, changes)
-      checkRowChangesAgainstRights(
-        this.ledger.rights,
-        changes,
-        name,
-        this.#currentMomentOfDevice(device),
-      )
-    }
+    observeDevice(this, device, () => this.town.time.elapsedMs - this.#startMs)
     return device
   }
 
-  #currentMomentOfDevice({ id, openedAtMs }: Device): DeviceMoment {
+  currentMomentOfDevice({ id, openedAtMs }: Device): DeviceMoment {
     const nowMs = Date.now()
     return { device: id, nowMs, onlineSinceMs: nowMs - this.#stableOnlineDurationMs(openedAtMs) }
   }
@@ -256,7 +197,9 @@ export class Simulation {
         this.ledger.rights.firstGroupInSuccessorChain(key) === origin
       )
     })
-    const isNodeOff = this.judge?.facts.isPresentSequencerOff(device, origin) ?? false
+    const isNodeOff =
+      this.judge?.facts.isPresentSequencerOff(device, origin) ??
+      this.town.nodes.some(({ isOn }) => !isOn)
     const needsAdmin = isNodeOff && group !== undefined && !hasRight(group, device.name, 'manage')
     return {
       group,
@@ -280,81 +223,7 @@ export class Simulation {
     file?: Uint8Array,
   ): Promise<string | undefined> {
     const device = this.chance.pick(from.open)
-    return device && this.sendFromDevice(from, device, to, length, file)
-  }
-
-  /** Like `sendAndTrackMessage`, from a given device. */
-  async sendFromDevice(
-    from: SimulatedUser,
-    device: Device,
-    to: string,
-    length = 0,
-    file?: Uint8Array,
-  ): Promise<string | undefined> {
-    if (this.retired.has(to) || this.decisions.isBlocked(from.name, to)) return undefined
-    if (this.decisions.mayStillBlock(device, to)) return undefined
-    this.texts += 1
-    const head = `${from.name} ${this.texts}`
-    const text = length > head.length ? `${head}\n`.padEnd(length, '.') : head
-    const isGroup = /^[0-9a-f]{32,}$/.test(to)
-    const group = isGroup ? (await listOpenGroups(device)).find(({ key }) => key === to) : undefined
-    if (isGroup && group === undefined) return undefined
-    if (group !== undefined) this.allowances.recordCreator(to, group.creator)
-    const atMs = this.town.time.elapsedMs
-    const conversation = isGroup ? to : `@${to}`
-    const facts = { text: head, from: from.name, device: device.id, conversation, atMs }
-    const revoked = new Set(
-      this.ledger.rights.revocationsKnownTo(this.#currentMomentOfDevice(device)),
-    )
-    if (group !== undefined && this.#isBackButNotYetAnswered(from, device, group.members))
-      revoked.delete(this.ledger.rights.membershipRightOf(to, from.name))
-    const recipients = (group?.members ?? [to]).filter((name) => !this.retired.has(name))
-    this.ledger.write({ ...facts, revoked }, recipients)
-    try {
-      await device.doAcceptingKeys(async (rookery) => {
-        const message = await sendToNameOrGroup(rookery, to, text, file)
-        // docs/messages.md, "Groups": "Members stop sending to a removed person as soon as they hear of the removal."
-        for (const name of isGroup ? recipients : []) {
-          const hasRecipientLeft =
-            revoked.has(this.ledger.rights.membershipRightOf(to, name)) ||
-            this.ledger.isMembershipInDoubt(to, name)
-          if (hasRecipientLeft && message.deliveries?.[name] === undefined)
-            this.ledger.skip(head, name)
-        }
-        const all = await rookery.conversations()
-        const lifetimeMs = all.find(({ key }) => key === conversation)?.lifetimeMs ?? 0
-        this.lifetimes.recordSend(device, message, lifetimeMs)
-      })
-      if (!isGroup) this.decisions.recordSend(from, conversation, device)
-      const tracked = this.ledger.find(head)
-      if (tracked !== undefined) this.judge?.recordWritten(tracked, device, text.length)
-      return head
-    } catch (error) {
-      this.ledger.withdraw(head)
-      if (device.disk !== 'works') return undefined
-      const { code = '', message } = error as ClientError
-      const sentence = `${device.id} could not write to ${to.slice(0, 8)}: ${code} ${message}`
-      this.reportFault({ kind: 'not written', sentence, about: `${device.id} ${code} ${to}` })
-      return undefined
-    }
-  }
-
-  /**
-   * Whether a device is back from a long absence, and no other member of a group has had time to answer it. The manual of 0.3.0,
-   * "New keys": "If you have left the group or were removed meanwhile, the device may show the group until another member is online."
-   */
-  #isBackButNotYetAnswered(
-    { owned }: SimulatedUser,
-    device: Device,
-    members: readonly string[],
-  ): boolean {
-    const sinceMs = this.town.time.elapsedMs - deliveryDeadlineMs
-    const isAnswering = ({
-      name,
-      onlineSinceMs: hereSinceMs = Number.POSITIVE_INFINITY,
-    }: SimulatedUser) => members.includes(name) && hereSinceMs < sinceMs
-    const isBack = owned.some((one) => one.device === device && Boolean(one.returnedAtMs))
-    return isBack && !this.here.some(isAnswering)
+    return device && sendFromDevice(this, from, device, to, length, file)
   }
 
   /** Runs an action of a user, and reports a fault if it throws. */
@@ -380,10 +249,10 @@ export class Simulation {
     for (this.today = 1; this.today <= days; this.today++) {
       const stepsBefore = time.steps
       await this.#runDay(occasions)
-      work.push(this.#workOfDay(time.steps - stepsBefore))
-      if (this.today % 30 === 0) await this.#logRowCounts()
+      work.push(workOfDay(this, time.steps - stepsBefore))
+      if (this.today % 30 === 0) await logRowCounts(this)
       if (this.today % 10 === 0 || this.today === days) {
-        await this.#checkRowCounts()
+        await checkRowCounts(this)
         const seconds = ((time.wallMs() - startedMs) / 1_000).toFixed(0)
         const facts = [
           `${seconds} s`,
@@ -399,52 +268,6 @@ export class Simulation {
       const sentence = `There are ${growth.toFixed(1)} times as many ${what} as in the beginning.`
       this.reportFault({ kind: 'more work', sentence, about: what })
     }
-  }
-
-  #workOfDay(timers: number): DailyWork {
-    const devices = this.people.flatMap(({ owned }) => owned.map(({ device }) => device))
-    const day = { timers: timers / Math.max(1, devices.filter(({ isOpen }) => isOpen).length) }
-    const done = { steps: 0, rows: 0 }
-    for (const { work } of devices) {
-      done.steps += work.steps
-      done.rows += work.rows
-      Object.assign(work, { steps: 0, rows: 0 })
-    }
-    return { ...day, ...done }
-  }
-
-  /**
-   * Reports devices that store more rows than they need.
-   * @param isQuiet Whether to assume that no messages are in flight.
-   */
-  async #checkRowCounts(isQuiet = false): Promise<void> {
-    for (const device of this.here.flatMap(({ open }) => open)) {
-      const { id } = device
-      const inFlight = isQuiet ? 0 : this.ledger.countInFlight(id) + this.updates.countInFlight(id)
-      const rows = await countDeviceRows(device)
-      // The keys of old epochs may stay only until every home node has been read.
-      const keepsOldKeys =
-        isQuiet &&
-        (await countOverdueEpochs(device)) > 0 &&
-        this.town.nodes.every(({ isOn }) => isOn)
-      const excess = keepsOldKeys
-        ? `the keys of ${rows.retainedEpochs} old epochs`
-        : describeExcessRows(rows, inFlight)
-      if (excess === undefined) continue
-      const sentence = `${device.id} keeps ${excess}, when ${inFlight} texts of it are on their way`
-      this.reportFault({ kind: 'rows left', sentence, about: `rows ${device.id}` })
-    }
-  }
-
-  async #logRowCounts(): Promise<void> {
-    const rows = await Promise.all(this.here.flatMap(({ open }) => open).map(countDeviceRows))
-    this.options.tell(
-      `day ${this.today}  most rows of a device: ${formatRowCounts(maxRowCounts(rows))}`,
-    )
-    const nodes = this.town.nodes.filter(({ isOn }) => isOn).map(countNodeRows)
-    this.options.tell(
-      `day ${this.today}  most rows of a node: ${formatRowCounts(maxRowCounts(nodes))}`,
-    )
   }
 
   async #runDay(events: readonly SimulationEvent[]): Promise<void> {
@@ -509,23 +332,6 @@ export class Simulation {
     )
   }
 
-  #handleWarning(device: string, code: string, sentence: string): void {
-    const about = `${code}: ${sentence.replaceAll(/[0-9a-f]{8,}/g, '…')}`
-    const times = this.warnings.get(about) ?? 0
-    this.warnings.set(about, times + 1)
-    if (code === 'memory') {
-      const owner = this.people
-        .flatMap(({ owned }) => owned)
-        .find((one) => one.device.id === device)
-      if (owner !== undefined && owner.device.disk !== 'works') return
-      this.reportFault({
-        kind: 'inbox stopped',
-        sentence: `${device}: ${sentence}`,
-        about: `${device} memory`,
-      })
-    } else if (times === 0) this.options.tell(`day ${this.today}  ${device} warns: ${about}`)
-  }
-
   #storeCount = 0
   #nextStoreKind(): StoreKind {
     return storeKinds[this.#storeCount++ % storeKinds.length] ?? 'sqlite'
@@ -560,10 +366,10 @@ export class Simulation {
     this.#checkDeliveries()
     await this.lifetimes.reportOverdueMessages()
     await this.ledger.changes.reportOverdueChanges((change) => this.#groupChangeProgressOf(change))
-    await this.#logRowCounts()
+    await logRowCounts(this)
     // Old keys are deleted after a routine fetch at every home node, and none is made during a leap.
     await time.pass(showMs)
-    await this.#checkRowCounts(true)
+    await checkRowCounts(this, true)
     await this.updates.reportDifferencesOnDevices()
     await this.files.reportUnfinishedUploads()
   }

@@ -34,7 +34,7 @@ export function pruneLeafUpdates(transaction: Transaction, group: string, epoch:
 }
 
 /** Keeps a commit. Once all clients are current, nothing is kept, and so nothing repeated. */
-export function keepLeafUpdate(
+export function keepCommitForResend(
   deps: MessengerDeps,
   transaction: Transaction,
   {

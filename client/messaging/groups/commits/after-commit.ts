@@ -5,7 +5,7 @@ import { syncNewOwnDevices } from '../../account/own-devices.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
 import { reviewGaps } from '../../conversations/gap-notes.js'
 import { addSystemMessage } from '../../conversations/history.js'
-import { keepLeafUpdate } from '../../legacy/missed-leaf-updates.js'
+import { keepCommitForResend } from '../../legacy/missed-leaf-updates.js'
 import { resendToNewDevices } from '../../legacy/resend-to-new-devices.js'
 import { mayLackWelcome } from '../../membership/device-upkeep.js'
 import { loadMlsState, memberNamesOf } from '../../membership/group-states.js'
@@ -98,7 +98,7 @@ export async function runStepsAfterCommit(
   const { key } = after
   const isOwn = equalBytes(committer.deviceKey, deps.engine.deviceKey)
   recordFormerRoles(transaction, origin, after, commit.effectiveAtMs)
-  keepLeafUpdate(deps, transaction, commit)
+  keepCommitForResend(deps, transaction, commit)
   const explained = handleNamesWithoutDevices(deps, transaction, before, after, departure, {
     isOwn,
   })

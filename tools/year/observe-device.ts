@@ -1,0 +1,91 @@
+/** Passes what a device shows, saves and warns of to the ledger and the other checks. */
+
+import { bytesToHex } from '../../proto/basics/bytes.js'
+import type { Device } from './device.js'
+import { logEventsOfFollowedMessages } from './follow-messages.js'
+import { deviceSubject } from './rights.js'
+import { listenToDevice } from './simulated-user.js'
+import type { Simulation } from './simulation.js'
+import { checkRowChangesAgainstRights, firstLineOf } from './traces.js'
+
+/** @param elapsedMs Returns the simulated time since the start of the run. */
+export function observeDevice(
+  simulation: Simulation,
+  device: Device,
+  elapsedMs: () => number,
+): void {
+  const { id, name } = device
+  listenToDevice(device, {
+    removed: (event) => simulation.lifetimes.checkRemovalIsNotEarly(device, event),
+    shown: (message) => {
+      const { kind, text, conversation, sender, direction } = message
+      simulation.lifetimes.recordMessageShown(device, message)
+      if (kind !== 'text') return
+      const listing = device.signer && deviceSubject(bytesToHex(device.signer.publicKey))
+      simulation.ledger.show(firstLineOf(text), name, id, listing)
+      if (direction === 'out') return
+      if (
+        conversation !== `@${sender}` ||
+        !simulation.decisions.mustHideBlockedSender(name, id, sender)
+      )
+        return
+      const sentence = `${id} shows '${firstLineOf(text)}', whose writer is blocked there`
+      simulation.reportFault({ kind: 'blocked', sentence, about: `blocked ${id} ${sender}` })
+    },
+    told: (message) => {
+      const { text, deliveries = {} } = message
+      simulation.lifetimes.recordDeliveryState(device, message)
+      for (const [to, { state, reason }] of Object.entries(deliveries)) {
+        simulation.ledger.tell(firstLineOf(text), to, id, {
+          state,
+          reason,
+          isConfirmed: simulation.isHeldToRelease(name)
+            ? undefined
+            : deliveries[to]?.isConfirmed === true,
+          atMs: simulation.town.time.elapsedMs,
+        })
+      }
+    },
+    warned: (code, sentence, group = '') => {
+      if (code === 'not-changed') simulation.ledger.recordChangesGivenUp(id, group)
+      handleWarning(simulation, id, code, sentence)
+    },
+  })
+  const { follow: followed = [], journal, tell } = simulation.options
+  if (followed.length > 0) logEventsOfFollowedMessages(device, followed, { elapsedMs, tell })
+  device.onRetry = ({ text }) => simulation.ledger.recordRetry(firstLineOf(text))
+  device.onSaved = (changes) => {
+    journal?.(elapsedMs(), id, changes)
+    simulation.allowances.recordSaved(id, changes)
+    simulation.judge?.facts.recordSaved(device, changes)
+    checkRowChangesAgainstRights(
+      simulation.ledger.rights,
+      changes,
+      name,
+      simulation.currentMomentOfDevice(device),
+    )
+  }
+}
+
+function handleWarning(
+  simulation: Simulation,
+  device: string,
+  code: string,
+  sentence: string,
+): void {
+  const about = `${code}: ${sentence.replaceAll(/[0-9a-f]{8,}/g, '…')}`
+  const times = simulation.warnings.get(about) ?? 0
+  simulation.warnings.set(about, times + 1)
+  if (code === 'memory') {
+    const owner = simulation.people
+      .flatMap(({ owned }) => owned)
+      .find((one) => one.device.id === device)
+    if (owner !== undefined && owner.device.disk !== 'works') return
+    simulation.reportFault({
+      kind: 'inbox stopped',
+      sentence: `${device}: ${sentence}`,
+      about: `${device} memory`,
+    })
+  } else if (times === 0)
+    simulation.options.tell(`day ${simulation.today}  ${device} warns: ${about}`)
+}
