@@ -294,16 +294,15 @@ async function applyContent(
     return recordAnnouncedRemoval(deps, transaction, group.key, announcement)
   }
   if (content.kind === 'group-note' && content.note === 'recreated') {
-    // The Welcome of a blocked member waits for this note, which must admit only one group.
+    const offer = { key: bytesToHex(content.groupId), by: sender.name }
+    const isAutomatic = content.text === sequencerGoneReason
+    // The Welcome of a blocked member waits for this note, which must admit only the group that the others choose.
     if (transaction.find('contacts', sender.name)?.isBlocked) {
-      if (conversation?.successor) return
+      const isWinningRival = isAutomatic && offer.key < (conversation?.continuedIn ?? '')
+      if (conversation?.successor && !isWinningRival) return
       retryWaitingMessages(transaction, '')
     }
-    if (content.text === sequencerGoneReason)
-      return recordSuccessorOffer(transaction, group.conversation, {
-        key: bytesToHex(content.groupId),
-        by: sender.name,
-      })
+    if (isAutomatic) return recordSuccessorOffer(transaction, group.conversation, offer)
   }
   if (conversation !== undefined) {
     await dispatchContent(deps, transaction, { ...context, conversation }, content)

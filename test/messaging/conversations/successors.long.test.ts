@@ -149,6 +149,25 @@ t.test('all members choose the same one of two rival successors', async (t) => {
   }
 })
 
+t.test('two members who block each other choose the same rival successor', async (t) => {
+  const { clock, office, alice, bob, carol, key, current } = await walks(t, 5037)
+  await bob.messenger.block('carol')
+  await carol.messenger.block('bob')
+  for (const { name } of [bob, carol]) office.relayed.add(name)
+  const [winner] = [
+    await bob.messenger.recreate(key, sequencerGoneReason),
+    await carol.messenger.recreate(key, sequencerGoneReason),
+  ].sort()
+  await clock.pass(60_000)
+  office.relayed.clear()
+  office.relay()
+  await clock.pass(4 * hourMs)
+  for (const each of [alice, bob, carol]) {
+    t.equal(current(each), winner, each.name)
+    t.equal(each.messenger.conversation(winner)?.members.length, 2)
+  }
+})
+
 t.test('a name that was removed from the successor cannot replace it', async (t) => {
   const { clock, alice, bob, carol, key, current } = await walks(t, 5038)
   const before = await carol.memory.get('conversations', key)
