@@ -151,3 +151,16 @@ t.test(
     await expectAllRead('One', laptop, ...devices)
   },
 )
+
+t.test('a device that is often offline still notices that the sequencer is gone', async (t) => {
+  const { clock, office, bob, key, addDevice } = await createWalks(t)
+  office.silent.add('alice')
+  const tablet = await addDevice('bob', bob)
+  for (let i = 0; i < 8; i++) {
+    office.isDown = true
+    await clock.pass(2 * hour)
+    office.isDown = false
+    await clock.pass(50 * minute)
+  }
+  t.equal(tablet.messenger.conversation(key)?.standing, 'open')
+})

@@ -42,7 +42,7 @@ import { applyCommit } from './incoming-commits.js'
 import {
   needsCommitsFromMembers,
   replaceSequencerIfGone,
-  silentSinceMs,
+  silenceAfter,
 } from './sequencer-failover.js'
 import { nextClaimAtMs, requeueUnorderedAdditions } from './unordered-commits.js'
 
@@ -75,7 +75,7 @@ export async function runCommitConfirmation(deps: MessengerDeps, key: string): P
       !row.isHeld && isChainFull(row) && deps.transactions.find('conversations', key)?.continuedIn
     if (row.movedFrom || isAbandoned || isSlotForgotten(error))
       return deps.transactions.step((transaction) => confirmAndApplyCommit(deps, transaction, row))
-    const sinceMs = silentSinceMs(deps, error, row.silentSinceMs)
+    const { sinceMs, storedMs } = silenceAfter(deps, error, row.silentSinceMs)
     // Our own changes wait for this confirmation, so they would never find out by themselves that the sequencer is
     // gone.
     const isBlocking = !row.isOwn && pendingChangesOf(deps.transactions, key).length > 0
@@ -88,7 +88,7 @@ export async function runCommitConfirmation(deps: MessengerDeps, key: string): P
       await deps.transactions.step(async (transaction) => markStateStale(deps, transaction, key))
     await postponeConfirmation(
       deps,
-      { ...row, silentSinceMs: sinceMs },
+      { ...row, silentSinceMs: storedMs },
       isRetryable(error),
       errorMessageOf(error),
     )

@@ -13,6 +13,7 @@ import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
   errorMessageOf,
+  isAnyHomeNodeOnline,
   isRetryable,
   type MessengerDeps,
   retryAtMs,
@@ -50,7 +51,7 @@ import {
   logSilentSinceMs,
   needsCommitsFromMembers,
   replaceSequencerIfGone,
-  silentSinceMs,
+  silenceAfter,
 } from './sequencer-failover.js'
 import { scheduleMoveRecord } from './sequencer-moves.js'
 import { claimStandbySlot, nextClaimAtMs } from './unordered-commits.js'
@@ -70,11 +71,15 @@ export async function postPendingCommit(
     ordered = await claimSlot(deps, row, pending)
   } catch (error) {
     if (deps.signal.aborted) return
-    const sinceMs = silentSinceMs(deps, error, pending.silentSinceMs ?? logSilentSinceMs(deps, row))
+    const { sinceMs, storedMs } = silenceAfter(
+      deps,
+      error,
+      pending.silentSinceMs ?? logSilentSinceMs(deps, row),
+    )
     if ((await replaceSequencerIfGone(deps, row, error, sinceMs)) || deps.signal.aborted) return
     if (isSlotForgotten(error) || needsCommitsFromMembers(deps, row, error, sinceMs))
       return deps.transactions.step(markStale)
-    const silent = { ...pending, silentSinceMs: sinceMs }
+    const silent = { ...pending, silentSinceMs: storedMs }
     return postponePendingCommit(deps, silent, isRetryable(error), errorMessageOf(error))
   }
   if (ordered.isDisputed) {
@@ -250,9 +255,10 @@ async function postponePendingCommit(
     transaction.emitAfterCommit({
       kind: 'warning',
       code: 'group-stuck',
-      sentence: isSequencerGone(deps, sinceMs)
-        ? 'The home node that confirms changes of this group has been offline for more than a day. If it does not come back, create a new group.'
-        : `The home node that confirms changes of this group did not accept them: ${reason}`,
+      sentence:
+        isAnyHomeNodeOnline(deps) && isSequencerGone(deps, sinceMs)
+          ? 'The home node that confirms changes of this group has been offline for more than a day. If it does not come back, create a new group.'
+          : `The home node that confirms changes of this group did not accept them: ${reason}`,
       ...(conversation !== undefined && { conversation }),
     })
   })

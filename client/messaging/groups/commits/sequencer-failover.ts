@@ -30,19 +30,28 @@ import { waitForTurnToMove } from './move-turns.js'
 import { canMove, moveSequencer } from './sequencer-moves.js'
 import { bypassSequencer } from './unordered-commits.js'
 
+/** Since when the sequencer has not answered, by the nodes' clocks. */
+export interface Silence {
+  /** The time to act on. It is set only if one of our own home nodes answers, because otherwise we may be the one that is offline. */
+  readonly sinceMs: number | undefined
+  /** The time to store. It outlasts our own outages, or a laptop that sleeps every night would never count a whole day. */
+  readonly storedMs: number | undefined
+}
+
 /**
- * Returns since when the sequencer has not answered, by the nodes' clocks. Silence counts only while one of our own
- * home nodes answers, because otherwise this device may be the one that is offline.
- * @param beforeMs The result after the previous attempt.
+ * Returns the silence of the sequencer after an attempt that has failed.
+ * @param beforeMs The time that was stored after the previous attempt.
  */
-export function silentSinceMs(
+export function silenceAfter(
   deps: MessengerDeps,
   error: unknown,
   beforeMs: number | undefined,
-): number | undefined {
-  return isNodeUnresponsive(error) && isAnyHomeNodeOnline(deps)
-    ? (beforeMs ?? deps.timeMs())
-    : undefined
+): Silence {
+  const isSilent = isNodeUnresponsive(error) && isAnyHomeNodeOnline(deps)
+  const sinceMs = isSilent ? (beforeMs ?? deps.timeMs()) : undefined
+  const isUnanswered =
+    error instanceof ClientError && ['timeout', 'unreachable'].includes(error.code)
+  return { sinceMs, storedMs: sinceMs ?? (isUnanswered ? beforeMs : undefined) }
 }
 
 /** Returns since when the sequencer has not answered our reads of its log, if the last one was recent. */

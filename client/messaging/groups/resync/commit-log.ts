@@ -37,7 +37,7 @@ import { askSequencer } from '../commits/ask-sequencer.js'
 import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order.js'
 import { nextSlot } from '../commits/commit-slots.js'
 import { applyCommit } from '../commits/incoming-commits.js'
-import { isLogLost, silentSinceMs } from '../commits/sequencer-failover.js'
+import { isLogLost, silenceAfter } from '../commits/sequencer-failover.js'
 import { dueAfterFetch, isAboutToBeRead } from './fetch-progress.js'
 import { isMissingCommits } from './missed-commits.js'
 import { releaseEarlierMessages } from './missed-removals.js'
@@ -119,8 +119,9 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
     const last = logReads.find(deps.transactions, key)
     const earlier = last?.epoch === group.epoch ? last : undefined
     failures = 1 + (earlier?.failures ?? 0)
-    sinceMs = silentSinceMs(deps, error, earlier?.silentSinceMs)
-    return isLogLost(deps, group, error, sinceMs)
+    const silence = silenceAfter(deps, error, earlier?.silentSinceMs)
+    sinceMs = silence.storedMs
+    return isLogLost(deps, group, error, silence.sinceMs)
       ? ('incomplete' as const)
       : ('unavailable' as const)
   })
