@@ -35,7 +35,7 @@ import type { WorkQueue } from '../runtime/work-queues.js'
 import { announceSuccessor } from '../send/announce-successor.js'
 import type { SuccessorOffer } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { sequencerGoneReason } from './recreation-reasons.js'
 import { resendToWaitingDevices } from './resend-in-successor.js'
 
@@ -50,6 +50,14 @@ export function recordSuccessorOffer(
   const others = (row.successorOffers ?? []).filter(({ by }) => by !== offer.by)
   const successorOffers = [...others, offer].slice(-groupDevicesMax)
   transaction.put('conversations', { ...row, successorOffers })
+}
+
+/** Whether an offer would replace the successor that another member has created for the group `key`. */
+export function isWinningRival(reading: RowReader, key: string, offer: SuccessorOffer): boolean {
+  const rival = reading.find('groups', latestSuccessorKeyOf(reading, key))
+  return (
+    rival !== undefined && rival.key !== key && rival.creator !== offer.by && offer.key < rival.key
+  )
 }
 
 export function successorOfferDueTimes({ transactions }: MessengerDeps): WorkQueue[] {

@@ -46,7 +46,7 @@ import { isSenderVerified } from '../groups/unchecked-members.js'
 import { confirmLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { takeSuccessorAnswer } from '../legacy/missed-successors.js'
 import { sequencerGoneReason } from '../legacy/recreation-reasons.js'
-import { recordSuccessorOffer } from '../legacy/successors.js'
+import { isWinningRival, recordSuccessorOffer } from '../legacy/successors.js'
 import { recordUnnumberedContent } from '../legacy/unnumbered-contents.js'
 import { announceUpdateSupport } from '../legacy/update-signals.js'
 import { recordUpdateSupport } from '../legacy/update-support.js'
@@ -298,8 +298,11 @@ async function applyContent(
     const isAutomatic = content.text === sequencerGoneReason
     // The Welcome of a blocked member waits for this note, which must admit only the group that the others choose.
     if (transaction.find('contacts', sender.name)?.isBlocked) {
-      const isWinningRival = isAutomatic && offer.key < (conversation?.continuedIn ?? '')
-      if (conversation?.successor && !isWinningRival) return
+      if (
+        conversation?.successor &&
+        !(isAutomatic && isWinningRival(transaction, group.conversation, offer))
+      )
+        return
       retryWaitingMessages(transaction, '')
     }
     if (isAutomatic) return recordSuccessorOffer(transaction, group.conversation, offer)

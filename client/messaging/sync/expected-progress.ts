@@ -46,7 +46,7 @@ export function updatePendingAnswer(
 ): void {
   const { answers } = streamsRowOf(transaction, key)
   const pending = findByDevice(answers, reader)
-  if (!pending?.streams || arrivedAtMs <= (pending.askedAtMs ?? 0)) return
+  if (!pending?.streams || arrivedAtMs <= (pending.reportedAtMs ?? Infinity)) return
   const streams = withReceived(pending.streams, device, received)
   if (streams.some((one) => one.received.length > answerEntriesMax)) return
   updateStreamsRow(transaction, key, {

@@ -235,7 +235,13 @@ async function sendAnswer(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
-  { device, streams, askedIn = group.key, askedAtMs = deps.timeMs() }: PendingAnswer,
+  {
+    device,
+    streams,
+    askedIn = group.key,
+    askedAtMs = deps.timeMs(),
+    reportedAtMs = askedAtMs,
+  }: PendingAnswer,
 ): Promise<void> {
   await refreshReaders(deps, transaction, group)
   const row = streamsRowOf(transaction, group.conversation)
@@ -303,9 +309,9 @@ async function sendAnswer(
   // A round trip can take days, so the rest follows at once, as far as the saved bytes allow. It must not overtake a reset.
   const next: PendingAnswer[] = []
   if (streams && hasMore && !isReset && paidAtMs < nowMs) {
-    const underWay = await numbersUnderWay(deps, transaction, row.key, reader, askedAtMs)
+    const underWay = await numbersUnderWay(deps, transaction, row.key, reader, reportedAtMs)
     const expected = withReceived(progressAfter(streams, parts), deps.engine.deviceKey, underWay)
-    next.push({ device, askedIn, askedAtMs, dueAtMs: nowMs, streams: expected })
+    next.push({ device, askedIn, askedAtMs, reportedAtMs, dueAtMs: nowMs, streams: expected })
   }
   updateStreamsRow(transaction, row.key, {
     readers: [...withoutDevice(row.readers, device), { ...reader, paidAtMs }],

@@ -164,7 +164,10 @@ export function scheduleAnswer(
   const askedAtMs = Math.min(arrivedAtMs, findByDevice(answers, device)?.askedAtMs ?? arrivedAtMs)
   const streams = name === deps.name ? reported : reported.slice(-devicesMax)
   updateStreamsRow(transaction, key, {
-    answers: [...withoutDevice(answers, device), { device, dueAtMs, streams, askedIn, askedAtMs }],
+    answers: [
+      ...withoutDevice(answers, device),
+      { device, dueAtMs, streams, askedIn, askedAtMs, reportedAtMs: arrivedAtMs },
+    ],
   })
 }
 

@@ -55,6 +55,8 @@ export interface PendingAnswer {
   readonly askedIn?: string
   /** When the first unanswered request reached our mailbox. */
   readonly askedAtMs?: number
+  /** When the request with these `streams` did. */
+  readonly reportedAtMs?: number
 }
 
 /** A member who had joined before this device wrote some messages without it. */
