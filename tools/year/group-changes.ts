@@ -23,10 +23,7 @@ export interface ChangeProgress {
   readonly group: Conversation | undefined
   /** The time for which the device has been online since it requested the change. */
   readonly onlineMs: number
-  /**
-   * Whether the change may have to wait for an admin, because the sequencer is down and the user is not an admin: "In a group
-   * with admins, only an admin's program does either."
-   */
+  /** Whether the sequencer is off, and only an admin may move the group. The judge counts this as `node off`. */
   readonly needsAdmin: boolean
   /** Whether the device was restored, and no member has been online for long enough to add it again. */
   readonly needsMember?: boolean

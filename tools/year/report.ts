@@ -1,6 +1,8 @@
 /** Formats the findings of a run by promise, and the excuses that it has used. */
+
 import type { Judge } from './promises/judge.js'
 import { type Excuse, excuses, promiseTitles } from './promises/rules.js'
+import type { Expectation } from './promises/verdicts.js'
 import type { CountedFault } from './simulation.js'
 
 /** The most findings of one kind that the summary lists. The log of the run has all of them. */
@@ -38,10 +40,14 @@ export function formatExcuses({ verdicts }: Judge): string[] {
 
 /** Describes how much the judge has seen, and what it has left undecided. */
 export function formatCoverage({ facts, undecided: { messages, receipts } }: Judge): string {
-  const reasons = messages.map(({ postponedBy = 'not due' }) => postponedBy)
+  return `${facts.arrivalCount} arrivals in mailboxes; ${formatOpen(messages, 'messages')} and ${formatOpen(receipts, 'receipts')} undecided`
+}
+
+function formatOpen(open: readonly Expectation[], noun: string): string {
+  const reasons = open.map(({ postponedBy = 'not due' }) => postponedBy)
   const counts = [...new Set(reasons)].map(
     (reason) => `${reasons.filter((one) => one === reason).length} ${reason}`,
   )
   const why = counts.length > 0 ? ` (${counts.join(', ')})` : ''
-  return `${facts.arrivalCount} arrivals in mailboxes; ${messages.length} messages${why} and ${receipts} receipts undecided`
+  return `${open.length} ${noun}${why}`
 }

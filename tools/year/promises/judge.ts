@@ -43,9 +43,12 @@ export class Judge {
     this.#groups = new GroupChecks(facts, verdicts)
   }
 
-  /** The expected messages, and the number of receipts, that are neither met, waived nor overdue. */
-  get undecided(): { readonly messages: readonly Expectation[]; readonly receipts: number } {
-    return { messages: this.#deliveries.open, receipts: this.#receipts.openCount }
+  /** The expected messages and receipts that are neither met, waived nor overdue. */
+  get undecided(): {
+    readonly messages: readonly Expectation[]
+    readonly receipts: readonly Expectation[]
+  } {
+    return { messages: this.#deliveries.open, receipts: this.#receipts.open }
   }
 
   recordWritten(tracked: TrackedMessage, writer: Device, characters: number): void {

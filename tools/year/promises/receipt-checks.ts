@@ -18,8 +18,10 @@ export class ReceiptChecks {
     private readonly verdicts: Verdicts,
   ) {}
 
-  get openCount(): number {
-    return this.#expected.size
+  /** The receipts that are still expected, for messages that a device of the reader has shown. */
+  get open(): Expectation[] {
+    const { ledger } = this.facts.simulation
+    return [...this.#expected].filter(({ message, name }) => ledger.wasShown(message.text, name))
   }
 
   recordWritten(message: WrittenMessage): void {
