@@ -6,6 +6,7 @@
  * A receipt covers several messages and is delayed, so that nodes do not see one mailbox answer another. Receipts
  * themselves get no receipts.
  */
+
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { receiptIdsMax } from '../../../proto/limits.js'
 import type { Content } from '../content/content.js'
@@ -31,6 +32,7 @@ import type { WorkQueue } from '../runtime/work-queues.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { scheduleRequest } from '../streams/gap-requests.js'
 import { reportFor, streamsRowOf, titleTimeOf } from '../streams/streams.js'
 import { encryptAndQueueContent } from './outgoing-messages.js'
 import { queueProfileIfNeeded } from './send-profile.js'
@@ -348,6 +350,8 @@ async function sendResendRequest(
   const dueAtMs = clock.nowMs() + delayMs
   if (ids.length === 0 || attempts >= resendRequestsMax) transaction.remove('pendingReceipts', key)
   else transaction.put('pendingReceipts', { ...pending, attempts: attempts + 1, dueAtMs })
+  // The sender's answer to another of our devices may have come before we knew of the decision.
+  if (attempts === 1) scheduleRequest(deps, transaction, conversation, deps.name, { isProbe: true })
   for (let asked = 0; asked === 0 || asked < ids.length; asked += receiptIdsMax) {
     const group = groupForSendingReceipts(transaction, conversation)
     if (group === undefined || !(await canReceiveReceipt(deps, transaction, group, pending))) return

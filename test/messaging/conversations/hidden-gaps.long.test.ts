@@ -149,3 +149,21 @@ for (const isConfirmed of [false, true]) {
     },
   )
 }
+
+t.test(
+  'a device gets withheld messages from another own device if they overtook the unblocking',
+  async (t) => {
+    const { clock, alice, phone, laptop } = await createWalks(t)
+    await alice.messenger.send('carol', 'Hello')
+    await clock.pass(hour)
+    await phone.messenger.block('alice')
+    await clock.pass(hour)
+    await alice.messenger.send('carol', 'Withheld')
+    await clock.pass(hour)
+    await whileLosing(laptop, () => phone.messenger.unblock('alice'))
+    await alice.messenger.close()
+    await laptop.messenger.unblock('alice')
+    await clock.pass(hour)
+    t.strictSame(await laptop.texts('@alice'), ['Hello', 'Withheld'])
+  },
+)
