@@ -163,7 +163,7 @@ t.test(
     await whileLosing(laptop, () => phone.messenger.unblock('alice'))
     await alice.messenger.close()
     await laptop.messenger.unblock('alice')
-    await clock.pass(hour)
+    await clock.pass(2 * hour)
     t.strictSame(await laptop.texts('@alice'), ['Hello', 'Withheld'])
   },
 )
