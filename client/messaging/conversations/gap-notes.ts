@@ -7,7 +7,7 @@ import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { NumberRange, StreamPosition } from '../content/content-extensions.js'
 import { hasKey } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
-import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import { isKnownUnregistered, type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs } from '../runtime/timings.js'
 import type { Transaction } from '../store/transactions.js'
 import { probeAfterSignOfLoss, scheduleRequest } from '../streams/gap-requests.js'
@@ -36,8 +36,9 @@ export async function reviewGaps(
   // The device of a retired name can stay in a group, but will never answer.
   const mayAnswer = (device: Uint8Array): boolean => {
     const reader = findByDevice(readers, device)
-    const removals = reader && transaction.find('contacts', reader.name)?.earliestRemovalMs
-    return reader !== undefined && removals?.[bytesToHex(device)] === undefined
+    if (reader === undefined || isKnownUnregistered(deps, reader.name)) return false
+    const removals = transaction.find('contacts', reader.name)?.earliestRemovalMs
+    return removals?.[bytesToHex(device)] === undefined
   }
   const isAnswered = unreadable !== undefined && !unreadable.devices.some(mayAnswer)
   // A gap may stay for ever. Once it has its own note, the other notes do not wait for it.

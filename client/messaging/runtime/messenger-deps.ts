@@ -148,3 +148,9 @@ export function directConversationKey(name: string): string {
 export function messageKeyOf(conversation: string, sender: string, id: Uint8Array): string {
   return `${conversation}/${sender}/${bytesToHex(id)}`
 }
+
+/** Whether a cached lookup has confirmed that nobody holds a name. */
+export function isKnownUnregistered({ mail }: MessengerDeps, name: string): boolean {
+  const answer = mail.remembered(name)
+  return answer !== undefined && answer.addressee === undefined && !answer.isUnconfirmed
+}

@@ -40,6 +40,7 @@ import { isChainFull, isSlotForgotten, openWinningCommit } from './commit-order.
 import { claimSlot } from './commit-slots.js'
 import { applyCommit } from './incoming-commits.js'
 import {
+  isUnknownName,
   needsCommitsFromMembers,
   replaceSequencerIfGone,
   silenceAfter,
@@ -73,7 +74,9 @@ export async function runCommitConfirmation(deps: MessengerDeps, key: string): P
     // The sequencer of a replaced group may never answer, and further commits wait behind a full chain.
     const isAbandoned =
       !row.isHeld && isChainFull(row) && deps.transactions.find('conversations', key)?.continuedIn
-    if (row.movedFrom || isAbandoned || isSlotForgotten(error))
+    // A direct conversation gets no further slots once its creator has retired.
+    const hasEnded = !row.isHeld && group.conversation.startsWith('@') && isUnknownName(error)
+    if (row.movedFrom || isAbandoned || hasEnded || isSlotForgotten(error))
       return deps.transactions.step((transaction) => confirmAndApplyCommit(deps, transaction, row))
     const { sinceMs, storedMs } = silenceAfter(deps, error, row.silentSinceMs)
     // Our own changes wait for this confirmation, so they would never find out by themselves that the sequencer is

@@ -13,6 +13,7 @@ import { hasKey } from '../../membership/group-states.js'
 import { ownTurnIndex, pendingChangesOf } from '../../membership/pending-changes.js'
 import {
   isAnyHomeNodeOnline,
+  isKnownUnregistered,
   type MessengerDeps,
   newRequestDeadline,
 } from '../../runtime/messenger-deps.js'
@@ -28,7 +29,7 @@ import { isNotHome } from './ask-sequencer.js'
 import { dropPendingChangesAndCommits, hasHeldCommit, mustDeferNextCommit } from './commit-order.js'
 import { waitForTurnToMove } from './move-turns.js'
 import { canMove, moveSequencer } from './sequencer-moves.js'
-import { bypassSequencer } from './unordered-commits.js'
+import { bypassSequencer, readdOwnDeviceWithoutSlot } from './unordered-commits.js'
 
 /** Since when the sequencer has not answered, by the nodes' clocks. */
 export interface Silence {
@@ -94,9 +95,9 @@ export async function replaceSequencerIfGone(
   const hasSuccessor = transactions.find('conversations', row?.successor ?? '') !== undefined
   try {
     const mustRecreate = isPair ? mustRecreateDirect : mustRecreateGroup
-    // No change of a direct conversation with a retired name will ever be made, or needed.
     const hasEnded =
       row?.continuedIn !== undefined || (isPair && (await isCreatorRetired(deps, group, error)))
+    if (hasEnded && isPair && (await readdOwnDeviceWithoutSlot(deps, key))) return true
     if (!hasEnded && !(await mustRecreate(deps, group, error, sinceMs))) return false
     if (!hasEnded && !hasSuccessor && canMove(group)) {
       await waitForTurnToMove(deps, group)
@@ -237,7 +238,7 @@ function sequencerTimeoutMs(
   return want === 'refresh' || want === 'renew' ? timings.goneForRenewalsMs : timings.goneMs
 }
 
-function isUnknownName(error: unknown): boolean {
+export function isUnknownName(error: unknown): boolean {
   return (
     error instanceof ClientError &&
     [error.code, error.details.refusal?.code].includes('unknown-name')
@@ -271,6 +272,5 @@ async function isCreatorRetired(
 ): Promise<boolean> {
   if (!isUnknownName(error)) return false
   await lookUpIfRegistered(deps, creator, newRequestDeadline(deps), { isFresh: true })
-  const answer = deps.mail.remembered(creator)
-  return answer !== undefined && answer.addressee === undefined && !answer.isUnconfirmed
+  return isKnownUnregistered(deps, creator)
 }

@@ -84,6 +84,22 @@ export function bypassSequencer(
   return pending !== undefined
 }
 
+/**
+ * Lets our pending commit go without a slot if it answers the rejoin request of an own device. That is the only change that a
+ * direct conversation still needs when its creator has retired.
+ */
+export function readdOwnDeviceWithoutSlot(deps: MessengerDeps, key: string): Promise<boolean> {
+  return deps.transactions.step(async (transaction) => {
+    const pending = transaction.find('pendingCommits', key)
+    const isRequested = pendingChangesOf(transaction, key).some(
+      ({ name, request }) => request && name === deps.name,
+    )
+    if (!pending?.added.length || !isRequested) return false
+    transaction.put('pendingCommits', { ...pending, isUnordered: true, dueAtMs: 0 })
+    return true
+  })
+}
+
 export function endBypass(transaction: Transaction, key: string): void {
   const unproven = transaction.find('unconfirmedCommits', key)
   if (unproven) transaction.put('unconfirmedCommits', { ...unproven, bypassedEpoch: undefined })

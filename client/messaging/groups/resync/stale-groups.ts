@@ -308,7 +308,9 @@ async function advanceResync(
         isPair &&
         awaitsLeafUpdates(deps, transaction, group, next) &&
         (await leavesSupportingRejoin(deps, transaction, group)).length > 0
-      if (isPair && !mayGetUpdates) return group.conversation
+      // No new group can include a retired name, so one of our devices has to add this one again.
+      const isRetired = transaction.find('contacts', group.conversation.slice(1))?.retiredAtMs
+      if (isPair && !mayGetUpdates && !isRetired) return group.conversation
       if (timeMs() - sinceMs > timings.doubtMs && isLaterStateLost(transaction, group)) {
         await dropWaitingMessages(deps, transaction, key, group.conversation)
         finishResync(deps, transaction, key)
