@@ -502,3 +502,29 @@ t.test("a user's other device supplies the expired messages of a released client
   for (const one of [phone, laptop])
     t.strictSame(await one.texts(key), ['Kept', 'Changed', 'Missed'])
 })
+
+t.test(
+  'a removed member cannot rename a group with a released client through an absent device',
+  async (t) => {
+    const { clock, office, alice, bob, carol, key } = await walks(t, 5060)
+    office.placesKnownMs = 400 * dayMs
+    await bob.messenger.close()
+    const forge = await takeOver(carol, key, { isPosted: true })
+    await alice.messenger.invite(key, ['dave'])
+    await clock.pass(hourMs)
+    await alice.messenger.remove(key, 'carol')
+    await clock.pass(17 * dayMs)
+    await forge(bob, { kind: 'group-note', note: 'renamed', text: 'Forged' })
+    await alice.messenger.setLifetime(key, 28 * dayMs)
+    await alice.messenger.sendGroup(key, 'Later')
+    await clock.pass(hourMs)
+    await bob.open()
+    await clock.pass(5 * 60_000)
+    const { title, lifetimeMs, members } = bob.messenger.conversation(key)
+    t.strictSame(
+      [title, lifetimeMs, members],
+      [alice.messenger.conversation(key).title, 28 * dayMs, ['alice', 'dave']],
+    )
+    t.equal((await bob.texts(key)).at(-1), 'Later')
+  },
+)

@@ -40,7 +40,7 @@ import { applyCommit } from '../commits/incoming-commits.js'
 import { isLogLost, silenceAfter } from '../commits/sequencer-failover.js'
 import { dueAfterFetch, isAboutToBeRead } from './fetch-progress.js'
 import { isMissingCommits } from './missed-commits.js'
-import { releaseEarlierMessages } from './missed-removals.js'
+import { isCommitInMailbox, releaseEarlierMessages } from './missed-removals.js'
 import { resyncStateOf } from './resync-state.js'
 import { resyncIfRestored, seekCommitsWithoutLog } from './stale-groups.js'
 
@@ -259,8 +259,12 @@ async function applyFromLog(
       wasTakeoverAllowed(deps, transaction, row, summary, madeAtMs))
   const isConditional = isConditionalCommit(deps, row, summary)
   if (!isAllowed && !isConditional) return 'forbidden'
+  const goesFirst = isAllowed && !row.upkeep && !isCommitInMailbox(transaction, message, received)
   // A waiting leave note may justify the commit, whatever its time.
-  if (releaseEarlierMessages(deps, transaction, key, isAllowed ? received.madeAtMs : undefined))
+  if (
+    !goesFirst &&
+    releaseEarlierMessages(deps, transaction, key, isAllowed ? received.madeAtMs : undefined)
+  )
     return undefined
   // The note or registration that justified a commit may be gone, and passing over the commit would then split the group.
   if (isConditional && !(isAllowed && isLastSlot)) return 'conditional'

@@ -3,6 +3,7 @@
  * epoch, would accept the change, and would pass it on. So changes wait until the device has read the log.
  */
 
+import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { markStoredMessages } from '../../contacts/late-removals.js'
 import { hasKey, memberDevicesOf } from '../../membership/group-states.js'
 import { absentSinceMs, isBackAfterAbsence } from '../../membership/own-absence.js'
@@ -26,7 +27,7 @@ export function mayHaveMissedRemoval(
   key: string,
 ): boolean {
   const group = reading.find('groups', key)
-  if (!group?.upkeep || group.conversation.startsWith('@')) return false
+  if (group === undefined || group.conversation.startsWith('@')) return false
   const { atMs = 0 } = reachedMailboxes.find(reading, key) ?? {}
   if (Math.abs(deps.timeMs() - atMs) < deps.timings.awayMs) return false
   // An absence starts a resync only after a mailbox has been read.
@@ -45,6 +46,18 @@ export function mustWaitBehindChange(
 /** Whether a commit is too old for a mailbox. If it is in ours nevertheless, its arrival says nothing. */
 export function isExpiredCommit({ timeMs, timings }: MessengerDeps, madeAtMs = Infinity): boolean {
   return timeMs() - madeAtMs > timings.waitingMs
+}
+
+/** Whether a commit without a time is known to be recent: it is in a mailbox too, and is none of those that members resend. */
+export function isCommitInMailbox(
+  reading: RowReader,
+  commit: Uint8Array | undefined,
+  { summary: { added, removed } }: ReceivedCommit,
+): boolean {
+  return (
+    added.length + removed.length > 0 &&
+    reading.list('waiting').some(({ message }) => commit && equalBytes(message, commit))
+  )
 }
 
 /**
