@@ -1,9 +1,10 @@
 /** Checks a device's history: the order of its messages, those that must not be there, and the notes about gaps. */
+
 import type { Message } from '../../../client/messaging/events.js'
 import type { Device } from '../device.js'
 import type { WrittenMessage } from './delivery-checks.js'
 import type { DeviceView } from './device-view.js'
-import { type Facts, isDirect } from './facts.js'
+import { type Arrival, type Facts, isDirect } from './facts.js'
 import { running } from './online-times.js'
 import { type Excuse, turnMs } from './rules.js'
 import { describeMessage, type Verdicts } from './verdicts.js'
@@ -122,6 +123,18 @@ export class HistoryChecks {
       !facts.devices.some((one) => facts.viewOf(one).copies.has(message.text))
     if (isUntraceable) {
       this.verdicts.excuse('no copy', `note ${message.text} ${device.id}`)
+      return false
+    }
+    // An invitation from 0.3.0 expires. Its repeat looks like a first one, so only the writer knows whom the message was for.
+    const { firstEpochs } = facts.viewOf(device)
+    const isBeforeJoin = ({ group, epoch }: Arrival): boolean =>
+      epoch < (firstEpochs.get(group) ?? 0)
+    if (
+      !facts.isOwned(writer) &&
+      readers.some(({ isReleased }) => isReleased) &&
+      facts.arrivalsOf(message.text, device).some(isBeforeJoin)
+    ) {
+      this.verdicts.excuse('0.3.0', `note ${message.text} ${device.id}`)
       return false
     }
     if (facts.hasDisappearedFor(device.name, message.text)) {
