@@ -89,3 +89,18 @@ t.test('with a client of 0.3.0, a message answered on another device counts as r
   for (const one of [drawer, laptop]) lifetimes.checkRemovalIsNotEarly(one, { ...removed, ...of })
   t.strictSame(faults, ['vanished'], 'he may not have looked at the laptop')
 })
+
+t.test(
+  'only a client of 0.3.0 may apply a timer to a message that the timer has overtaken',
+  async (t) => {
+    for (const isReleased of [true, false]) {
+      const { faults, time, device, lifetimes } = await written(0)
+      const laptop = { ...device, id: 'alice-2', isReleased } as Device
+      lifetimes.recordLifetimeSetting(device, '@bob', dayMs)
+      lifetimes.recordMessageShown(laptop, messageFromRow(row))
+      time.elapsedMs = dayMs
+      lifetimes.checkRemovalIsNotEarly(laptop, removed)
+      t.strictSame(faults, isReleased ? [] : ['vanished'])
+    }
+  },
+)

@@ -29,6 +29,8 @@ interface SentMessageLifetime {
 interface ShownMessage {
   /** Whether the reader had not accepted the sender's key, and so has kept its own timer. */
   readonly isDoubtful: boolean
+  /** On a client of 0.3.0, the timer at the message's arrival. That client applies it even to a message that it has overtaken. */
+  readonly overtakingMs: number | undefined
   readonly head: string
   readonly device: Device
   readonly key: string
@@ -167,6 +169,9 @@ export class LifetimeChecker {
       arrivedAtMs: message.arrivedAtMs,
       repliedAtMs: answeredAtMs,
       isDoubtful: message.isDoubtful === true,
+      overtakingMs: device.isReleased
+        ? this.#currentLifetimes.get(sharedKey(device, message.conversation))
+        : undefined,
     })
   }
 
@@ -248,8 +253,8 @@ export class LifetimeChecker {
     if (forgedTimerAtMs !== undefined && one.arrivedAtMs >= forgedTimerAtMs) return 0
     const keptMs = one.isDoubtful
       ? this.#shortestLifetimes.get(sent?.conversation ?? '')
-      : undefined
-    if (ms === 0) return writtenAtMs + (keptMs ?? Infinity)
+      : one.overtakingMs
+    if (ms === 0) return writtenAtMs + (keptMs || Infinity)
     if (one.isOwn) return writtenAtMs + ms
     const readAtMs = this.#firstReadAtMs.get(`${one.device.name} ${one.key}`)
     const hereAtMs = Math.min(one.repliedAtMs ?? Infinity, countsAsReadAtMs(one))
