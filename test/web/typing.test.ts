@@ -1,6 +1,8 @@
 /** Tests how the page interprets typed input. */
+
 import t from 'tap'
-import { foldForSearch, isQueryLongEnough } from '../../client/web/page/account/search-matching.js'
+import { foldForSearch } from '../../client/web/page/account/search-matching.js'
+import { isQueryLongEnough } from '../../client/web/page/account/search-query.js'
 import { findChatLink } from '../../client/web/page/links.js'
 import { isGuessable } from '../../client/web/page/passphrase-strength.js'
 import {

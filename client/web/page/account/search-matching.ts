@@ -1,18 +1,6 @@
-/** The matching rules of message search: the minimum query, text normalization, and keeping results up to date. */
+/** The matching rules of message search: text normalization, and keeping results up to date. */
 import type { Message, RookeryEvent } from '../../../library/browser.js'
 import { messagesRemovedBy } from './removed-messages.js'
-
-/**
- * Returns whether a query is long enough. A single letter would match nearly every message, but a single CJK character
- * or emoji can be a word.
- */
-export function isQueryLongEnough(query: string): boolean {
-  const [first, ...more] = query.trim()
-  return first !== undefined && (more.length > 0 || singleCharacterWord.test(first))
-}
-
-const singleCharacterWord =
-  /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Extended_Pictographic}]/u
 
 /**
  * Matches the combining marks that people often omit: accents, and the vowels of Hebrew and Arabic. Other marks are
