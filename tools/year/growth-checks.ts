@@ -9,9 +9,9 @@ import {
   formatRowCounts,
   maxRowCounts,
 } from './growth.js'
-import type { Simulation } from './simulation.js'
+import type { SimulationState } from './simulation-state.js'
 
-export function workOfDay(simulation: Simulation, timers: number): DailyWork {
+export function workOfDay(simulation: SimulationState, timers: number): DailyWork {
   const devices = simulation.people.flatMap(({ owned }) => owned.map(({ device }) => device))
   const day = { timers: timers / Math.max(1, devices.filter(({ isOpen }) => isOpen).length) }
   const done = { steps: 0, rows: 0 }
@@ -27,7 +27,7 @@ export function workOfDay(simulation: Simulation, timers: number): DailyWork {
  * Reports devices that store more rows than they need.
  * @param isQuiet Whether to assume that no messages are in flight.
  */
-export async function checkRowCounts(simulation: Simulation, isQuiet = false): Promise<void> {
+export async function checkRowCounts(simulation: SimulationState, isQuiet = false): Promise<void> {
   for (const device of simulation.here.flatMap(({ open }) => open)) {
     const { id } = device
     const inFlight = isQuiet
@@ -48,7 +48,7 @@ export async function checkRowCounts(simulation: Simulation, isQuiet = false): P
   }
 }
 
-export async function logRowCounts(simulation: Simulation): Promise<void> {
+export async function logRowCounts(simulation: SimulationState): Promise<void> {
   const rows = await Promise.all(simulation.here.flatMap(({ open }) => open).map(countDeviceRows))
   simulation.options.tell(
     `day ${simulation.today}  most rows of a device: ${formatRowCounts(maxRowCounts(rows))}`,

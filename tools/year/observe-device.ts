@@ -5,12 +5,12 @@ import type { Device } from './device.js'
 import { logEventsOfFollowedMessages } from './follow-messages.js'
 import { deviceSubject } from './rights.js'
 import { listenToDevice } from './simulated-user.js'
-import type { Simulation } from './simulation.js'
+import type { SimulationState } from './simulation-state.js'
 import { checkRowChangesAgainstRights, firstLineOf } from './traces.js'
 
 /** @param elapsedMs Returns the simulated time since the start of the run. */
 export function observeDevice(
-  simulation: Simulation,
+  simulation: SimulationState,
   device: Device,
   elapsedMs: () => number,
 ): void {
@@ -68,7 +68,7 @@ export function observeDevice(
 }
 
 function handleWarning(
-  simulation: Simulation,
+  simulation: SimulationState,
   device: string,
   code: string,
   sentence: string,

@@ -4,11 +4,11 @@ import type { Device } from './device.js'
 import { deliveryDeadlineMs } from './released-promises.js'
 import { sendToNameOrGroup } from './sent-files.js'
 import { listOpenGroups, type SimulatedUser } from './simulated-user.js'
-import type { Simulation } from './simulation.js'
+import type { SimulationState } from './simulation-state.js'
 
 /** Like `Simulation.sendAndTrackMessage`, from a given device. */
 export async function sendFromDevice(
-  simulation: Simulation,
+  simulation: SimulationState,
   from: SimulatedUser,
   device: Device,
   to: string,
@@ -68,7 +68,7 @@ export async function sendFromDevice(
  * "New keys": "If you have left the group or were removed meanwhile, the device may show the group until another member is online."
  */
 function isBackButNotYetAnswered(
-  simulation: Simulation,
+  simulation: SimulationState,
   { owned }: SimulatedUser,
   device: Device,
   members: readonly string[],

@@ -11,7 +11,6 @@ import type { ChangeProgress, RequestedChange } from './group-changes.js'
 import { changeMsMax } from './group-changes.js'
 import { type DailyWork, findWorkGrowth } from './growth.js'
 import { checkRowCounts, logRowCounts, workOfDay } from './growth-checks.js'
-import type { Journal } from './journal.js'
 import { DeliveryLedger, type SimulationFault } from './ledger.js'
 import { MessageUpdates } from './message-updates.js'
 import { observeDevice } from './observe-device.js'
@@ -25,6 +24,7 @@ import { sendFromDevice } from './send-from-device.js'
 import { SentFiles } from './sent-files.js'
 import { dayMs, hourMs, minuteMs } from './simulated-time.js'
 import { hasRight, listOpenGroups, SimulatedUser } from './simulated-user.js'
+import type { LogOptions } from './simulation-state.js'
 import type { SimulatedFederation } from './town.js'
 import { forgedPrefix } from './traces.js'
 
@@ -42,7 +42,7 @@ export interface SimulationEvent {
   perform(life: Simulation): Promise<string | undefined>
 }
 
-export interface SimulationOptions {
+export interface SimulationOptions extends LogOptions {
   readonly days: number
   readonly seed: number
   readonly store: StoreKind | 'mixed'
@@ -53,14 +53,10 @@ export interface SimulationOptions {
   readonly often: number
   /** The events that can happen in this run. */
   readonly events: readonly SimulationEvent[]
-  /** The first lines of the messages whose every event is logged. */
-  readonly follow?: readonly string[]
-  readonly journal?: Journal | undefined
   /** The watch of the nodes' mailboxes, which the six promises need. Without it, all devices are held to those of 0.3.0. */
   readonly mailboxes?: MailboxWatch | undefined
   /** The client of 0.3.0, which every third user then runs. */
   readonly released?: ClientBuild | undefined
-  readonly tell: (line: string) => void
 }
 
 /** A fault, with the day on which it first occurred and its number of occurrences. */
