@@ -8,6 +8,7 @@ import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { hasReceipt } from '../../conversations/delivery-states.js'
 import { noteUnreadableMessage } from '../../conversations/gap-notes.js'
 import { doubtLifetime } from '../../conversations/unconfirmed-lifetime.js'
+import { mayBeForkedByOlderClient } from '../../legacy/direct-forks.js'
 import type { MemberMessage } from '../../legacy/implicit-confirmation.js'
 import { confirmsStateImplicitly } from '../../legacy/implicit-confirmation.js'
 import { awaitsLeafUpdates } from '../../legacy/missed-leaf-updates.js'
@@ -386,6 +387,10 @@ export function resyncAfterUndecryptable(
   group: GroupRow,
 ): void {
   const { key, epoch } = group
+  if (mayBeForkedByOlderClient(deps, transaction, group)) {
+    markStateStale(deps, transaction, key)
+    return
+  }
   const read = logReads.find(transaction, key)
   const isRecent =
     read?.epoch === epoch && Math.abs(deps.clock.nowMs() - read.atMs) < falseAlarmPauseMs
