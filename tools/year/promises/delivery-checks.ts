@@ -252,8 +252,11 @@ export class DeliveryChecks {
     const { facts } = this
     const admins = facts.chatOn(writer, chat)?.roles?.admins
     if (admins === undefined || !readers.some(({ isReleased }) => isReleased)) return false
+    // A client of 0.3.0 may take days to replace a sequencer.
+    const needsSuccessor = facts.isPresentSequencerOff(writer, chat)
     return !admins
       .flatMap((name) => facts.devicesOf(name))
+      .filter(({ isReleased }) => !(isReleased && needsSuccessor))
       .some((one) => one.isOpen && facts.chatOn(one, chat))
   }
 

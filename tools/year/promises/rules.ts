@@ -43,7 +43,8 @@ const postponements = {
   alone: 'a restored device needs a member to get the keys of a group, and none has been online',
   'large gap':
     'the author has just supplied much of the gap, and limits what a reader can cost her in a day',
-  'older group': 'a client of 0.3.0 accepts a new device only from an admin, and none is online',
+  'older group':
+    'a client of 0.3.0 accepts a new device only from an admin, and none is online who can add it',
 } as const
 
 /** These excuses end an expectation. */
