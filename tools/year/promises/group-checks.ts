@@ -96,7 +96,11 @@ export class GroupChecks {
     const isUnconfirmed = ledger.changes.pending.some(
       (one) => one.group === group && one.topic === name,
     )
-    const excuse = isUnconfirmed && facts.isSequencerOff(group) ? 'node off' : undefined
+    const admins = facts.chatOn(device, group)?.roles?.admins
+    const needsAdmin =
+      admins !== undefined && !inside.some((one) => one.isOpen && admins.includes(one.name))
+    const pending = isUnconfirmed && needsAdmin ? 'removal pending' : undefined
+    const excuse = isUnconfirmed && facts.isSequencerOff(group) ? 'node off' : pending
     if (verdicts.postpone(expectation, awaitsKey ? 'key changed' : excuse, subject)) return
     const deadlines = inside.map((one) =>
       facts.online.afterTurns(

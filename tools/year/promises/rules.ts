@@ -40,6 +40,8 @@ const postponements = {
   'log off':
     'a device is back after weeks, and the node with the commits that it has missed is off or gone',
   untraceable: 'a restore has erased the only chat with a writer, who has not written since',
+  'removal pending':
+    'a removal was not confirmed before its author went offline, and no admin is online to finish it',
   alone: 'a restored device needs a member to get the keys of a group, and none has been online',
   'large gap':
     'the author has just supplied much of the gap, and limits what a reader can cost her in a day',
