@@ -24,7 +24,7 @@ export async function loadReleasedMessenger(
   const load = (path: string) => import(new URL(`package/dist/client/${path}`, unpacked).href)
   const open: typeof openMessenger = (await load('messaging/talk/messenger.js')).openMessenger
   const EarlierError: typeof ClientError = (await load('core/errors.js')).ClientError
-  // The released code recognises a sequencer's refusal only by its own error class.
+  // The released code recognises a node's refusal only by its own error class.
   const convert = (error: unknown): never => {
     throw error instanceof ClientError
       ? new EarlierError(error.code, error.message, error.details)
@@ -33,7 +33,11 @@ export async function loadReleasedMessenger(
   return ({ mail, ...options }) =>
     open({
       ...options,
-      mail: { ...mail, postInOrder: (...request) => mail.postInOrder(...request).catch(convert) },
+      mail: {
+        ...mail,
+        addressee: (...request) => mail.addressee(...request).catch(convert),
+        postInOrder: (...request) => mail.postInOrder(...request).catch(convert),
+      },
     })
 }
 

@@ -1,4 +1,5 @@
 /** Tests that a group with a released client continues in a successor when its commits can no longer be ordered. */
+
 import t, { type Test } from 'tap'
 import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/missed-successors.js'
 import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
@@ -551,3 +552,54 @@ t.test('a forked direct chat with a released client continues in a new group', a
   await clock.pass(5 * 60_000)
   for (const one of [bob, laptop]) t.equal((await one.texts('@alice')).at(-1), 'After')
 })
+
+t.test(
+  "a retired admin's successor gets in although his invitation from 0.3.0 has expired",
+  async (t) => {
+    const place = createWorld(5062)
+    const { clock, office } = place
+    const released = await loadReleasedMessenger('cc07c4f')
+    const [alice] = await openReleasedDevices(place, 'alice', released)
+    const [erin] = await openReleasedDevices(place, 'erin', released)
+    const [bob, carol, dave] = [
+      await openUser(place, 'bob'),
+      await openUser(place, 'carol'),
+      await openUser(place, 'dave'),
+    ]
+    const members = [bob, carol, dave, erin]
+    t.teardown(() => closeAll(members))
+    // Bob learns of the group from the answers in this one.
+    const other = await bob.messenger.createGroup('Other', ['carol', 'dave'])
+    await clock.pass(hourMs)
+    for (const one of [carol, dave]) await one.messenger.acceptRequest(other)
+    await clock.pass(hourMs)
+    await bob.messenger.close()
+    const key = await alice.messenger.createGroup(
+      'Walks',
+      members.map(({ name }) => name),
+      { hasAdmins: true },
+    )
+    await clock.pass(hourMs)
+    for (const one of members.slice(1)) await one.messenger.acceptRequest(key)
+    await clock.pass(3 * hourMs)
+    alice.kill()
+    office.retire('alice')
+    await clock.pass(30 * dayMs)
+
+    await bob.open()
+    for (const one of [carol, dave]) await one.messenger.sendGroup(key, 'Waiting')
+    await clock.pass(12 * hourMs)
+    t.ok(bob.messenger.conversation(key))
+    await clock.pass(dayMs)
+    for (const one of [bob, erin])
+      await one.messenger.sendGroup(one.messenger.currentGroup(key), one.name)
+    await clock.pass(hourMs)
+    for (const one of members)
+      t.strictSame(
+        (await one.texts(one.messenger.currentGroup(key))).slice(-2).sort(),
+        ['bob', 'erin'],
+        one.name,
+      )
+    t.not(erin.messenger.currentGroup(key), key)
+  },
+)

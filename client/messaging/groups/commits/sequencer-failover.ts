@@ -7,6 +7,7 @@
 
 import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
+import { isSuccessorLockedOut } from '../../legacy/locked-out-successor.js'
 import { sequencerGoneReason } from '../../legacy/recreation-reasons.js'
 import { dayMs } from '../../mail/timings.js'
 import { hasKey } from '../../membership/group-states.js'
@@ -99,7 +100,8 @@ export async function replaceSequencerIfGone(
       row?.continuedIn !== undefined || (isPair && (await isCreatorRetired(deps, group, error)))
     if (hasEnded && isPair && (await readdOwnDeviceWithoutSlot(deps, key))) return true
     if (!hasEnded && !(await mustRecreate(deps, group, error, sinceMs))) return false
-    if (!hasEnded && !hasSuccessor && canMove(group)) {
+    const isOpen = !hasEnded && !hasSuccessor
+    if (isOpen && (canMove(group) || (await isSuccessorLockedOut(deps, group)))) {
       await waitForTurnToMove(deps, group)
       return await stepWithLookups(deps, async (transaction) => {
         if (!hasCurrentMemberList(deps, group)) return false
