@@ -5,6 +5,7 @@
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
+import { repeatReadReceipt } from '../account/read-state.js'
 import { trustedDevicesOf } from '../contacts/contacts.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
 import {
@@ -14,7 +15,7 @@ import {
 } from '../content/removal-notice.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
-import { hasKey } from '../membership/group-states.js'
+import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { wasRestoredAround } from '../membership/own-absence.js'
 import { hasPermission, isResyncUnanswered } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -51,6 +52,10 @@ export async function applyOwnRemoval(
   const standing = current.standing === 'left' ? 'left' : 'removed'
   const removed = { ...current, standing } as const
   transaction.put('conversations', removed)
+  // Our other devices may have deleted the group's keys before our last read receipts came.
+  if (memberDevicesOf(group, deps.name).length > 1)
+    for (const row of await transaction.readNewestHistory(current.key))
+      if (row.kind === 'text') await repeatReadReceipt(deps, transaction, row)
   if (standing === 'removed') {
     const note =
       by === undefined

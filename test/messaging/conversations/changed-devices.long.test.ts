@@ -1,4 +1,5 @@
 /** Tests that messages and settings reach a device although its name, its author or its folder has changed. */
+
 import t from 'tap'
 import {
   backUp,
@@ -7,6 +8,7 @@ import {
   day,
   hour,
   minute,
+  openBeforeFetching,
   unreadTextsOf,
   whileLosing,
 } from './gaps.js'
@@ -92,6 +94,22 @@ t.test('reading a group after being removed from it counts on the other device',
   await clock.pass(hour)
   t.strictSame(await unreadTextsOf(laptop), ['goodbye'])
   await phone.messenger.noteShown([last.key])
+  await clock.pass(hour)
+  t.strictSame(await unreadTextsOf(laptop), [])
+})
+
+t.test('reading a group before learning of the removal counts on the other device', async (t) => {
+  const { clock, alice, phone, laptop, key } = await createSettledGroup(5)
+  await phone.messenger.send('bob', 'hello')
+  const last = await alice.messenger.sendGroup(key, 'goodbye')
+  await clock.pass(hour)
+  await phone.messenger.close()
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(hour)
+  const fetch = await openBeforeFetching(phone)
+  await phone.messenger.noteShown([last.key])
+  await clock.pass(minute)
+  fetch()
   await clock.pass(hour)
   t.strictSame(await unreadTextsOf(laptop), [])
 })
