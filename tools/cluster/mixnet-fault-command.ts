@@ -23,6 +23,7 @@ const positionals = {
   on: { choices: ['on', 'off'], describe: 'off to undo it (default: on)' },
   aheadSeconds: { type: 'number', describe: 'Seconds ahead; a negative number sets it behind' },
   port: { type: 'number', describe: 'New port (default: any free one)' },
+  kbits: { type: 'number', describe: 'Speed in kbit/s; 0 for no limit' },
   part: { type: 'number', describe: 'Fraction of packets, 0 to below 1: 0.05 is 5 %' },
   performance: { type: 'number', describe: 'From 0 to 1; clients need 0.5' },
 } as const
@@ -82,6 +83,23 @@ const faults: readonly FaultCommandDefinition[] = [
       `nym-api reports a performance of ${performance} for gateway ${gateway}.`,
   },
   {
+    command: 'isolate-gateway <gateway> [on]',
+    describe: 'Let it accept logins but forward nothing, or repair it (off)',
+    tell: ({ gateway, on }) =>
+      `Gateway ${gateway} forwards ${on === false ? 'packets' : 'nothing'}.`,
+  },
+  {
+    command: 'limit-uplink <gateway> <kbits>',
+    describe: 'Give each of its clients a slow uplink',
+    tell: ({ gateway, kbits }) =>
+      `The clients of gateway ${gateway} upload ${kbits === 0 ? 'without a limit' : `at ${kbits} kbit/s`}.`,
+  },
+  {
+    command: 'freeze-connections <gateway>',
+    describe: 'Let its present connections die without notice, as after a change of network',
+    tell: ({ gateway }) => `The present connections of gateway ${gateway} carry no more data.`,
+  },
+  {
     command: 'stop-gateway <gateway>',
     describe: 'Stop it, as if its machine were down',
     tell: ({ gateway }) => `Gateway ${gateway} is down.`,
@@ -126,6 +144,11 @@ const faults: readonly FaultCommandDefinition[] = [
     command: 'start-api',
     describe: 'Start nym-api again',
     tell: () => 'nym-api is up.',
+  },
+  {
+    command: 'silence-api [on]',
+    describe: 'Leave requests to nym-api unanswered, or answer again (off)',
+    tell: ({ on }) => `nym-api ${on === false ? 'answers' : 'is silent'}.`,
   },
 ]
 

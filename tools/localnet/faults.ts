@@ -28,6 +28,12 @@ export interface LocalnetFaults {
   hideGateway(gateway: number, isHidden: boolean): void
   /** Sets the performance score that the API reports for the gateway, from 0 to 1. */
   ratePerformance(gateway: number, performance: number): void
+  /** Cuts the gateway off from the mixes, or connects it again. It still accepts logins and packets. */
+  isolateGateway(gateway: number, isOn: boolean): void
+  /** Limits the uplink of each of the gateway's clients to this many kbit/s. 0 lifts the limit. */
+  limitUplink(gateway: number, kbits: number): void
+  /** Lets the gateway's present connections die without notice, as when a client changes its network. */
+  freezeConnections(gateway: number): void
   /** Starts the next key rotation immediately. The keys of the previous rotation stay valid for one more epoch. */
   rotateKeys(): void
   /** Keeps the current epoch schedule, and ignores the one that an external nym-api reports. */
@@ -47,6 +53,8 @@ export interface LocalnetFaults {
   /** Makes nym-api unreachable. `startApi` brings it back at the same port. */
   stopApi(): Promise<void>
   startApi(): Promise<void>
+  /** Sets whether nym-api leaves all requests unanswered, as if a firewall dropped them. */
+  silenceApi(isOn: boolean): void
 }
 
 export interface FaultDeps {
@@ -59,7 +67,7 @@ export interface FaultDeps {
   urlOf(node: RunningNode): string
   readonly epochs: EpochSchedule
   readonly router: { loss: number }
-  readonly api: { isAway: boolean }
+  readonly api: { isAway: boolean; isSilent: boolean }
   readonly storage: NetworkStorage
   /** Whether another program provides nym-api. Faults of nym-api cannot be injected then. */
   readonly isApiExternal: boolean
@@ -100,6 +108,14 @@ export function createFaultInjectors(deps: FaultDeps): LocalnetFaults {
       // Round to four decimals, because the API must write a plain decimal number without an exponent.
       gatewayAt(index).listing.performance = Math.round(performance * 10_000) / 10_000
     },
+    isolateGateway(index, isOn) {
+      gatewayAt(index).gateway.door.mixLink.isBlocked = isOn
+    },
+    limitUplink(index, kbits) {
+      if (!(kbits === 0 || kbits >= 1)) throw new RangeError('kbits must be 0, or at least 1')
+      gatewayAt(index).gateway.door.access.uplinkKbits = kbits
+    },
+    freezeConnections: (index) => gatewayAt(index).gateway.door.freezeConnections(),
     rotateKeys() {
       assertOwnApi()
       epochs.rotate()
@@ -129,6 +145,9 @@ export function createFaultInjectors(deps: FaultDeps): LocalnetFaults {
     async stopApi() {
       assertOwnApi()
       api.isAway = true
+    },
+    silenceApi(isOn) {
+      api.isSilent = isOn
     },
     async startApi() {
       api.isAway = false

@@ -123,7 +123,7 @@ async function startComponents(
     inTransit: router.inTransitTotals(),
     nodes: nodes.map(buildNodeReport),
   })
-  const nymApi = { isAway: false }
+  const nymApi = { isAway: false, isSilent: false }
   const mixes = nodes.filter(({ gateway }) => gateway === undefined)
   const isApiExternal = options.nymApi !== undefined
   const controls = createGatewayAndFaultControls({
@@ -145,6 +145,7 @@ async function startComponents(
     counters,
     delayMs: openingRoundTrips * options.accessMs,
     isAway: () => nymApi.isAway,
+    isSilent: () => nymApi.isSilent,
     handleFaultRequest: (request, response) => handleFaultRequest(request, response, controls),
     limits: options.limits,
   })

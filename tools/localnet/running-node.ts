@@ -99,7 +99,8 @@ export async function createAndAttachNode(
   const isRunning = () => server.isRunning()
   const deliver = (final: FinalHop, transit: PacketInTransit) => {
     const isAck = transit.packet.length === packetBytes.ack
-    if (!isAck && deliveries.toLose.includes(deliveries.count++)) counters.dropped('lost')
+    const isLost = !isAck && deliveries.toLose.includes(deliveries.count++)
+    if (isLost || server.mixLink.isBlocked) counters.dropped('lost')
     else server.deliverOrQueueAndAck(final, transit)
   }
   router.registerReceiver(state.mixPort, createMixNode({ ...parts, isRunning, deliver }))

@@ -37,6 +37,8 @@ export interface ApiDeps {
    * open, so that the request to restart nym-api can arrive and it comes back at the same port.
    */
   isAway(): boolean
+  /** Whether requests for nym-api stay open without a response. */
+  isSilent(): boolean
   /** Handles a request to /faults: injects the fault and sends the response. */
   handleFaultRequest(request: IncomingMessage, response: ServerResponse): void
   readonly limits: GuardLimits
@@ -52,6 +54,7 @@ export function createNymApiServer(deps: ApiDeps): DocumentServer {
     isAway: (path) => deps.isAway() && path.startsWith('/api'),
     answer(request, response, path) {
       if (path === '/faults') deps.handleFaultRequest(request, response)
+      else if (deps.isSilent() && path.startsWith('/api')) request.resume()
       else
         answerDocumentRequest(request, response, path, deps).catch(() => request.socket.destroy())
     },

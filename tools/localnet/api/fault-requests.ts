@@ -31,6 +31,11 @@ const actions: Readonly<Record<string, Action>> = Object.assign(Object.create(nu
       readGatewayIndexField(fields),
       requireNumberField(fields, 'performance'),
     ),
+  'isolate-gateway': (faults, fields) =>
+    faults.isolateGateway(readGatewayIndexField(fields), readOnFieldDefaultTrue(fields)),
+  'limit-uplink': (faults, fields) =>
+    faults.limitUplink(readGatewayIndexField(fields), requireNumberField(fields, 'kbits')),
+  'freeze-connections': (faults, fields) => faults.freezeConnections(readGatewayIndexField(fields)),
   'rotate-keys': (faults) => faults.rotateKeys(),
   'keep-epochs': (faults) => faults.keepEpochs(),
   'lose-packets': (faults, fields) => faults.losePackets(requireNumberField(fields, 'part')),
@@ -38,6 +43,7 @@ const actions: Readonly<Record<string, Action>> = Object.assign(Object.create(nu
   'start-mix': (faults, fields) => faults.powerMix(requireNumberField(fields, 'mix'), true),
   'stop-api': (faults) => faults.stopApi(),
   'start-api': (faults) => faults.startApi(),
+  'silence-api': (faults, fields) => faults.silenceApi(readOnFieldDefaultTrue(fields)),
   'stop-gateway': (_faults, fields, controls) =>
     controls.stopGateway(readGatewayIndexField(fields)),
   'start-gateway': (_faults, fields, controls) =>

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { Socket } from 'node:net'
 import type { WebSocket } from 'ws'
+import type { AccessLine } from './access-line.js'
 
 export interface ConnectionLimits {
   /** The most bytes that a client may leave unread. Beyond that, the gateway stops reading from it. */
@@ -26,8 +27,9 @@ export type Frame =
  * - `unread`: the client does not read its responses.
  * - `underway`: too many of its packets are in transit.
  * - `unheard`: the gateway is not waiting for the next frame.
+ * - `frozen`: a fault has cut the line.
  */
-export type PauseReason = 'unread' | 'underway' | 'unheard'
+export type PauseReason = 'unread' | 'underway' | 'unheard' | 'frozen'
 
 const closeTimeoutMs = 2_000
 
@@ -48,20 +50,13 @@ export class Connection {
   #unwritten = { messages: 0, bytes: 0, sinceMs: 0 }
   #pendingPing: { readonly payload: Buffer; answer(isAlive: boolean): void } | undefined
 
-  /**
-   * @param socket The TCP connection under the websocket.
-   * @param accessMs The simulated round-trip time to the client. All of it is applied to incoming messages, which gives
-   *   the same total for each request and response, and for each packet from client to client.
-   */
-  constructor(webSocket: WebSocket, socket: Socket, limits: ConnectionLimits, accessMs: number) {
+  /** @param socket The TCP connection under the websocket. */
+  constructor(webSocket: WebSocket, socket: Socket, limits: ConnectionLimits, line: AccessLine) {
     this.#webSocket = webSocket
     this.#socket = socket
     this.#limits = limits
-    // Order is preserved, because timers of the same length fire in the order in which they were set.
-    const delayed = (call: () => void): unknown =>
-      accessMs > 0 ? setTimeout(call, accessMs) : call()
     webSocket.on('message', (data: Buffer, isBinary: boolean) => {
-      delayed(() => this.#handleFrame({ type: isBinary ? 'binary' : 'text', data }))
+      line.carry(data.length, () => this.#handleFrame({ type: isBinary ? 'binary' : 'text', data }))
     })
     webSocket.on('ping', (data: Buffer) => {
       this.#pendingPong = data
@@ -74,7 +69,7 @@ export class Connection {
     })
     webSocket.on('close', () => {
       this.#pendingPing?.answer(false)
-      delayed(() => {
+      line.carry(0, () => {
         this.#isClosed = true
         this.#handler?.({ type: 'end' })
       })
@@ -177,6 +172,12 @@ export class Connection {
   arePushesStalled(): boolean {
     const { messages, sinceMs } = this.#unwritten
     return messages > 0 && performance.now() - sinceMs > this.#limits.confirmMsMax
+  }
+
+  /** Stops all data in both directions without closing the connection. */
+  freeze(): void {
+    this.pauseReading('frozen')
+    this.#socket.cork()
   }
 
   pauseReading(reason: PauseReason): void {

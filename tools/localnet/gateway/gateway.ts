@@ -8,6 +8,7 @@ import { pushedMessageKind, sealFrame } from '../protocol/sealed-frame.js'
 import type { SigningKeyPair } from '../protocol/signing-keys.js'
 import { SphinxError } from '../sphinx/errors.js'
 import { type FinalHop, removePayloadPadding } from '../sphinx/hop.js'
+import { type AccessConditions, AccessLine } from './access-line.js'
 import { ActiveClients } from './active-clients.js'
 import { BandwidthMeter } from './bandwidth.js'
 import { Connection } from './connection.js'
@@ -49,8 +50,9 @@ const housekeepingMs = 2_000
  */
 export class Gateway {
   readonly traffic = new TrafficMeter()
+  readonly access: AccessConditions
+  readonly mixLink = { isBlocked: false }
   readonly #deps: SessionDeps
-  readonly #accessMs: number
   readonly #limits: GatewayLimits
   readonly #host: string
   readonly #tls: SecureContext | undefined
@@ -60,11 +62,11 @@ export class Gateway {
   constructor({ host, tls, bandwidthMs, accessMs, ...parts }: GatewayOptions) {
     const { store, clock, limits } = parts
     const bandwidth = new BandwidthMeter(store, clock, bandwidthMs)
-    this.#deps = { ...parts, clients: new ActiveClients(), bandwidth }
+    this.#deps = { ...parts, clients: new ActiveClients(), bandwidth, mixLink: this.mixLink }
     this.#limits = limits
     this.#host = host
     this.#tls = tls
-    this.#accessMs = accessMs
+    this.access = { accessMs, uplinkKbits: 0 }
   }
 
   isRunning(): boolean {
@@ -108,6 +110,10 @@ export class Gateway {
   /** Expires the bandwidth of all clients, as happens at midnight. */
   expireAllBandwidth(): void {
     this.#deps.bandwidth.expireAllBandwidth()
+  }
+
+  freezeConnections(): void {
+    for (const { connection } of this.#deps.clients.all()) connection.freeze()
   }
 
   setPaymentRequired(isOn: boolean): void {
@@ -159,11 +165,11 @@ export class Gateway {
         tls: this.#tls,
         limits: this.#limits,
         counters,
-        openingMs: openingRoundTrips * this.#accessMs,
+        openingMs: openingRoundTrips * this.access.accessMs,
         onConnection: (webSocket, socket, onAdmitted) => {
           this.traffic.trackSocket(socket)
           webSocket.on('error', () => counters.dropped('bad-frame'))
-          const connection = new Connection(webSocket, socket, limits, this.#accessMs)
+          const connection = new Connection(webSocket, socket, limits, new AccessLine(this.access))
           void serveSession(connection, deps, onAdmitted)
         },
       },

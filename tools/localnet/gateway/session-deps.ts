@@ -30,6 +30,8 @@ export interface SessionDeps {
   readonly clients: ActiveClients
   readonly bandwidth: BandwidthMeter
   readonly router: Router
+  /** While the link to the mixes is blocked, packets from clients are answered as usual, and then lost. */
+  readonly mixLink: { readonly isBlocked: boolean }
   readonly counters: NodeCounters
   /** The gateway's own clock, which a fault may have set wrong. */
   readonly clock: Clock

@@ -64,7 +64,7 @@ function chargeAndInjectPacket(
   { id, key, connection }: ActiveClient,
   frame: Buffer,
   origin: PacketOrigin,
-  { counters, bandwidth, router }: SessionDeps,
+  { counters, bandwidth, router, mixLink }: SessionDeps,
   refuse: Refuse,
 ): void {
   try {
@@ -77,7 +77,8 @@ function chargeAndInjectPacket(
       return
     }
     publishGatewayEvent({ kind: 'sent', client: id, bytes: frame.length })
-    router.sendClientPacketToFirstHop(counters, firstHop.port, { packet, keyRotation, origin })
+    if (mixLink.isBlocked) counters.dropped('lost')
+    else router.sendClientPacketToFirstHop(counters, firstHop.port, { packet, keyRotation, origin })
     connection.sendText(responses.sent(left))
   } catch (error) {
     const prefix = 'Provided binary request was malformed -'
