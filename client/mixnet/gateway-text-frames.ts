@@ -11,6 +11,11 @@ export function parseGatewayText(text: string): GatewayText | undefined {
   }
 }
 
+/** Whether a frame can be the gateway's answer to a packet, which it has either forwarded or refused. */
+export function isAnswerToPacket(text: GatewayText | undefined): boolean {
+  return text?.type === 'send' || text?.type === 'typedError' || text?.type === 'error'
+}
+
 /** Whether the gateway reports that the bandwidth is used up. It then drops packets until the client claims more. */
 function isOutOfBandwidth(text: GatewayText | undefined): boolean {
   const error = text?.type === 'typedError' ? (text.error as GatewayText | undefined) : undefined

@@ -69,9 +69,9 @@ export class TransportLane implements Pick<ServerTransport, 'state' | 'send' | '
     options: SendOptions = {},
   ): Promise<void> {
     checkSendArguments(address, bytes, replySurbs, this.#deps.messageBytesMax)
-    const { isBulk = false, signal } = options
+    const { isBulk = false, isBackground = false, signal } = options
     await this.#outbox.submitAndAwaitAcceptance(
-      { kind: 'send', address, bytes, replySurbs, isBulk },
+      { kind: 'send', address, bytes, replySurbs, isBulk, isBackground },
       signal,
     )
   }

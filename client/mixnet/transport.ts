@@ -62,6 +62,8 @@ export interface SendOptions {
   readonly signal?: AbortSignal | undefined
   /** Whether the message may start a burst of fast slots, as the chunks of a file do. */
   readonly isBulk?: boolean
+  /** Whether a bulk message waits until the other lanes have nothing to send. */
+  readonly isBackground?: boolean
 }
 
 /**

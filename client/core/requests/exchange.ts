@@ -69,7 +69,11 @@ interface LateRequest {
 function mayStartSendBurst(body: RequestBody): boolean {
   if (body.kind === 'publish-key-packages')
     return body.lastResort !== undefined && body.packages.length > 0
-  return body.kind === 'shelve' || body.kind === 'take-piece'
+  return isFileTransfer(body)
+}
+
+function isFileTransfer({ kind }: RequestBody): boolean {
+  return kind === 'shelve' || kind === 'take-piece'
 }
 
 /** Owns one transport, and the requests on it that are waiting for a response. */
@@ -147,6 +151,7 @@ export class RequestExchange {
     const options = {
       signal: withdrawal.signal,
       isBulk: mayStartSendBurst(body) || this.#isFirstLogin(address, body),
+      isBackground: isFileTransfer(body),
     }
     const surbs = this.#replyBlocks.reserveBlocksToAttach(address, body)
     const stopwatch = new NodeWaitStopwatch(this.#options.clock)

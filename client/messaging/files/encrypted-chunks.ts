@@ -3,10 +3,7 @@ import { gcm } from '@noble/ciphers/aes.js'
 import { asciiBytes, concatBytes, uint32BigEndianBytes } from '../../../proto/basics/bytes.js'
 import type { AttachedFile } from '../content/attached-file.js'
 
-/**
- * The size of an encrypted chunk. A message that is sent during an upload waits behind two chunks, for about half a
- * second.
- */
+/** The size of an encrypted chunk, which fills 16 packets. */
 export const encryptedChunkBytes = 24_576
 const tagBytes = 16
 export const chunkBytes = encryptedChunkBytes - tagBytes

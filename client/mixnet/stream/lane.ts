@@ -16,6 +16,7 @@ export type LaneJob =
       bytes: Uint8Array
       replySurbs: number
       isBulk: boolean
+      isBackground: boolean
     }
   | { readonly kind: 'reply'; senderTag: string; bytes: Uint8Array }
 
@@ -48,6 +49,7 @@ export class Lane {
   #left = 0
   #expected = 0
   #bulkUntil = 0
+  #bulkKind: PacketKind = 'bulk'
   #dropTimer: ReturnType<typeof setTimeout> | undefined
 
   constructor(deps: LaneDeps) {
@@ -79,7 +81,7 @@ export class Lane {
   enqueuePacketAndPauseClock(packet: Uint8Array): void {
     this.#written += 1
     this.traffic.countPacketQueued()
-    const expectedKind = this.#written <= this.#bulkUntil ? 'bulk' : 'message'
+    const expectedKind = this.#written <= this.#bulkUntil ? this.#bulkKind : 'message'
     this.#deps.enqueue(packet, this.#written <= this.#expected ? expectedKind : 'unasked')
     if (this.#left < this.#written) this.#deps.clock.pause()
   }
@@ -149,7 +151,10 @@ export class Lane {
   #addToExpectedPacketTotal(job: LaneJob): number {
     const packets = minPacketCountOf(job)
     this.#expected = Math.max(this.#written, this.#expected) + packets
-    if (job.kind === 'send' && job.isBulk) this.#bulkUntil = this.#expected
+    if (job.kind === 'send' && job.isBulk) {
+      this.#bulkUntil = this.#expected
+      this.#bulkKind = job.isBackground ? 'background' : 'bulk'
+    }
     this.blockRequests.addCreditForSentMessage()
     return this.#expected
   }

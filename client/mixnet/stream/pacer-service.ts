@@ -3,8 +3,10 @@
  * thread, because the SDK computes for up to seconds on a long message, and an observer would see the gap. The service
  * holds no keys.
  */
+import { isAnswerToPacket, parseGatewayText } from '../gateway-text-frames.js'
 import type { PlainSocket } from '../gateway-websocket.js'
 import type { PoissonSendRate } from '../traffic-modes.js'
+import { CongestionWindow } from './congestion-window.js'
 import { Pacer, type PacketKind } from './pacer.js'
 
 export type ToPacer =
@@ -48,7 +50,7 @@ export function startPacerService(
   })
   const use = (socket: number | undefined): void => {
     used = socket
-    pacer.setLoggedIn(sockets.has(socket ?? -1))
+    pacer.setLoggedIn(sockets.has(socket ?? -1), new CongestionWindow(() => performance.now()))
   }
   const connect = (socket: number, url: string): void => {
     const opened = openSocket(url)
@@ -56,8 +58,11 @@ export function startPacerService(
     opened.binaryType = 'arraybuffer'
     opened.onopen = () => post({ kind: 'open', socket })
     opened.onerror = () => post({ kind: 'error', socket })
-    opened.onmessage = ({ data }: { data: string | ArrayBuffer }) =>
+    opened.onmessage = ({ data }: { data: string | ArrayBuffer }) => {
       post({ kind: 'message', socket, data })
+      if (socket === used && typeof data === 'string' && isAnswerToPacket(parseGatewayText(data)))
+        pacer.recordAnswered()
+    }
     opened.onclose = ({ code, reason }: { code?: number; reason?: string }) => {
       sockets.delete(socket)
       if (used === socket) use(undefined)

@@ -2,6 +2,7 @@
 
 import { pacerBacklogMax, pacerBulkBacklogMax, pacerCatchUpMsMax } from '../settings.js'
 import type { PoissonSendRate } from '../traffic-modes.js'
+import type { CongestionWindow } from './congestion-window.js'
 
 /** The id of the queue of reply dummies. When they come back to us, they look like the responses of nodes. */
 export const replyDummies = -1
@@ -17,6 +18,9 @@ export const supplyDummies = -2
  */
 const supplyShare = 0.3
 
+/** How long the stream is fast after a reconnection, and how rarely, so that an unstable line costs little data. */
+const afterReconnection = { fastMs: 8_000, intervalMsMin: 600_000 }
+
 export interface PacerDeps {
   readonly send: (packet: Uint8Array) => void
   /** Called when a packet has left its queue. `bytes` is 0 if the packet was discarded. */
@@ -29,10 +33,11 @@ export interface PacerDeps {
 }
 
 /**
- * The kind of a packet, which determines whether it can start a burst. `bulk` belongs to a file. `unasked` is a
+ * The kind of a packet, which determines whether it can start a burst. `bulk` starts one early. `background` does
+ * so too, but belongs to a file and waits for the other lanes. `unasked` is a
  * retransmission, or carries reply blocks that a receiver requested, and never starts a burst.
  */
-export type PacketKind = 'message' | 'bulk' | 'unasked'
+export type PacketKind = 'message' | 'bulk' | 'background' | 'unasked'
 
 interface QueuedPacket {
   readonly packet: Uint8Array
@@ -41,7 +46,7 @@ interface QueuedPacket {
 
 export class Pacer {
   readonly #deps: PacerDeps
-  /** The lanes that have waiting packets, in round-robin order, so that a message does not wait behind a file. */
+  /** The lanes that have waiting packets, in round-robin order. */
   readonly #lanes = new Map<number, QueuedPacket[]>()
   readonly #dummies = new Map<number, Uint8Array[]>([
     [replyDummies, []],
@@ -51,6 +56,11 @@ export class Pacer {
   #isOpen = false
   #hasOpened = false
   #activeAtMs: number
+  /** When the stream last sped up because the connection had come back. */
+  #reconnectedAtMs = Number.NEGATIVE_INFINITY
+  /** True while packets still wait that were queued at a faster pace than the idle one. */
+  #isDraining = false
+  #window: CongestionWindow | undefined
   #burstSlots = 0
   #suppliesDue = 0
   #cancelTimer: (() => void) | undefined
@@ -60,7 +70,7 @@ export class Pacer {
     this.#activeAtMs = deps.nowMs()
   }
 
-  /** Sets the rate of the stream. Without a pace, packets leave at once. */
+  /** Sets the rate of the stream. Without a pace, packets leave as soon as the line has room. */
   setPace(pace: PoissonSendRate | undefined): void {
     this.#pace = pace
     this.#burstSlots = 0
@@ -69,13 +79,28 @@ export class Pacer {
 
   /**
    * Sets whether the connection is logged in; packets wait while it is not. The first connection begins with a burst,
-   * to speed up the program's start.
+   * to speed up the program's start. A later one leaves the idle pace briefly, so that sessions are renewed quickly.
+   * @param window Limits the packets in flight on this connection.
    */
-  setLoggedIn(isOpen: boolean): void {
+  setLoggedIn(isOpen: boolean, window?: CongestionWindow): void {
+    const nowMs = this.#deps.nowMs()
+    if (
+      isOpen &&
+      this.#hasOpened &&
+      nowMs - this.#reconnectedAtMs >= afterReconnection.intervalMsMin
+    )
+      this.#reconnectedAtMs = nowMs
+    this.#window = window
     this.#isOpen = isOpen
     if (isOpen && !this.#hasOpened) this.#burstSlots = this.#pace?.burst?.slots ?? 0
     this.#hasOpened ||= isOpen
     this.#rescheduleNextSlot()
+  }
+
+  /** Records the gateway's answer to a packet, which makes room for another. */
+  recordAnswered(): void {
+    this.#window?.recordAnswered()
+    if (this.#pace === undefined) this.#rescheduleNextSlot()
   }
 
   recordUserActivity(): void {
@@ -118,33 +143,52 @@ export class Pacer {
     this.#cancelTimer = undefined
     if (!this.#isOpen) return
     if (this.#pace !== undefined) this.#scheduleNextSlot(this.#deps.nowMs())
-    else while (this.#trySendRealPacket());
+    else while (!this.#window?.isFull && this.#trySendRealPacket());
   }
 
   #scheduleNextSlot(fromMs: number): void {
     const { nowMs, random, startTimer } = this.#deps
     const dueMs = fromMs - this.#currentMeanSlotMs() * Math.log(1 - random())
     this.#cancelTimer = startTimer(Math.max(0, dueMs - nowMs()), () => {
-      this.#sendRealOrDummyPacket()
-      this.#burstSlots = Math.max(0, this.#burstSlots - 1)
-      this.#startBurstIfBacklogged()
+      // Whether a slot is skipped does not depend on what it would have carried.
+      if (!this.#window?.isFull) this.#useSlot()
       this.#cancelTimer?.()
       this.#scheduleNextSlot(Math.max(dueMs, nowMs() - pacerCatchUpMsMax))
     })
   }
 
+  #useSlot(): void {
+    this.#sendRealOrDummyPacket()
+    this.#isDraining = !this.#isIdle() && this.#ownWaitingPackets().length > 0
+    this.#burstSlots = Math.max(0, this.#burstSlots - 1)
+    this.#startBurstIfBacklogged()
+  }
+
   #currentMeanSlotMs(): number {
-    const { slotMs = 0, idle, burst } = this.#pace ?? {}
-    if (burst !== undefined && this.#burstSlots > 0) return burst.slotMs
-    const isIdle = idle !== undefined && this.#deps.nowMs() - this.#activeAtMs >= idle.afterMs
-    return isIdle ? idle.slotMs : slotMs
+    const pace = this.#pace
+    const fast = this.#burstSlots > 0 ? pace?.burst : pace
+    return Math.max((this.#isIdle() ? pace?.idle : fast)?.slotMs ?? 0, this.#window?.slotMsMin ?? 0)
+  }
+
+  #isIdle(): boolean {
+    const idle = this.#pace?.idle
+    if (idle === undefined || this.#burstSlots > 0 || this.#isDraining) return false
+    const fastUntilMs = Math.max(
+      this.#activeAtMs + idle.afterMs,
+      this.#reconnectedAtMs + afterReconnection.fastMs,
+    )
+    return this.#deps.nowMs() >= fastUntilMs
+  }
+
+  #ownWaitingPackets(): QueuedPacket[] {
+    return [...this.#lanes.values()].flat().filter(({ kind }) => kind !== 'unasked')
   }
 
   #startBurstIfBacklogged(): boolean {
     const burst = this.#pace?.burst
     if (burst === undefined || this.#burstSlots > 0) return false
-    const waiting = [...this.#lanes.values()].flat().filter(({ kind }) => kind !== 'unasked')
-    const limit = waiting.some(({ kind }) => kind === 'bulk')
+    const waiting = this.#ownWaitingPackets()
+    const limit = waiting.some(({ kind }) => kind !== 'message')
       ? pacerBulkBacklogMax
       : pacerBacklogMax
     if (waiting.length <= limit) return false
@@ -172,7 +216,9 @@ export class Pacer {
   }
 
   #trySendRealPacket(): boolean {
-    const [lane, waiting] = this.#lanes.entries().next().value ?? []
+    const lanes = [...this.#lanes]
+    const [lane, waiting] =
+      lanes.find(([, [next]]) => next?.kind !== 'background') ?? lanes[0] ?? []
     const first = waiting?.shift()
     if (lane === undefined || waiting === undefined || first === undefined) return false
     this.#lanes.delete(lane)
@@ -182,6 +228,7 @@ export class Pacer {
   }
 
   #send(queue: number, packet: Uint8Array): void {
+    this.#window?.recordSent()
     this.#deps.send(packet)
     this.#deps.onLeft(queue, packet.length)
   }
