@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path'
 import { build } from 'esbuild'
 import { minifySync } from 'oxc-minify'
 import { bundledPackages, licensesOf } from './bundled-licenses.mjs'
+import { narrowEntry } from './narrow-entry.mjs'
 import { oneFirstLoad } from './one-first-load.mjs'
 import { buildSharedCrypto } from './shared-crypto.mjs'
 import { shortMessages } from './short-messages.mjs'
@@ -92,7 +93,7 @@ export async function buildWeb(root) {
     entryPoints: { app: main },
     format: 'esm',
     splitting: true,
-    plugins: [...common.plugins, shared.pagePlugin],
+    plugins: [...common.plugins, shared.pagePlugin, narrowEntry(compiled('library/browser.js'))],
   }
   const messenger = compiled('library/messenger/messaging.js')
   const plugins = [...splitOptions.plugins, await oneFirstLoad(main, messenger, splitOptions)]

@@ -1,5 +1,5 @@
 // The Nym SDK's worker script wraps one client in one WASM instance. The packet stream (client/mixnet/stream) needs
-// many instances, each with its own globals. This module copies the script's JavaScript bindings unchanged into a
+// many instances, each with its own globals. This module copies the script's JavaScript bindings into a
 // function, which is declared in client/mixnet/stream/sdk-bindings.d.ts.
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -14,6 +14,20 @@ const globals = [
   'setInterval',
   'clearInterval',
 ]
+
+/** Matches the name of a function that the WASM code imports, and captures the first four digits of its hash. */
+const hashedName = /^__wbg_\w+_([0-9a-f]{4})[0-9a-f]{12}$/
+
+/** Replaces those names with the captured digits. Hashes do not compress, so this makes the page's worker much smaller. */
+function shortenImportNames(bindings) {
+  const taken = new Set()
+  return bindings.replace(/imports\.wbg\.(\w+) =/g, (_, name) => {
+    const short = name.replace(hashedName, '$1')
+    if (taken.has(short)) throw new Error(`The short name of ${name} is taken. Keep more digits.`)
+    taken.add(short)
+    return `imports.wbg['${short}'] =`
+  })
+}
 
 /**
  * Writes the bindings to dist/.
@@ -32,8 +46,9 @@ export function writeNymBindings(root) {
 export async function instantiate(compiled, scope) {
   const { ${globals.join(', ')} } = scope
   const global = scope, globalThis = scope, self = scope, window = undefined, module = undefined
-${script.slice(from, to)}
-  const { wbg } = __wbg_get_imports()
+${shortenImportNames(script.slice(from, to))}
+  const provided = __wbg_get_imports().wbg
+  const wbg = new Proxy({}, { get: (_, name) => provided[name.replace(${hashedName}, '$1')] })
   wasm = (await WebAssembly.instantiate(compiled, { wbg, __wbindgen_placeholder__: wbg })).exports
   wasm.__wbindgen_start()
   return { memory: wasm.memory, start: (onMessage, options) => new NymClient(onMessage, options) }

@@ -27,7 +27,7 @@ export async function oneFirstLoad(main, messenger, options) {
     ({ kind, external }) => kind === 'import-statement' && !external,
   )
   const contents = staticImports
-    .map(({ path }) => `import ${JSON.stringify(resolve(path))}`)
+    .map(({ original }) => `import ${JSON.stringify(original)}`)
     .join('\n')
   const sharing = entriesSharingCodeWith(metafile, messenger, main)
   return {

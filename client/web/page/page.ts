@@ -148,7 +148,7 @@ export class PageController {
     try {
       this.#invite = withInvitationCode(route.value.invite, parseEnteredInvite(typed))
     } catch {
-      this.screen.value = { kind: 'uninvited', problem: translations.value.uninvited.wrong }
+      this.screen.value = { kind: 'uninvited', problem: translations.value.incompleteInvite }
       return
     }
     // Only the first invite is stored, so that a link to another federation does not change the next visit.
@@ -247,7 +247,7 @@ export class PageController {
     await home.close()
     const { id } = this.#federationInviteAndId()
     if (text === undefined || bytesToHex(parseInvite(text).federationId).startsWith(id)) return
-    throw new Error(translations.value.restoring.elsewhere)
+    throw new Error(translations.value.foreignBackup)
   }
 
   /**

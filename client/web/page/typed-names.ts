@@ -8,7 +8,7 @@ import {
   parseInvite,
   widestNameGrammar,
 } from '../../library/browser.js'
-import { translations } from './i18n/translations.js'
+import { nameTranslations } from './i18n/name-translations.js'
 import { findChatLink } from './links.js'
 
 /**
@@ -34,12 +34,12 @@ export function parseTypedNames(typed = ''): string[] {
 export function partialNameErrorText(name: string, grammar: NameGrammar): string | undefined {
   const fault = findNameFault(name, grammar)
   const isSure = fault !== undefined && fault.kind !== 'short' && fault.kind !== 'end'
-  return isSure ? translations.value.nameFault(fault, grammar) : undefined
+  return isSure ? nameTranslations.value.nameFault(fault, grammar) : undefined
 }
 
 export function nameErrorText(name: string, grammar: NameGrammar): string | undefined {
   const fault = findNameFault(name, grammar)
-  return fault && translations.value.nameFault(fault, grammar)
+  return fault && nameTranslations.value.nameFault(fault, grammar)
 }
 
 /**
@@ -52,7 +52,7 @@ export function requirePossibleName(name: string): string {
   if (fault === undefined) return name
   throw new Error(
     nameErrorText(name, defaultNameGrammar) ??
-      translations.value.nameFault(fault, widestNameGrammar),
+      nameTranslations.value.nameFault(fault, widestNameGrammar),
   )
 }
 

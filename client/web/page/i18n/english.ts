@@ -1,12 +1,9 @@
 import {
   describeReason,
   type KeyChange,
-  type NameFault,
-  type NameGrammar,
   type Reason,
   type ReasonTranslations,
 } from '../../../library/browser.js'
-import type { Reminder } from '../account/backup-reminders.js'
 
 /** The name of the person who acted, or undefined for the user. */
 export type Actor = string | undefined
@@ -29,103 +26,14 @@ export const english = {
   about: 'Private, end-to-end encrypted chats. A mixnet also hides who talks to whom.',
   close: 'Close',
   opening: 'Loading …',
-  elsewhere: {
-    title: 'Rookery is open in another tab',
-    text: 'You can use it in one tab at a time.',
-    here: 'Use here',
-  },
+  incompleteInvite: 'This is not a complete invite. Copy all of it, and paste it again.',
+  foreignBackup: 'This backup belongs to another community. Restore it on that community’s page.',
   broken: {
     title: 'Something went wrong',
     again: 'Try again',
     server: 'The server is not responding. Check your connection.',
     status: (status: number) => `The server answered with error ${status}. Try again later.`,
     insecure: 'Rookery needs a secure connection. Open this page with https:// in its address.',
-  },
-  uninvited: {
-    title: 'Welcome to Rookery',
-    text: 'Paste the invite from your community. It starts with rookery:',
-    invite: 'Invite',
-    join: 'Continue',
-    wrong: 'This is not a complete invite. Copy all of it, and paste it again.',
-  },
-  locked: {
-    title: 'Your messages are locked',
-    passphrase: 'Passphrase',
-    open: 'Unlock',
-    wrong: 'Wrong passphrase.',
-    forgot: 'Forgot passphrase?',
-    forgotText:
-      'No one can recover it. You can delete your data in this browser and start again. Then restore a backup, or use your 24 words to get your name back.',
-    anew: 'Delete and start again',
-  },
-  locking: {
-    title: 'Locking your messages …',
-    text: 'This takes a few seconds, or longer if you have many messages.',
-  },
-  lost: {
-    title: (name: string) => `Your browser deleted ${name}’s data`,
-    text: 'This happens when storage runs out, or when someone clears the browser’s data. The name is still yours. A backup brings everything back. Your 24 words bring back just the name.',
-    words: 'Use my 24 words',
-    anew: 'Start over with another name',
-  },
-
-  begin: {
-    title: 'Choose your name',
-    friend: (name: string) =>
-      `This link opens a chat with ${name}. First you need a name of your own.`,
-    text: 'People find you by this name. No phone number or email address needed.',
-    forGood: 'Your name stays public for good, even if you stop using it.',
-    name: 'Name',
-    looking: 'Checking …',
-    free: (name: string) => `${name} is available.`,
-    taken: (name: string) => `${name} is taken.`,
-    unknown: 'Could not check whether this name is available.',
-    register: 'Claim this name',
-    dataCost: {
-      balanced: 'Chatting uses up to 1.2 MB a minute. You can lower this in the settings.',
-      'save-data': 'Chatting uses about 1 MB an hour.',
-      maximum: 'Chatting uses about 850 MB an hour. You can lower this in the settings.',
-    },
-    invitation: {
-      cut: 'This invitation link is incomplete. Ask for the whole link.',
-      foreign: 'This invitation is for another community.',
-    },
-    others: 'Already have a name?',
-    gone: 'Some browsers delete a page’s data. Safari does this after a week without a visit. Your name is still yours, and you can get it back here.',
-  },
-  /** Explains why the input is not a valid name. */
-  nameFault(fault: NameFault, { separators }: NameGrammar): string {
-    const inner = [...separators].join(' ').replace(/ (?=\S+$)/, ' or ')
-    switch (fault.kind) {
-      case 'short':
-        return `Use at least ${fault.limit} characters.`
-      case 'long':
-        return `Use at most ${fault.limit} characters. This name has ${fault.length}.`
-      case 'character': {
-        const allowed = `Use a to z${inner ? `, digits, and ${inner} between them` : ' and digits'}.`
-        if (fault.character.trim() === '') return `Names cannot contain spaces. ${allowed}`
-        return `Names cannot contain “${fault.character}”. ${allowed}`
-      }
-      case 'begin':
-        return `Names cannot start with “${fault.character}”.`
-      case 'end':
-        return `Names cannot end with “${fault.character}”.`
-      case 'pair':
-        return `Use only one ${inner} in a row.`
-    }
-  },
-  registering: {
-    title: (name: string) => `Claiming ${name} …`,
-    connecting: 'Connecting to the mixnet',
-    working: 'Solving a small puzzle that keeps bots out',
-    sending: 'Sending your request',
-    deciding: 'Waiting for the nodes to agree',
-    homes: 'Setting up your mailbox',
-  },
-
-  welcome: {
-    title: (name: string) => `${name} is yours`,
-    text: 'Share your link: anyone who opens it can message you.',
   },
 
   reach: {
@@ -153,43 +61,10 @@ export const english = {
     secretVote: 'Secret vote',
     knocks: (name: string) => `${name} wants to join`,
     menu: (title: string) => `Options for ${title}`,
-    pin: 'Pin',
-    unpin: 'Unpin',
     pinned: 'Pinned',
-    mute: 'Mute',
-    unmute: 'Unmute',
     muted: 'Muted',
-    archive: 'Archive',
-    unarchive: 'Unarchive',
     archived: 'Archived',
     delete: 'Delete chat',
-    marksText:
-      'Muted chats notify you only when someone mentions you in a group. Archived chats come back when a new message arrives, unless they are muted. Your other devices follow some minutes later.',
-  },
-  lifetime: {
-    title: 'Disappearing messages',
-    text: 'New messages in this chat will disappear for everyone this long after they are read.',
-    off: 'Off',
-    kept: 'People can copy a message before it disappears. Older versions of Rookery keep all messages.',
-  },
-  search: {
-    title: (count: number) => (count === 1 ? '1 message found' : `${count} messages found`),
-    none: 'No messages found.',
-    running: 'Searching …',
-    more: 'There may be more. Try adding a word.',
-  },
-
-  start: {
-    title: 'New chat',
-    name: 'Name or link',
-    open: 'Start chat',
-    group: 'New group',
-    nobody: (name: string) => `No one has the name ${name}.`,
-    noGroup: 'You are not in this group. Ask a member to add you.',
-    elsewhere: 'This link belongs to another community. Open it in a new tab.',
-    link: 'Your link',
-    copy: 'Copy',
-    copied: 'Copied',
   },
 
   talk: {
@@ -244,16 +119,6 @@ export const english = {
   files: {
     attach: 'Attach',
     drop: 'Drop here to send',
-    sendPicture: 'Send a picture',
-    sendFile: 'Send a file',
-    words: 'Add a message',
-    original: (size: string) => `Send the original, ${size}`,
-    originalText: 'Full quality. Location, time and camera details are removed.',
-    mayTell:
-      'This picture may reveal where it was taken, and that could not be removed. Save a copy as JPEG and send that.',
-    tooLarge: (size: string, most: string) => `Too large: ${size}, the limit is ${most}.`,
-    unreadable: 'Could not read this file. To send a folder, put it into a ZIP file.',
-    noRoom: 'Not enough space on this device. Free up some space first.',
     picture: 'Picture',
     /** The label of a file that has no name. */
     other: 'File',
@@ -314,14 +179,8 @@ export const english = {
       `You leave the group, ${name} cannot add you to others, and you will not see messages from ${name}.`,
   },
   blocked: {
-    title: 'Blocked people',
-    none: 'You have not blocked anyone. To block someone, open the chat and select the name at the top.',
     text: (name: string) => `You blocked ${name}. Unblock ${name} to see new messages.`,
-    cardText: (name: string) =>
-      `You will no longer see messages from ${name}, and ${name} cannot add you to groups. Nothing changes in groups that you share. ${name} will not be notified.`,
-    block: (name: string) => `Block ${name}`,
     unblock: 'Unblock',
-    unblockOne: (name: string) => `Unblock ${name}`,
     mark: 'Blocked',
   },
   changed: {
@@ -413,36 +272,12 @@ export const english = {
     reload: 'Update now',
   },
 
-  restoring: {
-    title: 'Restore a backup',
-    text: 'This browser will replace the device that the backup was made on. If you still use that device, add this browser to your name instead.',
-    file: 'Backup file',
-    passphrase: 'Backup passphrase',
-    open: 'Restore',
-    running: 'Restoring. This takes a few seconds …',
-    elsewhere: 'This backup belongs to another community. Restore it on that community’s page.',
-  },
   homes: {
     advice:
       'Check your home nodes in Settings. A change needs the device with your key, or your 24 words.',
   },
-  reminders: {
-    texts: {
-      words:
-        'Browsers can lose your data. Write down 24 words to keep your name, or save a backup to keep your messages, too.',
-      'new-words':
-        'Your name has a new key, and new 24 words. Old backups still have your messages, but cannot recover your name.',
-      backup: 'Browsers can lose your data. Save a backup to keep your messages.',
-      check: 'A few days ago, you wrote down 24 words. Do you still have them?',
-    } as Readonly<Record<Reminder, string>>,
-    notPersistent:
-      'This browser may delete your name and messages. A private window does so when you close it. Write down 24 words to keep your name.',
-    words: 'Write down the words',
-    backup: 'Save a backup',
-    'check-words': 'Check three of them',
-    later: 'Later',
-  },
   diskFull: {
+    backup: 'Save a backup',
     problem: 'Could not save: the disk is full.',
     text: 'Your disk is full. First save a backup, on another disk if possible. Then free up space. Keep this page open until you are done.',
   },

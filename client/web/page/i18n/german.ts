@@ -21,11 +21,10 @@ export const german: Translations = {
     'Private, Ende-zu-Ende-verschlüsselte Chats. Ein Mixnet verbirgt auch, wer mit wem schreibt.',
   close: 'Schließen',
   opening: 'Wird geladen …',
-  elsewhere: {
-    title: 'Rookery ist in einem anderen Tab offen',
-    text: 'Du kannst es immer nur in einem Tab benutzen.',
-    here: 'Hier benutzen',
-  },
+  incompleteInvite:
+    'Das ist keine vollständige Einladung. Kopiere sie ganz, und füge sie noch einmal ein.',
+  foreignBackup:
+    'Diese Sicherung gehört zu einer anderen Community. Stelle sie auf deren Seite wieder her.',
   broken: {
     title: 'Etwas ist schiefgegangen',
     again: 'Erneut versuchen',
@@ -33,93 +32,6 @@ export const german: Translations = {
     status: (status) => `Der Server meldet Fehler ${status}. Versuche es später noch einmal.`,
     insecure:
       'Rookery braucht eine sichere Verbindung. Öffne diese Seite mit https:// in der Adresse.',
-  },
-  uninvited: {
-    title: 'Willkommen bei Rookery',
-    text: 'Füge die Einladung deiner Community ein. Sie beginnt mit rookery:',
-    invite: 'Einladung',
-    join: 'Weiter',
-    wrong: 'Das ist keine vollständige Einladung. Kopiere sie ganz, und füge sie noch einmal ein.',
-  },
-  locked: {
-    title: 'Deine Nachrichten sind gesperrt',
-    passphrase: 'Passwort',
-    open: 'Entsperren',
-    wrong: 'Falsches Passwort.',
-    forgot: 'Passwort vergessen?',
-    forgotText:
-      'Niemand kann es wiederherstellen. Du kannst deine Daten in diesem Browser löschen und neu anfangen. Danach bekommst du mit einer Sicherung alles zurück, mit deinen 24 Wörtern nur den Namen.',
-    anew: 'Löschen und neu anfangen',
-  },
-  locking: {
-    title: 'Deine Nachrichten werden gesperrt …',
-    text: 'Das dauert einige Sekunden, bei vielen Nachrichten auch länger.',
-  },
-  lost: {
-    title: (name) => `Dein Browser hat die Daten von ${name} gelöscht`,
-    text: 'Das passiert, wenn der Speicher knapp wird oder jemand die Browserdaten löscht. Der Name gehört dir weiterhin. Mit einer Sicherung bekommst du alles zurück, mit deinen 24 Wörtern nur den Namen.',
-    words: 'Meine 24 Wörter eingeben',
-    anew: 'Mit einem anderen Namen neu anfangen',
-  },
-
-  begin: {
-    title: 'Wähle deinen Namen',
-    friend: (name) =>
-      `Dieser Link öffnet einen Chat mit ${name}. Zuerst brauchst du einen eigenen Namen.`,
-    text: 'Andere finden dich unter diesem Namen. Du brauchst keine Telefonnummer und keine E-Mail-Adresse.',
-    forGood: 'Dein Name bleibt für immer öffentlich, auch wenn du ihn nicht mehr benutzt.',
-    name: 'Name',
-    looking: 'Wird geprüft …',
-    free: (name) => `${name} ist verfügbar.`,
-    taken: (name) => `${name} ist vergeben.`,
-    unknown: 'Es ließ sich nicht prüfen, ob dieser Name verfügbar ist.',
-    register: 'Namen registrieren',
-    dataCost: {
-      balanced:
-        'Chatten braucht bis zu 1,2 MB pro Minute. In den Einstellungen kannst du das senken.',
-      'save-data': 'Chatten braucht etwa 1 MB pro Stunde.',
-      maximum: 'Chatten braucht etwa 850 MB pro Stunde. In den Einstellungen kannst du das senken.',
-    },
-    invitation: {
-      cut: 'Dieser Einladungslink ist unvollständig. Bitte um den ganzen Link.',
-      foreign: 'Diese Einladung gehört zu einer anderen Community.',
-    },
-    others: 'Hast du schon einen Namen?',
-    gone: 'Manche Browser löschen die Daten einer Seite, Safari zum Beispiel nach einer Woche ohne Besuch. Dein Name gehört dir weiterhin, und du kannst ihn hier zurückholen.',
-  },
-  nameFault(fault, { separators }) {
-    const inner = [...separators].join(' ').replace(/ (?=\S+$)/, ' oder ')
-    switch (fault.kind) {
-      case 'short':
-        return `Der Name braucht mindestens ${fault.limit} Zeichen.`
-      case 'long':
-        return `Höchstens ${fault.limit} Zeichen. Dieser Name hat ${fault.length}.`
-      case 'character': {
-        const allowed = `Erlaubt sind a bis z${inner ? `, Ziffern und dazwischen ${inner}` : ' und Ziffern'}.`
-        if (fault.character.trim() === '')
-          return `Ein Name kann keine Leerzeichen enthalten. ${allowed}`
-        return `Ein Name kann „${fault.character}“ nicht enthalten. ${allowed}`
-      }
-      case 'begin':
-        return `Ein Name kann nicht mit „${fault.character}“ beginnen.`
-      case 'end':
-        return `Ein Name kann nicht mit „${fault.character}“ enden.`
-      case 'pair':
-        return `Nur einmal ${inner} hintereinander.`
-    }
-  },
-  registering: {
-    title: (name) => `${name} wird registriert …`,
-    connecting: 'Mit dem Mixnet verbinden',
-    working: 'Ein kleines Rätsel lösen, das Bots fernhält',
-    sending: 'Anfrage senden',
-    deciding: 'Warten, bis die Knoten sich einig sind',
-    homes: 'Postfach einrichten',
-  },
-
-  welcome: {
-    title: (name) => `${name} gehört dir`,
-    text: 'Teile deinen Link: Wer ihn öffnet, kann dir schreiben.',
   },
 
   reach: {
@@ -147,43 +59,10 @@ export const german: Translations = {
     draft: 'Entwurf:',
     knocks: (name) => `${name} möchte beitreten`,
     menu: (title) => `Optionen für ${title}`,
-    pin: 'Anheften',
-    unpin: 'Nicht mehr anheften',
     pinned: 'Angeheftet',
-    mute: 'Stummschalten',
-    unmute: 'Stummschaltung aufheben',
     muted: 'Stumm',
-    archive: 'Archivieren',
-    unarchive: 'Aus dem Archiv holen',
     archived: 'Archiviert',
     delete: 'Chat löschen',
-    marksText:
-      'Stumme Chats benachrichtigen dich nur, wenn dich jemand in einer Gruppe erwähnt. Archivierte Chats kommen mit der nächsten Nachricht zurück, außer wenn sie stumm sind. Deine anderen Geräte folgen einige Minuten später.',
-  },
-  lifetime: {
-    title: 'Verschwindende Nachrichten',
-    text: 'Neue Nachrichten in diesem Chat verschwinden für alle. Die Zeit läuft, sobald sie gelesen wurden.',
-    off: 'Aus',
-    kept: 'Andere können eine Nachricht kopieren, bevor sie verschwindet. Ältere Versionen von Rookery behalten alle Nachrichten.',
-  },
-  search: {
-    title: (count) => (count === 1 ? '1 Nachricht gefunden' : `${count} Nachrichten gefunden`),
-    none: 'Keine Nachrichten gefunden.',
-    running: 'Suche läuft …',
-    more: 'Vielleicht gibt es mehr. Gib noch ein Wort ein.',
-  },
-
-  start: {
-    title: 'Neuer Chat',
-    name: 'Name oder Link',
-    open: 'Chat beginnen',
-    group: 'Neue Gruppe',
-    nobody: (name) => `Niemand hat den Namen ${name}.`,
-    noGroup: 'Du bist nicht in dieser Gruppe. Bitte ein Mitglied, dich hinzuzufügen.',
-    elsewhere: 'Dieser Link gehört zu einer anderen Community. Öffne ihn in einem neuen Tab.',
-    link: 'Dein Link',
-    copy: 'Kopieren',
-    copied: 'Kopiert',
   },
 
   talk: {
@@ -238,16 +117,6 @@ export const german: Translations = {
   files: {
     attach: 'Anhängen',
     drop: 'Zum Senden hier loslassen',
-    sendPicture: 'Bild senden',
-    sendFile: 'Datei senden',
-    words: 'Nachricht hinzufügen',
-    original: (size) => `Original senden, ${size}`,
-    originalText: 'Volle Qualität. Ort, Zeit und Kameradaten werden entfernt.',
-    mayTell:
-      'Dieses Bild verrät vielleicht, wo es aufgenommen wurde, und das ließ sich nicht entfernen. Speichere eine Kopie als JPEG, und sende diese.',
-    tooLarge: (size, most) => `Zu groß: ${size}, erlaubt sind ${most}.`,
-    unreadable: 'Diese Datei lässt sich nicht lesen. Einen Ordner kannst du als ZIP-Datei senden.',
-    noRoom: 'Zu wenig Speicherplatz auf diesem Gerät. Gib zuerst Speicherplatz frei.',
     picture: 'Bild',
     other: 'Datei',
     open: 'Bild öffnen',
@@ -306,15 +175,9 @@ export const german: Translations = {
       `Du verlässt die Gruppe, ${name} kann dich zu keiner anderen hinzufügen, und du siehst keine Nachrichten von ${name}.`,
   },
   blocked: {
-    title: 'Blockierte Personen',
-    none: 'Du hast niemanden blockiert. Um jemanden zu blockieren, öffne den Chat und wähle oben den Namen.',
     text: (name) =>
       `Du hast ${name} blockiert. Hebe die Blockierung auf, um neue Nachrichten zu sehen.`,
-    cardText: (name) =>
-      `Du siehst keine Nachrichten von ${name} mehr, und ${name} kann dich zu keiner Gruppe hinzufügen. In gemeinsamen Gruppen ändert sich nichts. ${name} erfährt nichts davon.`,
-    block: (name) => `${name} blockieren`,
     unblock: 'Blockierung aufheben',
-    unblockOne: (name) => `Blockierung von ${name} aufheben`,
     mark: 'Blockiert',
   },
   changed: {
@@ -400,38 +263,12 @@ export const german: Translations = {
     reload: 'Jetzt aktualisieren',
   },
 
-  restoring: {
-    title: 'Sicherung wiederherstellen',
-    text: 'Dieser Browser ersetzt das Gerät, auf dem die Sicherung erstellt wurde. Wenn du das Gerät noch benutzt, füge stattdessen diesen Browser zu deinem Namen hinzu.',
-    file: 'Sicherungsdatei',
-    passphrase: 'Passwort der Sicherung',
-    open: 'Wiederherstellen',
-    running: 'Wird wiederhergestellt. Das dauert einige Sekunden …',
-    elsewhere:
-      'Diese Sicherung gehört zu einer anderen Community. Stelle sie auf deren Seite wieder her.',
-  },
   homes: {
     advice:
       'Prüfe deine Heimatknoten in den Einstellungen. Für eine Änderung brauchst du das Gerät mit deinem Schlüssel oder deine 24 Wörter.',
   },
-  reminders: {
-    texts: {
-      words:
-        'Browser können deine Daten verlieren. Schreib 24 Wörter auf, um deinen Namen zu behalten, oder speichere eine Sicherung, um auch deine Nachrichten zu behalten.',
-      'new-words':
-        'Dein Name hat einen neuen Schlüssel und neue 24 Wörter. Alte Sicherungen enthalten weiter deine Nachrichten, holen aber deinen Namen nicht zurück.',
-      backup:
-        'Browser können deine Daten verlieren. Speichere eine Sicherung, um deine Nachrichten zu behalten.',
-      check: 'Vor einigen Tagen hast du 24 Wörter aufgeschrieben. Hast du sie noch?',
-    },
-    notPersistent:
-      'Dieser Browser kann deinen Namen und deine Nachrichten löschen. Ein privates Fenster tut das beim Schließen. Schreib 24 Wörter auf, um deinen Namen zu behalten.',
-    words: 'Wörter aufschreiben',
-    backup: 'Sicherung speichern',
-    'check-words': 'Drei davon prüfen',
-    later: 'Später',
-  },
   diskFull: {
+    backup: 'Sicherung speichern',
     problem: 'Nicht gespeichert: Der Speicher ist voll.',
     text: 'Dein Speicher ist voll. Speichere zuerst eine Sicherung, möglichst auf einem anderen Datenträger. Gib dann Speicherplatz frei. Lass diese Seite so lange offen.',
   },

@@ -1,8 +1,8 @@
-import { translations } from '../i18n/translations.js'
+import { startupTranslations } from '../i18n/startup-translations.js'
 
 /** The form fields `file` and `passphrase`, with which the user opens a backup. */
 export function BackupFields() {
-  const { restoring } = translations.value
+  const { restoring } = startupTranslations.value
   return (
     <>
       <label>

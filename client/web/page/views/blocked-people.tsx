@@ -1,5 +1,6 @@
 /** The list of blocked contacts, and the controls for blocking and unblocking. */
 
+import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { ErrorAlert } from './problem.js'
@@ -10,7 +11,7 @@ export function BlockedContactsList({
 }: {
   readonly session: AccountSession
 }) {
-  const labels = translations.value.blocked
+  const labels = { ...translations.value.blocked, ...chatToolTranslations.value.blocking }
   const task = useAsyncTaskState()
   const names = [...chats.contacts.value.values()]
     .flatMap(({ name, isBlocked }) => (isBlocked ? [name] : []))
@@ -48,7 +49,7 @@ interface BlockControlProps {
 
 /** The button that blocks or unblocks a person. It renders nothing for a name that is not a known contact. */
 export function BlockToggleButton({ session: { account, chats }, name }: BlockControlProps) {
-  const labels = translations.value.blocked
+  const labels = { ...translations.value.blocked, ...chatToolTranslations.value.blocking }
   const task = useAsyncTaskState()
   const contact = chats.contacts.value.get(name)
   if (contact === undefined) return null

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { FoundName, ManifestChain, Member } from '../../../library/browser.js'
+import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import { dialogTranslations } from '../i18n/dialog-translations.js'
 import { errorDisplayText, translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
@@ -20,7 +21,7 @@ export function NameCertificateView({
   readonly session: AccountSession
   readonly name: string
 }) {
-  const { start } = translations.value
+  const { start } = chatToolTranslations.value
   const { person } = dialogTranslations.value
   const [certified, setCertified] = useState<CertifiedName | undefined>(undefined)
   const [problem, setProblem] = useState<string | undefined>(undefined)

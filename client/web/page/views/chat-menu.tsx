@@ -1,5 +1,6 @@
 /** The menu of a chat: pin, mute, archive, disappearing messages and delete. */
 import { useRef } from 'preact/hooks'
+import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import type { Dialog } from './dialogs.js'
@@ -17,7 +18,7 @@ interface ChatMenuProps {
 
 export function ChatMenu(props: ChatMenuProps) {
   const { session, conversation, title, spot, onDialog, onClose } = props
-  const { chats: labels } = translations.value
+  const labels = { ...translations.value.chats, ...chatToolTranslations.value.menu }
   const { chats } = session
   const dialog = useRef<HTMLDialogElement>(null)
   const info = chats.byKey.value.get(conversation)?.conversation
@@ -63,7 +64,7 @@ export function ChatMenu(props: ChatMenuProps) {
           class="item"
           onClick={() => onDialog({ kind: 'lifetime', conversation })}
         >
-          <Icon name="clock" /> {translations.value.lifetime.title}
+          <Icon name="clock" /> {chatToolTranslations.value.lifetime.title}
         </button>
       )}
       <button

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks'
-import { translations } from '../i18n/translations.js'
+import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 
 /** A button that copies text to the clipboard, and then confirms it in its label. */
 export function CopyButton({ text }: { readonly text: string }) {
-  const { start } = translations.value
+  const { start } = chatToolTranslations.value
   const [isCopied, setCopied] = useState(false)
   return (
     <button

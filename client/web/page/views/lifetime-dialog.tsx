@@ -3,6 +3,7 @@
  * it.
  */
 import { isAllowedTo } from '../../../library/browser.js'
+import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
@@ -27,7 +28,8 @@ export function DisappearingMessagesDialog({
   conversation: key,
   onClose,
 }: LifetimeDialogProps) {
-  const { lifetime, notes, talk } = translations.value
+  const { lifetime } = chatToolTranslations.value
+  const { notes, talk } = translations.value
   const { account, chats } = session
   const task = useAsyncTaskState()
   const info = chats.byKey.value.get(key)?.conversation

@@ -1,5 +1,5 @@
 import { type FederationInvite, formatInvite } from '../../../library/browser.js'
-import { translations } from '../i18n/translations.js'
+import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import { conversationHrefOf, parseRoute } from '../links.js'
 import type { AccountSession } from '../page.js'
 import { CopyButton } from './copy-button.js'
@@ -9,7 +9,9 @@ import { useCurrentInvite } from './use-current-invite.js'
 /** Shows the link that opens a chat with the user, as text and as a QR code. */
 export function OwnChatLinkSection({ session }: { readonly session: AccountSession }) {
   const path = conversationHrefOf(`@${session.account.name.value}`)
-  return <ShareableLink session={session} title={translations.value.start.link} path={path} />
+  return (
+    <ShareableLink session={session} title={chatToolTranslations.value.start.link} path={path} />
+  )
 }
 
 interface ShareableLinkProps {

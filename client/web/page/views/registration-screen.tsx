@@ -7,7 +7,8 @@ import {
   type RookeryEvent,
   widestNameGrammar,
 } from '../../../library/browser.js'
-import { errorDisplayText, translations } from '../i18n/translations.js'
+import { startupTranslations } from '../i18n/startup-translations.js'
+import { errorDisplayText } from '../i18n/translations.js'
 import { parseInvitationCodeOrFault } from '../invitation-link.js'
 import { nameLookupDelayMs } from '../limits.js'
 import type { AccountSession, PageController } from '../page.js'
@@ -38,7 +39,7 @@ export function RegistrationScreen({
   readonly page: PageController
   readonly session: AccountSession
 }) {
-  const { begin } = translations.value
+  const { begin } = startupTranslations.value
   const { account } = session
   const grammar = useNameGrammar(account)
   const [typed, setTyped] = useState('')
@@ -135,7 +136,7 @@ function LinkedFriend() {
   if (findNameFault(name, widestNameGrammar) !== undefined) return null
   return (
     <p>
-      <strong>{translations.value.begin.friend(name)}</strong>
+      <strong>{startupTranslations.value.begin.friend(name)}</strong>
     </p>
   )
 }
@@ -157,7 +158,7 @@ async function checkNameAvailability(
 }
 
 function availabilityText(answer: Availability): string {
-  const { begin } = translations.value
+  const { begin } = startupTranslations.value
   switch (answer.kind) {
     case 'nothing':
       return ''
@@ -185,7 +186,7 @@ function RegistrationProgress({
   readonly session: AccountSession
   readonly name: string
 }) {
-  const { registering } = translations.value
+  const { registering } = startupTranslations.value
   const [step, setStep] = useState<Step>('connecting')
   useEffect(
     () =>

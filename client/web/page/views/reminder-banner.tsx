@@ -3,26 +3,20 @@
  * if the browser's storage is not persistent, and otherwise after the first chat.
  */
 
-import type { Reminder } from '../account/backup-reminders.js'
 import { isDiskFull } from '../account/disk-full.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import type { Dialog } from './dialogs.js'
+import { lazyComponent } from './lazy-component.js'
 
 interface BannerProps {
   readonly session: AccountSession
   readonly onDialog: (dialog: Dialog) => void
 }
 
-/** The dialogs that each reminder's buttons open, in the order of the buttons. */
-const dialogsByReminder: Readonly<
-  Record<Reminder, readonly ('words' | 'check-words' | 'backup')[]>
-> = {
-  words: ['words', 'backup'],
-  'new-words': ['words', 'backup'],
-  backup: ['backup'],
-  check: ['check-words'],
-}
+const BackupReminder = lazyComponent(
+  async () => (await import('./backup-reminder.js')).BackupReminder,
+)
 
 /**
  * Warns that the disk is full. With `isInChat`, it is the copy in the open chat, for narrow screens that hide the chat
@@ -32,14 +26,14 @@ export function DiskFullBanner({
   onDialog,
   isInChat = false,
 }: Pick<BannerProps, 'onDialog'> & { readonly isInChat?: boolean }) {
-  const { diskFull, reminders } = translations.value
+  const { diskFull } = translations.value
   if (!isDiskFull.value) return null
   return (
     <aside class={isInChat ? 'banner in-chat' : 'banner'}>
       <p role="alert">{diskFull.text}</p>
       <p class="buttons">
         <button type="button" class="link" onClick={() => onDialog({ kind: 'backup' })}>
-          {reminders.backup}
+          {diskFull.backup}
         </button>
       </p>
     </aside>
@@ -55,7 +49,6 @@ export function BackupOrDiskFullBanner({
   onDialog,
   isInChat = false,
 }: BannerProps & { readonly isInChat?: boolean }) {
-  const { reminders } = translations.value
   // A separate component has its own button, so a click that began on a reminder cannot end on this banner's button.
   if (isDiskFull.value) return <DiskFullBanner onDialog={onDialog} isInChat={isInChat} />
   const reminder = keeping.reminder.value
@@ -69,18 +62,12 @@ export function BackupOrDiskFullBanner({
     : isNameAtRisk || hasChatted || reminder === 'new-words' || reminder === 'check'
   if (!isDue) return null
   return (
-    <section class={isInChat ? 'banner in-chat' : 'banner'}>
-      <p>{isNameAtRisk ? reminders.notPersistent : reminders.texts[reminder]}</p>
-      <p class="buttons">
-        {dialogsByReminder[reminder].map((kind) => (
-          <button key={kind} type="button" class="link" onClick={() => onDialog({ kind })}>
-            {reminders[kind]}
-          </button>
-        ))}
-        <button type="button" class="link" onClick={() => keeping.postponeReminder()}>
-          {reminders.later}
-        </button>
-      </p>
-    </section>
+    <BackupReminder
+      reminder={reminder}
+      isNameAtRisk={isNameAtRisk}
+      isInChat={isInChat}
+      onDialog={onDialog}
+      onLater={() => keeping.postponeReminder()}
+    />
   )
 }

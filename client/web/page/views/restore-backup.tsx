@@ -2,14 +2,14 @@
  * The form that restores a name, its contacts and its messages from a backup made in a browser or on the command line.
  */
 
-import { translations } from '../i18n/translations.js'
+import { startupTranslations } from '../i18n/startup-translations.js'
 import type { PageController } from '../page.js'
 import { BackupFields } from './backup-fields.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
 
 export function RestoreBackupForm({ page }: { readonly page: PageController }) {
-  const { restoring } = translations.value
+  const { restoring } = startupTranslations.value
   const task = useAsyncTaskState()
   const restore = (form: HTMLFormElement) => {
     const formData = new FormData(form)

@@ -10,7 +10,7 @@ import {
 } from '../../../library/browser.js'
 import { MessageSearch } from '../account/message-search.js'
 import { applyEventToResults, foldForSearch } from '../account/search-matching.js'
-import { translations } from '../i18n/translations.js'
+import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import { searchDelayMs, searchResultsMax } from '../limits.js'
 import type { AccountSession } from '../page.js'
 import { ChatListRows } from './chat-list-rows.js'
@@ -31,7 +31,7 @@ export function MessageSearchResults({
   opened,
   onFound,
 }: SearchResultsProps) {
-  const text = translations.value.search
+  const text = chatToolTranslations.value.search
   const found = useSignal<readonly Message[]>([])
   const isRunning = useSignal(true)
   useEffect(() => {

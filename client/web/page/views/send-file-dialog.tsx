@@ -12,6 +12,7 @@ import {
   inspectFile,
 } from '../chosen-files.js'
 import { canvasTranslations } from '../i18n/canvas-translations.js'
+import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import { mediaTranslations } from '../i18n/media-translations.js'
 import { translations } from '../i18n/translations.js'
 import type { ComposerState } from './composer-state.js'
@@ -44,7 +45,8 @@ interface Choice extends FileInspection {
 }
 
 export function SendFileDialog({ files, writing, onClose }: SendFileDialogProps) {
-  const { files: labels, talk } = translations.value
+  const { talk } = translations.value
+  const labels = chatToolTranslations.value.sending
   const { taken, inspections, freeBytes } = useInspectedFiles(files)
   const wantsOriginals = useSignal(false)
   const task = useAsyncTaskState()
@@ -168,7 +170,7 @@ function outgoingFilesOf(choices: readonly Choice[]) {
 }
 
 function titleOf([first, ...others]: readonly Choice[]): string {
-  const { sendFile, sendPicture } = translations.value.files
+  const { sendFile, sendPicture } = chatToolTranslations.value.sending
   const { sendPictures, sendVideo } = mediaTranslations.value
   if (others.length > 0) return sendPictures(others.length + 1)
   if (first?.video !== undefined) return sendVideo
@@ -229,7 +231,7 @@ interface OriginalsCheckboxProps {
 }
 
 function OriginalsCheckbox({ choices, onChange }: OriginalsCheckboxProps) {
-  const labels = translations.value.files
+  const labels = chatToolTranslations.value.sending
   const canvas = canvasTranslations.value
   const pictures = choices.filter(({ original }) => original !== undefined)
   if (pictures.length === 0) return null
@@ -258,7 +260,8 @@ function reasonNothingCanBeSent(
   freeBytes: number,
   captionLength: number,
 ): string | undefined {
-  const { files: labels, talk } = translations.value
+  const { talk } = translations.value
+  const labels = chatToolTranslations.value.sending
   for (const choice of choices) {
     const reason = reasonFileCannotBeSent(choice)
     if (reason !== undefined) return choices.length > 1 ? `${choice.file.name}: ${reason}` : reason
@@ -278,7 +281,7 @@ function reasonFileCannotBeSent({
   isUnscaled,
   sent,
 }: Choice): string | undefined {
-  const labels = translations.value.files
+  const labels = chatToolTranslations.value.sending
   const media = mediaTranslations.value
   if (type === undefined) return labels.unreadable
   if (isUnscaled && plain === undefined)

@@ -2,7 +2,7 @@
  * The dialog for a new chat. It opens a chat by name or link, leads to creating a group, and shows the user's own link.
  */
 
-import { translations } from '../i18n/translations.js'
+import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import { findChatLink, parseRoute } from '../links.js'
 import type { AccountSession } from '../page.js'
 import { isLinkToOtherFederation, parseTypedName, requirePossibleName } from '../typed-names.js'
@@ -29,7 +29,7 @@ interface StartChatProps {
 }
 
 export function StartChatDialog({ session, onClose, onOpen, onGroup, onJoin }: StartChatProps) {
-  const { start } = translations.value
+  const { start } = chatToolTranslations.value
   const { account, chats } = session
   const task = useAsyncTaskState()
   const open = async (typed: string) => {

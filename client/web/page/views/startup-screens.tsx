@@ -3,6 +3,7 @@
  * is being locked, or the browser has deleted the keys.
  */
 
+import { startupTranslations } from '../i18n/startup-translations.js'
 import { translations } from '../i18n/translations.js'
 import type { PageController } from '../page.js'
 import { AboutRookeryIntro } from './about.js'
@@ -23,7 +24,7 @@ export function EnterInviteScreen({
   readonly page: PageController
   readonly problem: string | undefined
 }) {
-  const { uninvited } = translations.value
+  const { uninvited } = startupTranslations.value
   return (
     <main class="card">
       <AboutRookeryIntro />
@@ -49,7 +50,7 @@ export function EnterInviteScreen({
 }
 
 export function OtherTabScreen({ page }: { readonly page: PageController }) {
-  const { elsewhere } = translations.value
+  const { elsewhere } = startupTranslations.value
   return (
     <main class="card">
       <h1>{elsewhere.title}</h1>
@@ -68,7 +69,7 @@ export function UnlockScreen({
   readonly page: PageController
   readonly isWrong: boolean
 }) {
-  const { locked } = translations.value
+  const { locked } = startupTranslations.value
   const task = useAsyncTaskState()
   return (
     <main class="card">
@@ -102,7 +103,7 @@ export function UnlockScreen({
 
 /** The screen shown while the home is re-encrypted. `share` is the progress, from 0 to 1. */
 export function ReencryptionProgressScreen({ share }: { readonly share: number }) {
-  const { locking } = translations.value
+  const { locking } = startupTranslations.value
   return (
     <main class="card">
       <h1>{locking.title}</h1>
@@ -119,7 +120,7 @@ export function DataLostScreen({
   readonly page: PageController
   readonly name: string
 }) {
-  const { lost } = translations.value
+  const { lost } = startupTranslations.value
   return (
     <main class="card">
       <h1>{lost.title(name)}</h1>

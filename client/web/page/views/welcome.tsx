@@ -1,4 +1,4 @@
-import { translations } from '../i18n/translations.js'
+import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import type { AccountSession } from '../page.js'
 import { lazyComponent } from './lazy-component.js'
 import { OwnChatLinkSection } from './own-link.js'
@@ -11,7 +11,7 @@ const NameCertificateView = lazyComponent(
  * The welcome panel for a new name. It shows the link by which others can reach the user, and the name's certificate.
  */
 export function NewNameWelcomePanel({ session }: { readonly session: AccountSession }) {
-  const { welcome } = translations.value
+  const { welcome } = chatToolTranslations.value
   const name = session.account.name.value ?? ''
   return (
     <section class="welcome">
