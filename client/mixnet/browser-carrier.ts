@@ -1,8 +1,11 @@
 /** Implements the mixnet transport for browsers: Nym's SDK runs in web workers, and keeps its identity in IndexedDB. */
+
 import type { BrowserWorkerStart } from './browser-messages.js'
 import { connectBufferingEarlyFrames } from './early-frames.js'
 import { bestGateway } from './gateway-choice.js'
-import { SdkTransport, type SdkTransportOptions } from './sdk-transport.js'
+import type { DirectoryHistory } from './network-directory.js'
+import { SdkTransport } from './sdk-transport.js'
+import type { SdkTransportOptions } from './sdk-transport-options.js'
 import { CarrierError, type ClientTransport, type TransportEvents } from './transport.js'
 import type { StartThreads } from './worker-messages.js'
 
@@ -14,7 +17,7 @@ export interface BrowserCarrierOptions extends SdkTransportOptions {
    * `rookery`.
    */
   readonly clientId?: string
-  /** The base58 key of the gateway for a new identity, or `best`. If that gateway fails, another one is used. */
+  /** The base58 key of the gateway to use, or `best`. If that gateway fails, another one is used. */
   readonly preferredGateway?: string
   /** Whether to connect to the gateway over wss only. A page loaded over https needs this for remote gateways. */
   readonly forceTls?: boolean
@@ -25,6 +28,7 @@ export interface BrowserCarrierOptions extends SdkTransportOptions {
  * in succession, and later ones avoid these gateways.
  */
 const failedGateways = new Set<string>()
+const directoryHistory: DirectoryHistory = {}
 
 /**
  * Opens a mixnet transport in a browser. Only one page at a time may use an identity. A page's address is never
@@ -44,9 +48,19 @@ export async function openBrowserCarrier(
     wish: { ...choice, mayMove: true },
     startThreads: webWorkerStarter(new URL(workerUrl, document.baseURI)),
     failedGateways,
+    directoryHistory,
+    watchNetwork,
     onClosed,
   }
   return connectBufferingEarlyFrames(events, (held) => new SdkTransport(options, platform, held))
+}
+
+/** Phones cut the connections of a hidden page, so the user's return counts as a change of the network too. */
+function watchNetwork(onChange: () => void, signal: AbortSignal): void {
+  for (const type of ['online', 'offline']) addEventListener(type, onChange, { signal })
+  document.addEventListener('visibilitychange', () => document.hidden || onChange(), { signal })
+  const { connection } = navigator as { readonly connection?: EventTarget }
+  connection?.addEventListener('change', onChange, { signal })
 }
 
 function webWorkerStarter(url: URL): StartThreads {

@@ -59,7 +59,7 @@ export function buildNymConfigOverride(
   return {
     traffic: {
       ...(delayMs !== undefined && { averagePacketDelayMs: delayMs }),
-      ...(isUser && { maximumNumberOfRetransmissions: retransmissionsMax }),
+      maximumNumberOfRetransmissions: retransmissionsMax[isUser ? 'user' : 'node'],
       disableMainPoissonPacketDistribution: true,
       messageSendingAverageDelayMs: 1,
     },
@@ -74,4 +74,10 @@ export function buildNymConfigOverride(
       freshSenderTags: false,
     },
   }
+}
+
+/** Returns how long the Nym client waits for an ack on average: 1.5 times the delays at six mixes, plus a fixed time. */
+export function ackTimeoutMsOf({ acknowledgements }: ClientOverride): number {
+  const { averageAckDelayMs = 15, ackWaitAdditionMs = 1_500 } = acknowledgements ?? {}
+  return 9 * Number(averageAckDelayMs) + Number(ackWaitAdditionMs)
 }

@@ -11,9 +11,9 @@ export interface GatewayCriteria {
    * only clients whose address is not published.
    */
   readonly mayMove?: boolean
-  /** For a new identity: the base58 key of the gateway that the user has chosen, or `best`. */
+  /** The base58 key of the gateway that the user has chosen, or `best`. A registered identity needs `mayMove` for it. */
   readonly preferred?: string | undefined
-  /** For a new identity without `preferred`: the base58 key of the gateway to use unless it fails. */
+  /** Like `preferred`, but a new identity also takes another gateway if this one fails. */
   readonly suggested?: string | undefined
   /** The keys of gateways that have just failed. Other gateways are tried first. */
   readonly tried?: readonly string[]
@@ -40,6 +40,8 @@ export class SilentGatewayError extends CarrierError {
  * that.
  */
 const reliablePerformance = 0.95
+/** A client that may move does not start at a gateway with a lower performance, unless the user has chosen it. */
+const usablePerformance = 0.5
 /** The number of attempts at its own gateway after which a client that may move chooses another. */
 export const ownGatewayAttempts = 2
 
@@ -57,6 +59,8 @@ export function nextAttemptNumber(
 }
 
 const pollDelays = { firstMs: 250, longestMs: 60_000 }
+/** A poll that nym-api answers costs a whole download, so those become as rare as a node's regular ones. */
+const answeredPollDelays = { ...pollDelays, longestMs: 300_000 }
 /**
  * The number of polls without backoff while nym-api lists no gateway at all, which means that the network is just
  * starting.
@@ -80,10 +84,13 @@ export async function pollForSuitableGateway(
   let reported = ''
   let doublings = 0
   for (let polls = 0; ; polls++) {
-    const reason = await directory.refresh().then(
-      () => undefined,
-      (error: Error) => error.message,
-    )
+    const reason =
+      polls === 0 && directory.isInherited
+        ? undefined
+        : await directory.refresh().then(
+            () => undefined,
+            (error: Error) => error.message,
+          )
     const found = reason ?? chooseGatewayOrWaitReason(directory, criteria, attempt)
     if (typeof found !== 'string') return found
     const waitsFor = found
@@ -92,7 +99,10 @@ export async function pollForSuitableGateway(
     const isNetworkStarting = reason === undefined && directory.gateways().length === 0
     const isEarly = isNetworkStarting && polls < earlyPolls
     // The early polls do not count, or one incomplete list after them would cause the longest pause.
-    const delayMs = retryDelayMs(isEarly ? 0 : doublings++, pollDelays)
+    const delayMs = retryDelayMs(
+      isEarly ? 0 : doublings++,
+      reason === undefined && !isNetworkStarting ? answeredPollDelays : pollDelays,
+    )
     await new Promise((resolve) => setTimeout(resolve, delayMs))
     signal?.throwIfAborted()
   }
@@ -115,7 +125,6 @@ function chooseGatewayOrWaitReason(
   const own = usable(registered)
   if (registered !== undefined && !mayMove)
     return own ?? describeMissingGateway(directory, registered)
-  if (own !== undefined && attempt < ownGatewayAttempts) return own
   // An empty list means that the network is just starting.
   if (directory.gateways().length === 0) return 'nym-api lists no gateway at the moment'
   const isBest = preferred === bestGateway
@@ -128,7 +137,14 @@ function chooseGatewayOrWaitReason(
   const any = (offered: { readonly tls: boolean }) =>
     pickReliableGateway(directory, { ...offered, registered, tried })
   const another = named.map(usable).find((one) => one !== undefined)
-  const found = another ?? (isBest ? any({ tls: true }) : undefined) ?? any({ tls }) ?? own
+  const other = another ?? (isBest ? any({ tls: true }) : undefined) ?? any({ tls })
+  if (own !== undefined && another === undefined && attempt < ownGatewayAttempts) {
+    const isChosen = [preferred, suggested].includes(registered)
+    const hasBetter =
+      own.performance < usablePerformance && (other?.performance ?? 0) >= usablePerformance
+    if (isChosen || !hasBetter) return own
+  }
+  const found = other ?? own
   if (found !== undefined) return found
   // The identity has used a gateway before, so wait for that one to return.
   if (registered !== undefined) return describeMissingGateway(directory, registered)
@@ -153,6 +169,14 @@ function describeMissingGateway(directory: NetworkDirectory, gateway: string): s
     `the gateway ${gateway} is not in the network's list at the moment: it is mostly back within ` +
     'the hour, and the address stays as it is'
   )
+}
+
+export function hasOtherGateway(
+  directory: NetworkDirectory,
+  registered: string,
+  tls: boolean,
+): boolean {
+  return pickReliableGateway(directory, { tls, registered, tried: [] }) !== undefined
 }
 
 /** Picks one of the reliable gateways at random, so that clients do not all gather at the best one. */

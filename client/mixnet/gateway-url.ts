@@ -16,12 +16,15 @@ export function createGatewayUrlResolver(
   gateway: ListedGateway,
   { wish, attempt }: { readonly wish: { readonly tls: boolean }; readonly attempt: number },
 ): GatewayUrlResolver {
+  let outageSinceMs = Date.now()
   return (failures) => {
-    if (failures > 0) directory.refreshInBackgroundIfDue()
-    const { url, tlsUrl } = directory.lastListingOfGateway(gateway.identity) ?? gateway
+    if (failures === 0) outageSinceMs = Date.now()
+    else directory.refreshDuringOutage(outageSinceMs)
+    const { url, tlsUrl, addressUrl } = directory.lastListingOfGateway(gateway.identity) ?? gateway
     // Fall back to the earlier wss URL, which may work again: a page loaded over https cannot open anything else.
     if (wish.tls) return tlsUrl ?? gateway.tlsUrl ?? url
-    // Alternate between wss and ws, because the gateway's TLS certificate may be invalid or expired.
-    return tlsUrl !== undefined && (attempt + failures) % 2 === 0 ? tlsUrl : url
+    // The gateway's TLS certificate may have expired, and its host name may not resolve.
+    const urls = [...new Set([tlsUrl ?? url, url, addressUrl ?? url])]
+    return urls[(attempt + failures) % urls.length] ?? url
   }
 }

@@ -9,9 +9,11 @@ import { createGatewayHandshake, type GatewayHandshake } from './gateway-registr
 import {
   bandwidthBytesLeft,
   type GatewayText,
+  isAnswerToPacket,
   parseGatewayText,
   unlimitedBandwidth,
 } from './gateway-text-frames.js'
+import { PendingAnswers } from './pending-answers.js'
 import { gatewayBandwidthMin, gatewayResponseTimeoutMs, gatewaySilenceMsMax } from './settings.js'
 
 /**
@@ -67,6 +69,10 @@ type Listener = (event: unknown) => void
 
 /** The delay before the first reconnection, and the limit up to which it doubles. */
 const retryDelays = { firstMs: 100, longestMs: 15_000 }
+/** A connection that is lost sooner does not reset the delay. */
+const stableConnectionMs = 10_000
+/** Browsers cannot ping, so a check asks for the gateway's protocol version. */
+const checkFrame = JSON.stringify({ type: 'supportedProtocol' })
 const claimBandwidthFrame = JSON.stringify({ type: 'claimFreeTestnetBandwidth' })
 
 /**
@@ -105,11 +111,16 @@ export class GatewayWebSocket {
   /** The number of failed connections since the last successful one. */
   #failures = 0
   #timer: ReturnType<typeof setTimeout> | undefined
-  /** The time at which the oldest unanswered packet was sent. */
-  #unansweredSinceMs: number | undefined
-  #silenceTimer: ReturnType<typeof setInterval> | undefined
+  /** When the connection last came up, and how many connections in a row were lost soon after that. */
+  #upSinceMs = Number.NEGATIVE_INFINITY
+  #shortConnections = 0
+  #isWaitingToRetry = false
+  readonly #answers: PendingAnswers
 
-  constructor(url: string, hooks: GatewayHooks) {
+  /** @param silenceMs How long the gateway may stay silent while a packet is unanswered. */
+  constructor(url: string, hooks: GatewayHooks, silenceMs: number = gatewaySilenceMsMax) {
+    // We do not wait for a dead connection to close, which takes half a minute, and minutes in a browser.
+    this.#answers = new PendingAnswers(silenceMs, () => this.#abandonSocket(this.#socket))
     this.url = url
     this.#hooks = hooks
     this.#socket = this.#openSocket()
@@ -128,9 +139,19 @@ export class GatewayWebSocket {
     this.#emitToNymClient('message', { type: 'message', data: frame.buffer })
   }
 
-  /** Records that a packet was sent, which the gateway must answer. */
-  recordPacketAwaitingAnswer(): void {
-    if (this.#isUp) this.#unansweredSinceMs ??= performance.now()
+  /** Records that a packet was sent. Calls `onSettled` when the gateway has answered it, or the connection is lost. */
+  recordPacketAwaitingAnswer(onSettled: () => void): void {
+    this.#answers.add(onSettled)
+  }
+
+  /** Checks that the connection is alive or, if it is down, skips the wait before the next attempt. */
+  check(): void {
+    if (this.readyState !== 1) return
+    if (this.#isWaitingToRetry) this.#openSocket()
+    else if (this.#isUp) {
+      this.#answers.addCheck()
+      this.#socket.send(checkFrame)
+    }
   }
 
   addEventListener(
@@ -163,7 +184,7 @@ export class GatewayWebSocket {
     if (this.readyState >= 2) return
     this.readyState = 2
     clearTimeout(this.#timer)
-    clearInterval(this.#silenceTimer)
+    this.#answers.settleAll()
     this.#socket.close()
   }
 
@@ -188,6 +209,7 @@ export class GatewayWebSocket {
   }
 
   #openSocket(): PlainSocket {
+    this.#isWaitingToRetry = false
     const socket = this.#hooks.openSocket(this.#hooks.gatewayUrl(this.#failures))
     this.#socket = socket
     socket.binaryType = 'arraybuffer'
@@ -222,7 +244,7 @@ export class GatewayWebSocket {
   }
 
   #handleGatewayFrame(data: string | ArrayBuffer): void {
-    this.#unansweredSinceMs = undefined
+    this.#answers.recordFrame()
     this.#hooks.onReceived(typeof data === 'string' ? data.length : data.byteLength)
     if (typeof data !== 'string') this.#receiveBinary(data)
     else if (!this.#isLoggedIn) this.#receiveAtStart(data)
@@ -243,7 +265,6 @@ export class GatewayWebSocket {
     this.#isLoggedIn = true
     this.#isUp = true
     this.#socket.watch?.()
-    this.#silenceTimer = setInterval(() => this.#abandonIfUnanswered(), gatewaySilenceMsMax / 2)
     try {
       this.#gatewayKey = (await this.#hooks.loadKeys()).gatewayKey
     } catch {
@@ -253,6 +274,9 @@ export class GatewayWebSocket {
 
   #receiveText(data: string): void {
     const text = parseGatewayText(data)
+    const isCheck = text?.type === 'supportedProtocol'
+    if (isCheck || isAnswerToPacket(text)) this.#answers.settleOldest()
+    if (isCheck) return
     const bytesLeft = bandwidthBytesLeft(text)
     if (bytesLeft !== undefined) this.#claimIfLow(bytesLeft)
     const request = this.#pendingRequest
@@ -365,22 +389,12 @@ export class GatewayWebSocket {
   #handleLinkUp(bandwidth: unknown): void {
     clearTimeout(this.#timer)
     this.#isUp = true
+    this.#upSinceMs = performance.now()
     this.#failures = 0
     this.#socket.watch?.()
     if (this.#pendingRequest !== undefined) this.#socket.send(this.#pendingRequest.text)
     this.#claimIfLow(Number(bandwidth))
     this.#hooks.onLink({ isUp: true })
-  }
-
-  /**
-   * Abandons the connection if a packet has gone unanswered for too long. We do not wait for it to close, which takes
-   * half a minute for a dead connection, and minutes in a browser.
-   */
-  #abandonIfUnanswered(): void {
-    const since = this.#unansweredSinceMs
-    if (this.#isUp && since !== undefined && performance.now() - since > gatewaySilenceMsMax) {
-      this.#abandonSocket(this.#socket)
-    }
   }
 
   #abandonSocket(socket: PlainSocket): void {
@@ -395,7 +409,6 @@ export class GatewayWebSocket {
     clearTimeout(this.#timer)
     if (this.readyState >= 2 || !this.#isLoggedIn) {
       this.readyState = 3
-      clearInterval(this.#silenceTimer)
       const { code = 1006, reason = '' } = event
       this.#emitToNymClient('close', {
         type: 'close',
@@ -405,11 +418,15 @@ export class GatewayWebSocket {
       })
       return
     }
-    if (this.#isUp) this.#hooks.onLink({ isUp: false })
-    else this.#failures += 1
+    if (this.#isUp) {
+      const wasShort = performance.now() - this.#upSinceMs < stableConnectionMs
+      this.#shortConnections = wasShort ? this.#shortConnections + 1 : 0
+      this.#hooks.onLink({ isUp: false })
+    } else this.#failures += 1
     this.#isUp = false
-    this.#unansweredSinceMs = undefined
-    const delayMs = retryDelayMs(this.#failures, retryDelays)
+    this.#isWaitingToRetry = true
+    this.#answers.settleAll()
+    const delayMs = retryDelayMs(Math.max(this.#failures, this.#shortConnections), retryDelays)
     const jitter = 0.5 + Math.random() / 2
     this.#timer = setTimeout(() => this.#openSocket(), delayMs * jitter)
   }

@@ -1,20 +1,28 @@
 /**
- * Downloads the network's topology from the first nym-api that responds. It does so on a timer, once for all Nym
+ * Keeps the network's topology up to date. It is downloaded on a timer, once for all Nym
  * clients of a stream: a download for each new client would reveal to nym-api when we send to a contact.
  */
-import { describeFetchError } from './fetch-errors.js'
 import {
-  directoryCheckMsMax,
-  directoryDownloadMsMin,
-  directoryRefreshSoonAgeMs,
-} from './settings.js'
+  type DirectoryDownload,
+  type DirectorySource,
+  documentNameAt,
+  downloadDirectory,
+  type NymApiDocuments,
+  type SkimmedNode,
+} from './directory-download.js'
+import { directoryCheckMsMax, directoryDownloadMsMin } from './settings.js'
 
-export interface NetworkDirectoryDeps {
-  /** The base URLs of nym-api, tried in this order. */
-  readonly apiUrls: readonly string[]
-  readonly fetch: typeof globalThis.fetch
-  /** The timeout for the download from one URL, in milliseconds. */
-  readonly answerMsMax?: number
+/** What a new worker thread inherits from the earlier ones. */
+export interface DirectoryHistory {
+  latest?: DirectoryDownload | undefined
+  /** Since when every attempt to start a client has failed. */
+  failingSinceMs?: number | undefined
+}
+
+export interface NetworkDirectoryDeps extends DirectorySource {
+  readonly history?: DirectoryHistory
+  /** Called when a download shows that the mixes no longer accept the keys that running clients have. */
+  readonly onKeysExpired?: () => void
   /** Called after each successful download. */
   readonly onRefreshed?: (directory: NetworkDirectory) => void
 }
@@ -24,6 +32,8 @@ export interface ListedGateway {
   readonly identity: string
   /** The URL of the gateway's websocket without TLS. */
   readonly url: string
+  /** The same with the gateway's IP address in place of its host name. */
+  readonly addressUrl: string | undefined
   /** The URL of the gateway's websocket with TLS, if it offers one. */
   readonly tlsUrl: string | undefined
   /** The share of the last day's test packets that the gateway forwarded, from 0 to 1. */
@@ -40,68 +50,46 @@ export interface KeyRotations {
   readonly epochMs: number
 }
 
-interface SkimmedNode {
-  readonly node_id: number
-  readonly ed25519_identity_pubkey: string
-  readonly ip_addresses: readonly string[]
-  readonly entry: {
-    readonly hostname: string | null
-    readonly ws_port: number
-    readonly wss_port: number | null
-  } | null
-  readonly performance: string
-}
-
-interface NodeList {
-  readonly metadata: { readonly absolute_epoch_id: number; readonly rotation_id: number }
-  readonly nodes: { readonly pagination: object; readonly data: readonly SkimmedNode[] }
-}
-
-interface NymApiDocuments {
-  readonly rotation: {
-    readonly key_rotation_state: { validity_epochs: number; initial_epoch_id: number }
-    readonly current_absolute_epoch_id: number
-    readonly current_epoch_start: string
-    readonly epoch_duration: { readonly secs: number; readonly nanos: number }
-  }
-  readonly rewarded: { readonly epoch_id: number }
-  readonly mixes: NodeList
-  readonly gateways: NodeList
-}
-
-/** The paths of the documents, relative to a base URL. */
-const paths: Readonly<Record<keyof NymApiDocuments, string>> = {
-  rotation: 'v1/epoch/key-rotation-info',
-  rewarded: 'v1/nym-nodes/rewarded-set',
-  mixes: 'v2/unstable/nym-nodes/skimmed/mixnodes/active',
-  gateways: 'v2/unstable/nym-nodes/skimmed/entry-gateways',
-}
-const documentNames = Object.keys(paths) as (keyof NymApiDocuments)[]
-
-const answerMsMaxDefault = 15_000
 /**
  * The number of downloads per epoch. A node must learn of new gateways quickly. A user's copy may be older, since mixes
  * accept their previous key for one more epoch.
  */
 const downloadsPerEpoch = { node: 12, user: 4 }
-
-/** No nym-api URL returned usable documents. The message lists the failure of each URL. */
-export class DirectoryError extends Error {
-  override readonly name = 'DirectoryError'
-}
+/** The range of the pause between downloads during an outage. */
+const outageAgeMs = { min: 1_000, max: 900_000 }
+/** For this long, each attempt to connect downloads the documents, because the network may be just starting. */
+const networkStartMs = 30_000
 
 export class NetworkDirectory {
   readonly #deps: NetworkDirectoryDeps
   /** The keys of the gateways in the newest download. */
   #listed: ReadonlySet<string> = new Set()
-  #documents: NymApiDocuments | undefined
-  #downloadedAtMs = Number.NEGATIVE_INFINITY
+  #apiUrls: readonly string[]
+  #latest: DirectoryDownload | undefined
+  /** Whether the newest download was the first of its key rotation. */
+  #hasJustRotated = false
   #loading: Promise<NymApiDocuments> | undefined
   #receivedBytes = 0
   #periodMs = Number.POSITIVE_INFINITY
 
   constructor(deps: NetworkDirectoryDeps) {
     this.#deps = deps
+    this.#apiUrls = deps.apiUrls
+    const { latest, failingSinceMs = Date.now() } = deps.history ?? {}
+    if (latest === undefined || !deps.apiUrls.includes(latest.apiUrl)) return
+    this.#preferApiUrl(latest.apiUrl)
+    const isLongOutage = Date.now() - failingSinceMs > networkStartMs
+    if (isLongOutage && !isDueInOutage(Math.abs(Date.now() - latest.atMs), failingSinceMs))
+      this.#latest = latest
+  }
+
+  get latest(): DirectoryDownload | undefined {
+    return this.#latest
+  }
+
+  /** Whether the documents come from an earlier thread, and are recent enough for another attempt to connect. */
+  get isInherited(): boolean {
+    return this.#latest !== undefined && this.#latest === this.#deps.history?.latest
   }
 
   /**
@@ -112,7 +100,7 @@ export class NetworkDirectory {
     await this.#startOrJoinDownload()
   }
 
-  /** The total size of all downloads. The compressed size counts where the server has stated it. */
+  /** The total size of all downloads. */
   get receivedBytes(): number {
     return this.#receivedBytes
   }
@@ -125,17 +113,21 @@ export class NetworkDirectory {
       epochMs / downloadsPerEpoch[isUser ? 'user' : 'node'],
     )
     this.#periodMs = periodMs
-    const checkMs = Math.min(directoryCheckMsMax, periodMs)
-    setInterval(() => {
-      // A failure is ignored. Mixes keep their keys for a day, and gateways keep their addresses, so the old documents
-      // still work.
-      if (this.#ageMs >= periodMs - checkMs) this.#startOrJoinDownload().catch(() => {})
-    }, checkMs)
+    setInterval(() => this.refreshIfOutdated(), Math.min(directoryCheckMsMax, periodMs))
   }
 
-  /** Starts a download in the background, unless one has just finished. */
-  refreshInBackgroundIfDue(): void {
-    if (this.#ageMs > directoryRefreshSoonAgeMs) this.#startOrJoinDownload().catch(() => {})
+  /**
+   * Starts the regular download if it is due. A failure is ignored: mixes keep their keys for a day, and gateways keep
+   * their addresses, so the old documents usually still work.
+   */
+  refreshIfOutdated(): void {
+    if (this.#ageMs >= this.#periodMs - Math.min(directoryCheckMsMax, this.#periodMs))
+      this.#startOrJoinDownload().catch(() => {})
+  }
+
+  /** Starts a download in the background, ever more rarely as the outage goes on. */
+  refreshDuringOutage(outageSinceMs: number): void {
+    if (isDueInOutage(this.#ageMs, outageSinceMs)) this.#startOrJoinDownload().catch(() => {})
   }
 
   /** Returns a gateway as it was last listed. Undefined if it is unknown, or before the first download. */
@@ -167,7 +159,7 @@ export class NetworkDirectory {
    */
   readonly fetch = async (input: RequestInfo | URL, init?: RequestInit): Promise<Response> => {
     const url = input instanceof Request ? input.url : String(input)
-    const name = documentNames.find((one) => new URL(url).pathname.endsWith(`/${paths[one]}`))
+    const name = documentNameAt(url)
     if (name === undefined) return this.#deps.fetch(input, init)
     const documents = await this.#getOrDownloadDocuments()
     const response = new Response(JSON.stringify(documents[name]), {
@@ -187,80 +179,62 @@ export class NetworkDirectory {
     return this.#ageMs < 2 * this.#periodMs ? known : this.#startOrJoinDownload().catch(() => known)
   }
 
-  /** The age of the documents by the wall clock, which keeps running while the machine sleeps. */
+  get #documents(): NymApiDocuments | undefined {
+    return this.#latest?.documents
+  }
+
   get #ageMs(): number {
-    return Math.abs(Date.now() - this.#downloadedAtMs)
+    return Math.abs(Date.now() - (this.#latest?.atMs ?? Number.NEGATIVE_INFINITY))
   }
 
   #startOrJoinDownload(): Promise<NymApiDocuments> {
-    this.#loading ??= this.#downloadFromAnyApi().finally(() => {
+    this.#loading ??= this.#download().finally(() => {
       this.#loading = undefined
     })
     return this.#loading
   }
 
-  async #downloadFromAnyApi(): Promise<NymApiDocuments> {
-    const problems: string[] = []
-    for (const apiUrl of this.#deps.apiUrls) {
-      try {
-        const documents = await this.#downloadFrom(apiUrl)
-        this.#listed = new Set(
-          documents.gateways.nodes.data.map((node) => node.ed25519_identity_pubkey),
-        )
-        this.#documents = withAbsentGateways(documents, this.#documents)
-        this.#downloadedAtMs = Date.now()
-        this.#deps.onRefreshed?.(this)
-        return this.#documents
-      } catch (error) {
-        problems.push(`${apiUrl}: ${describeFetchError(error)}`)
-      }
-    }
-    throw new DirectoryError(`nym-api does not answer (${problems.join('; ')})`)
+  async #download(): Promise<NymApiDocuments> {
+    const download = await downloadDirectory({ ...this.#deps, apiUrls: this.#apiUrls }, (bytes) => {
+      this.#receivedBytes += bytes
+    })
+    this.#preferApiUrl(download.apiUrl)
+    this.#listed = new Set(
+      download.documents.gateways.nodes.data.map((node) => node.ed25519_identity_pubkey),
+    )
+    const haveKeysExpired = this.#recordKeyRotation(download.documents)
+    const documents = withAbsentGateways(download.documents, this.#documents)
+    this.#latest = { ...download, documents }
+    this.#deps.onRefreshed?.(this)
+    if (haveKeysExpired) this.#deps.onKeysExpired?.()
+    return documents
   }
 
-  async #downloadFrom(apiUrl: string): Promise<NymApiDocuments> {
-    const signal = AbortSignal.timeout(this.#deps.answerMsMax ?? answerMsMaxDefault)
-    const base = apiUrl.replace(/\/*$/, '/')
-    const entries = await Promise.all(
-      documentNames.map(async (name) => {
-        // Bypass the caches of browsers and proxies, which could return an outdated list of gateways.
-        const requestOptions = { signal, cache: 'no-store' } as const
-        const response = await this.#deps.fetch(`${base}${paths[name]}`, requestOptions)
-        if (!response.ok) {
-          throw new Error(
-            `${paths[name]} gives status ${response.status}${missingApiSuffixHint(base)}`,
-          )
-        }
-        const text = await response.text()
-        this.#receivedBytes += Number(response.headers.get('content-length')) || text.length
-        return [name, parseJsonResponse(text, base)] as const
-      }),
-    )
-    const documents = Object.fromEntries(entries) as unknown as NymApiDocuments
-    checkDocumentsAreConsistent(documents)
-    return documents
+  #preferApiUrl(apiUrl: string): void {
+    this.#apiUrls = [...new Set([apiUrl, ...this.#deps.apiUrls])]
+  }
+
+  /**
+   * Returns whether running Nym clients may have expired keys. Mixes accept their previous keys for one epoch, and a
+   * client takes up to a twelfth of an epoch to read a download, so it may also have missed the one before a sleep.
+   */
+  #recordKeyRotation({ mixes, rotation }: NymApiDocuments): boolean {
+    const before = this.#documents?.mixes ?? mixes
+    const rotations = mixes.metadata.rotation_id - before.metadata.rotation_id
+    const hasSlept =
+      this.#ageMs > Math.max(directoryCheckMsMax, 0.75 * toKeyRotationSchedule(rotation).epochMs)
+    const haveExpired = rotations > 1 || (hasSlept && (rotations > 0 || this.#hasJustRotated))
+    this.#hasJustRotated = rotations > 0
+    return haveExpired
   }
 }
 
-/**
- * Checks that the documents come from a nym-api and name the same epoch. The Nym client refuses a topology that mixes
- * epochs.
- * @throws Error
- */
-function checkDocumentsAreConsistent({
-  rotation,
-  rewarded,
-  mixes,
-  gateways,
-}: NymApiDocuments): void {
-  const epoch = rewarded?.epoch_id
-  if (!Number.isInteger(epoch) || typeof rotation?.current_epoch_start !== 'string') {
-    throw new Error('its answer is not that of a nym-api')
-  }
-  for (const { metadata, nodes } of [mixes, gateways]) {
-    if (!Array.isArray(nodes?.data)) throw new Error('its answer is not that of a nym-api')
-    if (metadata?.absolute_epoch_id !== epoch) throw new Error('its epoch is just changing')
-  }
+/** Whether documents of this age should be downloaded again: whenever an outage has become four times as long. */
+function isDueInOutage(ageMs: number, outageSinceMs: number): boolean {
+  return (
+    ageMs >
+    Math.min(outageAgeMs.max, Math.max(outageAgeMs.min, 0.75 * (Date.now() - outageSinceMs)))
+  )
 }
 
 /**
@@ -283,13 +257,15 @@ function withAbsentGateways(
 }
 
 function toListedGateway(node: SkimmedNode): ListedGateway | undefined {
-  const { entry, ip_addresses: addresses } = node
-  const host = entry?.hostname ?? addresses[0]
+  const { entry } = node
+  const [address] = node.ip_addresses.map((ip) => (ip.includes(':') ? `[${ip}]` : ip))
+  const host = entry?.hostname ?? address
   if (entry === null || host === undefined) return undefined
   const hasTls = entry.hostname !== null && entry.wss_port !== null
   return {
     identity: node.ed25519_identity_pubkey,
     url: `ws://${host}:${entry.ws_port}/`,
+    addressUrl: address && `ws://${address}:${entry.ws_port}/`,
     tlsUrl: hasTls ? `wss://${entry.hostname}:${entry.wss_port}/` : undefined,
     performance: Number(node.performance),
   }
@@ -304,18 +280,4 @@ function toKeyRotationSchedule(rotation: NymApiDocuments['rotation']): KeyRotati
     lengthMs: state.validity_epochs * epochMs,
     epochMs,
   }
-}
-
-/** Parses a response as JSON. A web site that is not a nym-api may answer every path with an HTML page. */
-function parseJsonResponse(text: string, base: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    throw new Error(`its answer is not that of a nym-api${missingApiSuffixHint(base)}`)
-  }
-}
-
-/** Returns a hint for the most common mistake in a base URL: the missing `/api` at its end. */
-function missingApiSuffixHint(base: string): string {
-  return new URL(base).pathname.endsWith('/api/') ? '' : '; such an address mostly ends with /api'
 }

@@ -6,13 +6,14 @@
 import { startNodeThreads } from './client-thread.js'
 import { connectBufferingEarlyFrames } from './early-frames.js'
 import { decodeIdentity } from './identity-content.js'
-import { SdkTransport, type SdkTransportOptions } from './sdk-transport.js'
+import { SdkTransport } from './sdk-transport.js'
+import type { SdkTransportOptions } from './sdk-transport-options.js'
 import type { IdentityStore, ServerTransport, TransportEvents } from './transport.js'
 
 export interface NymWasmTransportOptions extends SdkTransportOptions {
   /** Keeps the address across restarts. Without a store, each opening creates a new address. */
   readonly identityStore?: IdentityStore
-  /** For a new identity: the base58 key of its gateway, or `best`. */
+  /** For a new identity, or one that may move: the base58 key of its gateway, or `best`. */
   readonly preferredGateway?: string
   /** For a new identity without `preferredGateway`: the base58 key of the gateway to use unless it fails. */
   readonly suggestedGateway?: string

@@ -39,7 +39,10 @@ export interface CommonCarrierConfiguration {
 }
 
 interface WasmCarrierConfiguration extends CommonCarrierConfiguration, TrafficChoice {
-  /** The base58 key of the gateway for a new identity. `best` selects a reliable gateway, with wss if one offers it. */
+  /**
+   * The base58 key of the gateway for a new identity, and with `mayMove` also for an existing one. `best` selects a
+   * reliable gateway, with wss if one offers it.
+   */
   readonly preferredGateway?: string
   /** Whether to connect to the gateway over wss only. */
   readonly forceTls?: boolean

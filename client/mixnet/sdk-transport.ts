@@ -1,16 +1,14 @@
 /** Starts the threads that run Nym's SDK, replaces them when they fail, and shares their connection among lanes. */
+
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { gatewayKeyOf } from './address.js'
 import { transportClosedError } from './checks.js'
-import { buildNymConfigOverride, type NymClientTuning } from './client-override.js'
-import {
-  type GatewayCriteria,
-  nextAttemptNumber,
-  ownGatewayAttempts,
-  SilentGatewayError,
-} from './gateway-choice.js'
+import { buildNymConfigOverride } from './client-override.js'
+import { nextAttemptNumber, ownGatewayAttempts, SilentGatewayError } from './gateway-choice.js'
+import type { GatewayMove } from './gateway-outage.js'
 import { explainStartFailure } from './gateway-refusal.js'
-import type { KeyRotations } from './network-directory.js'
+import type { DirectoryHistory, KeyRotations } from './network-directory.js'
+import type { SdkTransportOptions, TransportPlatform } from './sdk-transport-options.js'
 import {
   closeGraceMsDefault,
   connectTimeoutMsDefault,
@@ -27,7 +25,6 @@ import {
 import {
   type PoissonSendRate,
   type TrafficChange,
-  type TrafficChoice,
   TrafficControl,
   trafficModeOf,
 } from './traffic-modes.js'
@@ -46,53 +43,17 @@ import {
   type ClientThreadsHandle,
   type FromWorker,
   mainLane,
-  type StartThreads,
   type ToWorker,
   type WorkerStart,
 } from './worker-messages.js'
-
-export interface SdkTransportOptions extends NymClientTuning, TrafficChoice {
-  /** The base URL of nym-api, for example http://127.0.0.1:8000/api. Several URLs are tried in order. */
-  readonly apiUrl: string | readonly string[]
-  /**
-   * Controls the traffic mode at run time, in place of `trafficMode`. Without it, every send counts as user activity.
-   */
-  readonly trafficControl?: TrafficControl
-  /** A factor that stretches all send slots, for measurements in which one machine runs the whole network. */
-  readonly slowMotion?: number
-  /** How long a client that may move waits for an unreachable gateway, in milliseconds. */
-  readonly outageMsMax?: number
-  /** Whether to connect to the gateway over wss only. */
-  readonly forceTls?: boolean
-  readonly connectTimeoutMs?: number
-  /** How long a send waits while the network is unreachable, in milliseconds. */
-  readonly waitMsMax?: number
-  /** The maximum size of a message, in bytes. */
-  readonly messageBytesMax?: number
-  readonly closeGraceMs?: number
-}
-
-/** The parts that differ between Node.js and browsers. */
-export interface TransportPlatform {
-  /** The id from which the name of the SDK's database is derived. */
-  readonly clientId: string
-  readonly wish: Pick<GatewayCriteria, 'preferred' | 'suggested'> & { readonly mayMove: boolean }
-  readonly startThreads: StartThreads
-  /** External storage for the identity. It is needed in Node.js, where the database is lost when the thread ends. */
-  readonly identity?: {
-    readonly stored: Uint8Array | undefined
-    save(identity: Uint8Array): Promise<void>
-  }
-  /** The gateways that failed for earlier transports. This transport updates the set. */
-  readonly failedGateways?: Set<string>
-  readonly onClosed?: () => void
-}
 
 type Ready = Extract<FromWorker, { kind: 'ready' }>
 
 const retryDelays = { firstMs: 250, longestMs: 15_000 }
 /** The minimum interval between reports of user activity to the pacer. */
 const activityIntervalMs = 1_000
+/** For this long, a move counts towards the limit on moves, and the gateway that was left is avoided. */
+const moveMemoryMs = 6 * 3_600_000
 
 const openTransports = new Set<SdkTransport>()
 
@@ -114,6 +75,8 @@ export class SdkTransport implements ServerTransport {
   readonly #main: TransportLane
   readonly #aborted = new AbortController()
   readonly #failedBefore: readonly string[]
+  readonly #directoryHistory: DirectoryHistory
+  #moves: GatewayMove[] = []
   #nextLane = mainLane
   #identity: Uint8Array | undefined
   /** True if the gateway no longer knows the identity, so that the next client must register again. */
@@ -153,6 +116,11 @@ export class SdkTransport implements ServerTransport {
     this.#control = options.trafficControl ?? new TrafficControl(trafficModeOf(options, 'balanced'))
     this.#unsubscribe = this.#control.subscribe((change) => this.#handleTrafficChange(change))
     this.#main = this.#addLane(events).lane
+    this.#directoryHistory = platform.directoryHistory ?? {}
+    platform.watchNetwork?.(
+      () => this.#postToWorkerIfServing({ kind: 'check' }),
+      this.#aborted.signal,
+    )
   }
 
   get address(): string {
@@ -293,6 +261,7 @@ export class SdkTransport implements ServerTransport {
         return
       } catch (error) {
         if (!(error instanceof CarrierError) || error.code !== 'disconnected') throw error
+        this.#directoryHistory.failingSinceMs ??= Date.now()
         for (const gateway of this.#tried) this.#platform.failedGateways?.add(gateway)
         if (deadline - performance.now() < delayMs) throw error
         this.#reportDisconnectedReason(error.message)
@@ -396,10 +365,14 @@ export class SdkTransport implements ServerTransport {
     const { clientId, wish, identity } = this.#platform
     const hasCover = this.#control.mode !== 'save-data'
     const isUser = hasCover || wish.mayMove
+    this.#moves = this.#moves.filter(({ atMs }) => Date.now() - atMs < moveMemoryMs)
+    const left = this.#moves.map(({ gateway }) => gateway)
     return {
       clientId,
       apiUrls: [apiUrl].flat(),
-      wish: { ...wish, tried: [...this.#failedBefore, ...this.#tried], tls: forceTls },
+      wish: { ...wish, tried: [...this.#failedBefore, ...this.#tried, ...left], tls: forceTls },
+      moves: this.#moves,
+      directoryHistory: this.#directoryHistory,
       failedBefore: this.#connectedAtMs === 0 ? this.#failedBefore : [],
       clientOverride: buildNymConfigOverride(this.#options, { isUser }),
       identity: identity && this.#identity,
@@ -468,6 +441,7 @@ export class SdkTransport implements ServerTransport {
     if (!this.#isServing) return
     this.#connectedAtMs = Date.now()
     this.#tried.clear()
+    this.#directoryHistory.failingSinceMs = undefined
     this.#setState('connected')
   }
 
@@ -496,6 +470,7 @@ export class SdkTransport implements ServerTransport {
         this.#restartClient(message.reason)
         break
       case 'gateway-gone':
+        this.#moves.push({ gateway: gatewayKeyOf(this.#address), atMs: Date.now() })
         this.#restartClient(undefined, ownGatewayAttempts)
         break
       case 'listing':
@@ -508,7 +483,8 @@ export class SdkTransport implements ServerTransport {
         }
         this.#control.addBytes(message)
         break
-      case 'rotations':
+      case 'directory':
+        this.#directoryHistory.latest = message.download
         this.#rotations = message.rotations
         break
       case 'panicked':

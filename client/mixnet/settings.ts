@@ -7,7 +7,7 @@
  */
 export const messageBytesMaxDefault = 512 * 1024
 
-/** Nym's limit on the reply blocks that a receiver keeps for one sender (docs/protocol/nym.md, "Reply blocks"). */
+/** The most reply blocks of one message. A Nym client that has this many asks for no more (docs/protocol/nym.md, "Reply blocks"). */
 export const replySurbsMax = 200
 
 /**
@@ -81,24 +81,19 @@ export const gatewayResponseTimeoutMs = 10_000
 
 /**
  * The time without any frame after a sent packet after which the gateway counts as gone. A gateway answers every
- * packet.
+ * packet. A user's client starts with the minimum.
  */
+export const gatewaySilenceMsMin = 4_000
 export const gatewaySilenceMsMax = 30_000
 
 /** The remaining bandwidth, in bytes, below which we claim more. */
 export const gatewayBandwidthMin = 1_000_000
 
-/**
- * The longest interval between checks of the documents' age, so that a download follows soon after the machine wakes
- * up.
- */
+/** The longest interval between checks of the documents' age. */
 export const directoryCheckMsMax = 30_000
 
 /** The shortest interval between regular downloads of the documents. */
 export const directoryDownloadMsMin = 500
-
-/** The age above which `refreshSoon` downloads the documents again. */
-export const directoryRefreshSoonAgeMs = 1_000
 
 /** The timeout of a WebSocket handshake in Node.js. */
 export const socketHandshakeTimeoutMs = 10_000
@@ -146,10 +141,9 @@ export const sdkRestartsMax = 5
 export const sdkRestartWindowMs = 60_000
 
 /**
- * The maximum number of retransmissions of a packet by a user's client, so that packets for a dead node do not occupy
- * the stream.
+ * The maximum number of retransmissions of a packet, so that packets for a dead gateway do not occupy the stream.
  */
-export const retransmissionsMax = 4
+export const retransmissionsMax = { user: 4, node: 10 }
 
 // Lanes and the packet stream
 

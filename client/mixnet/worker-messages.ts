@@ -1,6 +1,8 @@
 import type { ClientOverride } from './client-override.js'
+import type { DirectoryDownload } from './directory-download.js'
 import type { GatewayCriteria } from './gateway-choice.js'
-import type { KeyRotations } from './network-directory.js'
+import type { GatewayMove } from './gateway-outage.js'
+import type { DirectoryHistory, KeyRotations } from './network-directory.js'
 import type { LaneJob } from './stream/lane.js'
 import type { PoissonSendRate } from './traffic-modes.js'
 
@@ -22,6 +24,9 @@ export interface WorkerStart {
    * Gateways that failed earlier. If the identity is registered at one of them, the client moves to another at once.
    */
   readonly failedBefore: readonly string[]
+  /** The transport's recent moves, oldest first. */
+  readonly moves: readonly GatewayMove[]
+  readonly directoryHistory: DirectoryHistory
   readonly clientOverride: ClientOverride
   /**
    * The encoded identity to restore. If this is undefined and the database is empty too, the client creates and
@@ -61,6 +66,8 @@ export type ToWorker =
   | { readonly kind: 'close-lane'; lane: number; graceMs: number }
   | { readonly kind: 'pace'; pace: PoissonSendRate | undefined }
   | { readonly kind: 'activity' }
+  /** The network may have changed, so the connection may be dead, or possible again. */
+  | { readonly kind: 'check' }
   | { readonly kind: 'close'; graceMs: number }
 
 export type LaneEvent =
@@ -82,7 +89,7 @@ export type FromWorker =
   | { readonly kind: 'link'; isUp: boolean; reason?: string }
   | { readonly kind: 'refusal'; reason: string }
   | { readonly kind: 'useless'; reason: string }
-  /** The gateway has been unreachable for a long time, although the rest of the network works. */
+  /** The gateway is unreachable or forwards nothing, although nym-api responds. */
   | { readonly kind: 'gateway-gone' }
   /**
    * Whether nym-api lists our gateway, so that newly started clients can find it. Sent after each download from
@@ -93,7 +100,11 @@ export type FromWorker =
   | { readonly kind: 'identity'; identity: Uint8Array }
   /** The bytes sent and received since the previous `traffic` message. */
   | { readonly kind: 'traffic'; sentBytes: number; receivedBytes: number }
-  | { readonly kind: 'rotations'; rotations: KeyRotations }
+  | {
+      readonly kind: 'directory'
+      download: DirectoryDownload | undefined
+      rotations: KeyRotations | undefined
+    }
   | { readonly kind: 'panicked'; place: string }
   /** A WASM instance has trapped in a way that does not end the thread by itself. */
   | { readonly kind: 'crashed'; problem: string }

@@ -158,7 +158,12 @@ t.test('a gateway is abandoned only while the rest of the network is reachable',
       if (!isNetworkThere) throw new Error('nobody answers')
     },
   }
-  const noteLink = createOutageWatcher({ directory, msMax: 1, onOver: () => overs++ })
+  const noteLink = createOutageWatcher({
+    directory,
+    msMax: 1,
+    mayLeave: () => true,
+    onOver: () => overs++,
+  })
   const nextLook = () =>
     new Promise<void>((resolve) => {
       onLook = resolve

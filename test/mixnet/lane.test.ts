@@ -16,12 +16,11 @@ function mockTime(t: Test): (ms: number) => void {
   }
 }
 
-function openLane({ isPaced = () => true } = {}) {
+function openLane({ awaitsDeparture = () => true } = {}) {
   const seen = { handed: [] as number[], done: [] as number[], kinds: [] as string[] }
   const lane = new Lane({
-    clock: new PausableClock(),
     enqueue: (_, kind) => seen.kinds.push(kind),
-    isPaced,
+    awaitsDeparture,
     onDone: (id) => seen.done.push(id),
   })
   lane.start({ send_anonymous_message: async (bytes) => void seen.handed.push(bytes[0]) })
@@ -34,7 +33,7 @@ function openLane({ isPaced = () => true } = {}) {
     for (let i = 0; i < count; i++) act()
     return settled()
   }
-  const write = (count: number) => times(count, () => lane.enqueuePacketAndPauseClock(packet))
+  const write = (count: number) => times(count, () => lane.enqueuePacket(packet))
   const leave = (count: number) => times(count, () => lane.onPacketSent())
   return { lane, seen, submit, write, leave }
 }
@@ -78,10 +77,10 @@ t.test(
   'messages that the client dropped while unpaced do not block the lane once it is paced',
   async (t) => {
     const pass = mockTime(t)
-    let isPaced = false
-    const { seen, submit } = openLane({ isPaced: () => isPaced })
+    let awaitsDeparture = false
+    const { seen, submit } = openLane({ awaitsDeparture: () => awaitsDeparture })
     await submit(1, 40)
-    isPaced = true
+    awaitsDeparture = true
     await submit(2, 1)
     pass(1_000)
     await settled()

@@ -77,6 +77,8 @@ async function openMeasuredClient(apiUrl: string) {
   const start: WorkerStart = {
     clientId: 'rookery',
     failedBefore: [],
+    moves: [],
+    directoryHistory: {},
     pace: undefined,
     hasPacerThread: false,
     isUser: false,

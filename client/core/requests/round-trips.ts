@@ -2,6 +2,7 @@
  * Derives retransmission timeouts from measured round-trip times (RFC 6298). On a slow network or machine,
  * retransmitting too early would slow it down further.
  */
+import { SmoothedRoundTrip } from '../../../proto/basics/smoothed-round-trip.js'
 
 /** The retransmission timing. The timeout grows by `factor` with each attempt, up to `longestMs`. */
 export interface RetransmissionTiming {
@@ -25,10 +26,6 @@ export const retransmissionTimingDefault: RetransmissionTiming = {
   longestMs: 12_000,
 }
 
-const meanGain = 1 / 8
-const deviationGain = 1 / 4
-const deviations = 4
-
 /**
  * A round trip that took more than this multiple of the longest timeout is ignored, because the computer must have
  * slept meanwhile.
@@ -41,8 +38,7 @@ const silenceFactor = 1.6
 
 export class RoundTripEstimator {
   readonly #timing: RetransmissionTiming
-  #meanMs: number | undefined
-  #deviationMs = 0
+  readonly #smoothed = new SmoothedRoundTrip()
   /** The timeout that backoff has reached since the last response to a request that was sent only once. */
   #backedOffMs = 0
 
@@ -53,8 +49,7 @@ export class RoundTripEstimator {
   /** The time to wait for a response to the first attempt. */
   get firstMs(): number {
     const { firstMs, longestMs } = this.#timing
-    const expectedMs = (this.#meanMs ?? 0) + deviations * this.#deviationMs
-    return Math.min(longestMs, Math.max(firstMs, expectedMs, this.#backedOffMs))
+    return Math.min(longestMs, Math.max(firstMs, this.#smoothed.timeoutMs, this.#backedOffMs))
   }
 
   /** The time without a response after which another node may be asked in parallel. */
@@ -77,13 +72,7 @@ export class RoundTripEstimator {
   recordRoundTrip(tookMs: number): void {
     if (tookMs > sleepFactor * this.#timing.longestMs) return
     this.#backedOffMs = 0
-    if (this.#meanMs === undefined) {
-      this.#meanMs = tookMs
-      this.#deviationMs = tookMs / 2
-      return
-    }
-    this.#deviationMs += deviationGain * (Math.abs(this.#meanMs - tookMs) - this.#deviationMs)
-    this.#meanMs += meanGain * (tookMs - this.#meanMs)
+    this.#smoothed.addSample(tookMs)
   }
 
   /**

@@ -8,7 +8,7 @@
 import { blake3 } from '@noble/hashes/blake3.js'
 import { routerEntriesMax } from '../settings.js'
 
-const randomValueBytes = 16
+export const randomValueBytes = 16
 /** The length of an ack's plaintext, which is its IV and the encrypted id of a fragment. */
 export const ackBytes = 21
 
@@ -53,6 +53,6 @@ export class FrameRouter {
   }
 }
 
-function lookupKeyOf(bytes: Uint8Array): string {
+export function lookupKeyOf(bytes: Uint8Array): string {
   return String.fromCharCode(...bytes.subarray(0, 8))
 }

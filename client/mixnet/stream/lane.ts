@@ -5,7 +5,6 @@
 import { PacketTraffic } from '../packet-traffic.js'
 import { streamLaneDropMs, streamLaneWaitingMax } from '../settings.js'
 import type { PacketKind } from './pacer.js'
-import type { PausableClock } from './pausable-clock.js'
 import { ReplyBlockLimiter } from './reply-block-limiter.js'
 import type { NymClient } from './sdk-bindings.js'
 
@@ -21,13 +20,11 @@ export type LaneJob =
   | { readonly kind: 'reply'; senderTag: string; bytes: Uint8Array }
 
 export interface LaneDeps {
-  readonly clock: PausableClock
   readonly enqueue: (packet: Uint8Array, kind: PacketKind) => void
   /**
-   * Whether packets currently wait for send slots. If so, a message counts as accepted only when its packets have left,
-   * so that timeouts start then.
+   * Whether a message counts as accepted only when its packets have left, so that timeouts start then.
    */
-  readonly isPaced: () => boolean
+  readonly awaitsDeparture: () => boolean
   /** Reports that a message was accepted, or why it was refused. */
   readonly onDone: (id: number, refusal?: unknown) => void
 }
@@ -77,25 +74,23 @@ export class Lane {
     this.#jobs.clear()
   }
 
-  /** Queues a packet that the client has written, and pauses the client's clock until it has left. */
-  enqueuePacketAndPauseClock(packet: Uint8Array): void {
+  /** Queues a packet that the client has written. */
+  enqueuePacket(packet: Uint8Array): void {
     this.#written += 1
     this.traffic.countPacketQueued()
     const expectedKind = this.#written <= this.#bulkUntil ? this.#bulkKind : 'message'
     this.#deps.enqueue(packet, this.#written <= this.#expected ? expectedKind : 'unasked')
-    if (this.#left < this.#written) this.#deps.clock.pause()
   }
 
   onPacketSent(): void {
     this.#left += 1
     this.traffic.countPacketSent()
-    if (this.#left === this.#written) this.#deps.clock.resume()
     this.reportSentAndFeedClient()
   }
 
-  /** Reports the messages that have left, and gives the SDK further ones. Call it also when `isPaced` has changed. */
+  /** Reports the messages that have left, and gives the SDK further ones. Call it also when `awaitsDeparture` has changed. */
   reportSentAndFeedClient(): void {
-    this.#reportJobsSentUpTo(this.#deps.isPaced() ? this.#left : Number.POSITIVE_INFINITY)
+    this.#reportJobsSentUpTo(this.#deps.awaitsDeparture() ? this.#left : Number.POSITIVE_INFINITY)
     clearTimeout(this.#dropTimer)
     const isExpecting = this.#leaving.length > 0 || this.#expected > this.#written
     if (isExpecting)
@@ -123,7 +118,7 @@ export class Lane {
   async #feedJobsToClient(client: NymClient): Promise<void> {
     for (const [id, job] of this.#jobs) {
       if (
-        this.#deps.isPaced() &&
+        this.#deps.awaitsDeparture() &&
         Math.max(this.#written, this.#expected) - this.#left > streamLaneWaitingMax
       )
         return

@@ -7,8 +7,7 @@ interface PendingTimeout {
 }
 
 /**
- * The clock and timers of one SDK client. The clock is paused while the client's packets wait for a slot. Otherwise the
- * client would miss their acks, and retransmit packets that have not even left.
+ * The clock and timers of one SDK client. `RetransmissionControl` pauses the clock and slows it down.
  *
  * A client cannot be stopped, but once its timers are cancelled it can be garbage-collected.
  */
@@ -20,14 +19,17 @@ export class PausableClock {
   #pausedMs = 0
   #pausedAtMs: number | undefined
   #isStopped = false
+  #slowdown = 1
+  /** The running time and the client's time at the last change of the slowdown. */
+  #origin = { runningMs: 0, nowMs: 0 }
 
   /** Replacements for the globals of these names. */
   readonly globals = {
-    performance: { now: (): number => this.#nowMsExcludingPauses() },
+    performance: { now: (): number => this.#nowMs() },
     setTimeout: (call: () => void, ms = 0): PendingTimeout => {
       const timeout = {
         call,
-        dueMs: ms > 0 ? this.#nowMsExcludingPauses() + ms : Number.NEGATIVE_INFINITY,
+        dueMs: ms > 0 ? this.#nowMs() + ms : Number.NEGATIVE_INFINITY,
       }
       if (!this.#isStopped) this.#startRealTimer(timeout)
       return timeout
@@ -49,6 +51,21 @@ export class PausableClock {
     },
   }
 
+  /** The real time without the pauses. */
+  get runningMs(): number {
+    return (this.#pausedAtMs ?? performance.now()) - this.#pausedMs
+  }
+
+  /** Stretches the remaining time of all timeouts, and all later ones, to this multiple of what the client asked for. */
+  setSlowdown(factor: number): void {
+    if (factor === this.#slowdown) return
+    const { runningMs } = this
+    this.#origin = { runningMs, nowMs: this.#nowMs(runningMs) }
+    this.#slowdown = factor
+    this.#postponed.clear()
+    for (const timeout of this.#timeouts) this.#startRealTimer(timeout)
+  }
+
   pause(): void {
     this.#pausedAtMs ??= performance.now()
   }
@@ -67,21 +84,22 @@ export class PausableClock {
     for (const timer of this.#intervals) this.globals.clearInterval(timer)
   }
 
-  #nowMsExcludingPauses(): number {
-    return (this.#pausedAtMs ?? performance.now()) - this.#pausedMs
+  #nowMs(runningMs: number = this.runningMs): number {
+    return this.#origin.nowMs + (runningMs - this.#origin.runningMs) / this.#slowdown
   }
 
   #startRealTimer(timeout: PendingTimeout): void {
     this.#timeouts.add(timeout)
+    clearTimeout(timeout.timer)
     timeout.timer = setTimeout(
       () => this.#fireIfDue(timeout),
-      Math.max(0, timeout.dueMs - this.#nowMsExcludingPauses()),
+      Math.max(0, timeout.dueMs - this.#nowMs()) * this.#slowdown,
     )
   }
 
   #fireIfDue(timeout: PendingTimeout): void {
     // Real timers may fire up to a millisecond early.
-    if (timeout.dueMs - this.#nowMsExcludingPauses() <= 1) {
+    if (timeout.dueMs - this.#nowMs() <= 1) {
       this.#timeouts.delete(timeout)
       timeout.call()
     } else if (this.#pausedAtMs === undefined) this.#startRealTimer(timeout)

@@ -2,14 +2,14 @@
  * Runs the SDK's thread, in Node.js and in browsers. It chooses the gateway, starts the stream, and handles the
  * transport's messages.
  */
+
 import { nymClientDatabaseName } from '../browser-messages.js'
-import { withTopologySettings } from '../client-override.js'
+import { ackTimeoutMsOf, withTopologySettings } from '../client-override.js'
 import {
   GatewayChoiceError,
   ownGatewayAttempts,
   pollForSuitableGateway,
 } from '../gateway-choice.js'
-import { createOutageWatcher } from '../gateway-outage.js'
 import { createGatewayUrlResolver } from '../gateway-url.js'
 import type { PlainSocket } from '../gateway-websocket.js'
 import {
@@ -27,6 +27,7 @@ import {
 } from '../indexed-db-content.js'
 import { NetworkDirectory } from '../network-directory.js'
 import type { FromWorker, ToWorker, WorkerStart } from '../worker-messages.js'
+import { superviseLink, watchForWake } from './link-supervisor.js'
 import { PacedMixnetStream } from './stream.js'
 
 /** The parts that differ between Node.js and browsers. */
@@ -60,16 +61,21 @@ async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Pr
     await createDatabaseWithContent(indexedDB, decodeIdentity(start.identity))
   const registered = registeredGatewayKeyOf(await readDatabase(indexedDB, name))
   let ownGateway = registered
-  const directory = new NetworkDirectory({
+  const reportDirectory = (): void =>
+    tell({ kind: 'directory', download: directory.latest, rotations: directory.rotations })
+  const directory: NetworkDirectory = new NetworkDirectory({
     apiUrls: start.apiUrls,
     fetch: globalThis.fetch.bind(globalThis),
-    onRefreshed(directory) {
-      const { rotations } = directory
-      if (rotations !== undefined) tell({ kind: 'rotations', rotations })
+    history: start.directoryHistory,
+    onRefreshed() {
+      reportDirectory()
       if (ownGateway !== undefined)
         tell({ kind: 'listing', isListed: directory.isGatewayListedNow(ownGateway) })
     },
+    // A new client also has new sender tags, so no receiver tries our expired reply blocks first.
+    onKeysExpired: () => tell({ kind: 'useless', reason: 'the mixnet has changed its keys' }),
   })
+  if (directory.isInherited) reportDirectory()
   const hasFailed = registered !== undefined && start.failedBefore.includes(registered)
   const attempt = hasFailed ? Math.max(start.attempt, ownGatewayAttempts) : start.attempt
   const [gateway, module] = await Promise.all([
@@ -87,10 +93,7 @@ async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Pr
     if (content === undefined) throw new Error('the client stored no identity')
     return content
   }
-  const onOver = (): void => tell({ kind: 'gateway-gone' })
-  const noteLink = start.wish.mayMove
-    ? createOutageWatcher({ directory, msMax: start.outageMsMax, onOver })
-    : undefined
+  const { onLink, onForwarding } = superviseLink(start, directory, ownGateway, tell)
   const stream = new PacedMixnetStream({
     sdk: {
       module,
@@ -116,16 +119,15 @@ async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Pr
         await putRowsInExistingDatabase(indexedDB, content)
         tell({ kind: 'identity', identity: encodeIdentity(content) })
       },
-      onLink({ isUp, reason }) {
-        noteLink?.(isUp)
-        tell({ kind: 'link', isUp, ...(reason && { reason }) })
-      },
+      onLink,
       onSilence: () => tell({ kind: 'silence' }),
       onRefusal: (reason) => tell({ kind: 'refusal', reason }),
       onUseless: (reason) => tell({ kind: 'useless', reason }),
     },
     loadIdentity,
-    isLimited: start.isUser,
+    isUser: start.isUser,
+    ackTimeoutMs: ackTimeoutMsOf(start.clientOverride),
+    onForwarding,
     onMessage: (lane, bytes, senderTag) =>
       tell({ kind: 'frame', lane, bytes, ...(senderTag && { senderTag }) }),
     onDone: (lane, id, refusal) =>
@@ -162,6 +164,11 @@ function serveTransportMessages(
     reported = total
   }
   setInterval(reportTraffic, trafficReportIntervalMs)
+  const check = (): void => {
+    directory.refreshIfOutdated()
+    stream.checkConnection()
+  }
+  watchForWake(check)
   listen(async (message) => {
     switch (message.kind) {
       case 'job':
@@ -174,6 +181,8 @@ function serveTransportMessages(
         return stream.setPace(message.pace)
       case 'activity':
         return stream.noteActivity()
+      case 'check':
+        return check()
       case 'close':
         await stream.close(message.graceMs)
         reportTraffic()

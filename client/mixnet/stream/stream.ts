@@ -2,24 +2,31 @@
  * Multiplexes several SDK clients over one gateway connection. Their packets go to the pacer, and each incoming frame
  * goes to the client that expects it.
  */
+
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import { SmoothedRoundTrip } from '../../../proto/basics/smoothed-round-trip.js'
 import { reencryptFrame } from '../gateway-authentication.js'
 import { type GatewayHooks, GatewayWebSocket, type PlainSocket } from '../gateway-websocket.js'
 import { type DatabaseContent, encryptionSecretKeyOf, identityKeysOf } from '../identity-content.js'
+import { gatewaySilenceMsMax, gatewaySilenceMsMin } from '../settings.js'
 import type { PoissonSendRate } from '../traffic-modes.js'
 import type { TransportTraffic } from '../transport.js'
 import { mainLane } from '../worker-messages.js'
 import { DummyGenerator, deriveSecretDummyPrefix } from './dummies.js'
+import { ForwardingWatch, type ForwardingWatchDeps } from './forwarding-watch.js'
 import { ackBytes, FrameRouter } from './frame-router.js'
-import { Lane } from './lane.js'
+import { Lane, type LaneJob } from './lane.js'
 import { LaneSocket } from './lane-socket.js'
 import { type PacketKind, replyDummies, supplyDummies } from './pacer.js'
 import { PacerClient } from './pacer-client.js'
 import { PausableClock } from './pausable-clock.js'
+import { RetransmissionControl } from './retransmission-control.js'
 import type { NymClient } from './sdk-bindings.js'
 import { type SdkClientDeps, type SdkEnvironment, startSdkClient } from './sdk-client.js'
 
 const dummyClient = -1
+/** The lane of the probes, so that they wait behind no other packets. */
+const probeLane = -3
 
 export interface StreamDeps {
   readonly sdk: SdkEnvironment
@@ -29,14 +36,17 @@ export interface StreamDeps {
     'gatewayUrl' | 'saveGatewayKey' | 'onLink' | 'onSilence' | 'onRefusal' | 'onUseless'
   >
   readonly loadIdentity: () => Promise<DatabaseContent>
-  /** Whether to limit the reply blocks that receivers may request. */
-  readonly isLimited: boolean
+  /** False for a node, which probes the mixnet and limits its backlog itself, and gives out no reply blocks. */
+  readonly isUser: boolean
+  readonly ackTimeoutMs: number
+  readonly onForwarding: ForwardingWatchDeps['onVerdict']
   readonly onMessage: (lane: number, bytes: Uint8Array, senderTag: string | undefined) => void
   readonly onDone: (lane: number, id: number, refusal?: unknown) => void
 }
 
 interface RunningClient {
   readonly clock: PausableClock
+  readonly retransmissions: RetransmissionControl
   readonly stop: AbortController
   socket?: { deliver(frame: Uint8Array): void }
   /**
@@ -51,6 +61,10 @@ export class PacedMixnetStream {
   readonly #routes = new FrameRouter()
   readonly #running = new Map<number, RunningClient>()
   readonly #lanes = new Map<number, Lane>()
+  readonly #roundTrip = new SmoothedRoundTrip()
+  readonly #forwarding: ForwardingWatch
+  /** The job that sends a probe. Its message begins like a dummy, so the main lane ignores it. */
+  #probe: LaneJob | undefined
   #connection: GatewayWebSocket | undefined
   #dummies: DummyGenerator | undefined
   #pace: PoissonSendRate | undefined
@@ -61,6 +75,12 @@ export class PacedMixnetStream {
   constructor(deps: StreamDeps) {
     this.#deps = deps
     this.#pacer = new PacerClient(deps.pacer, (queue, bytes) => this.#onPacketSent(queue, bytes))
+    this.#forwarding = new ForwardingWatch({
+      ackTimeoutMs: deps.ackTimeoutMs,
+      sendProbe: () => this.#probe && this.lane(probeLane).submit(0, this.#probe),
+      stopProbing: () => this.#stopClient(probeLane),
+      onVerdict: deps.onForwarding,
+    })
   }
 
   get bytes(): TransportTraffic {
@@ -80,7 +100,11 @@ export class PacedMixnetStream {
       .catch(() => undefined)
     const client = await this.#startClient(mainLane, running, this.#deps.sdk, {
       openSocket: (url) => {
-        this.#connection = new GatewayWebSocket(url, this.#gatewayHooksFor(lane))
+        this.#connection = new GatewayWebSocket(
+          url,
+          this.#gatewayHooksFor(lane),
+          gatewaySilenceMsOf(this.#deps),
+        )
         running.socket = this.#connection
         return this.#connection
       },
@@ -94,7 +118,16 @@ export class PacedMixnetStream {
     prefix = prefixOf(identity)
     lane.start(client)
     this.#setLinkUp(this.#connection?.isUp ?? false)
-    return client.selfAddress()
+    const address = client.selfAddress()
+    this.#probe = {
+      kind: 'send',
+      address,
+      bytes: prefix,
+      replySurbs: 0,
+      isBulk: false,
+      isBackground: false,
+    }
+    return address
   }
 
   /** Returns a lane, and starts its client if this is its first use. */
@@ -107,12 +140,13 @@ export class PacedMixnetStream {
     this.#startAdditionalClient(
       id,
       running,
-      this.#deps.sdk,
-      (packet) => lane.enqueuePacketAndPauseClock(packet),
+      id === probeLane ? dummyClientEnvironment(this.#deps.sdk) : this.#deps.sdk,
+      (packet) => lane.enqueuePacket(packet),
       onMessage,
     ).then(
-      ({ client }) => lane.start(client),
+      ({ client }) => running.stop.signal.aborted || lane.start(client),
       (error: unknown) => {
+        if (running.stop.signal.aborted) return
         lane.rejectWaitingJobs(error)
         this.#stopClient(id)
       },
@@ -129,6 +163,7 @@ export class PacedMixnetStream {
   }
 
   async close(graceMs: number): Promise<void> {
+    this.#forwarding.setLinkUp(false)
     await Promise.all([...this.#lanes.keys()].map((id) => this.closeLane(id, graceMs)))
     this.#setLinkUp(false)
     this.#connection?.close()
@@ -144,7 +179,14 @@ export class PacedMixnetStream {
     this.#pacer.post({ kind: 'activity' })
   }
 
+  /** Checks a connection that may have died. A stream that is never idle does so with each packet. */
+  checkConnection(): void {
+    const isNeverIdle = this.#pace !== undefined && this.#pace.idle === undefined
+    if (!(this.#isUp && isNeverIdle)) this.#connection?.check()
+  }
+
   #setLinkUp(isUp: boolean): void {
+    this.#forwarding.setLinkUp(isUp)
     this.#isUp = isUp
     this.#pacer.setLinkUp(isUp)
     this.#applyLinkAndPace()
@@ -175,7 +217,7 @@ export class PacedMixnetStream {
         this.#setLinkUp(link.isUp)
         gateway.onLink(link)
       },
-      onPacket: (packet) => lane.enqueuePacketAndPauseClock(packet),
+      onPacket: (packet) => lane.enqueuePacket(packet),
       onPush: (frame, plaintext) => this.#routeIncomingFrame(frame, plaintext),
       onReceived: (bytes) => {
         this.#receivedBytes += bytes
@@ -184,7 +226,14 @@ export class PacedMixnetStream {
   }
 
   #createClientState(id: number): RunningClient {
-    const running = { clock: new PausableClock(), stop: new AbortController() }
+    const clock = new PausableClock()
+    const { ackTimeoutMs } = this.#deps
+    const retransmissions = new RetransmissionControl({
+      clock,
+      roundTrip: this.#roundTrip,
+      ackTimeoutMs,
+    })
+    const running = { clock, retransmissions, stop: new AbortController() }
     this.#running.set(id, running)
     return running
   }
@@ -201,10 +250,13 @@ export class PacedMixnetStream {
 
   #addLane(id: number, running: RunningClient): Lane {
     const lane = new Lane({
-      clock: running.clock,
-      enqueue: (packet, kind) => this.#enqueueAtPacer(id, running, packet, kind),
-      isPaced: () => this.#pace !== undefined,
-      onDone: (job, refusal) => this.#deps.onDone(id, job, refusal),
+      enqueue: (packet, kind) => {
+        running.retransmissions.recordQueued()
+        this.#enqueueAtPacer(id, running, packet, kind)
+      },
+      awaitsDeparture: () => this.#deps.isUser || this.#pace !== undefined,
+      onDone: (job, refusal) =>
+        id === probeLane ? this.#forwarding.recordProbeSent() : this.#deps.onDone(id, job, refusal),
     })
     this.#lanes.set(id, lane)
     return lane
@@ -212,14 +264,16 @@ export class PacedMixnetStream {
 
   #startClient(
     id: number,
-    { clock, stop }: RunningClient,
+    { clock, retransmissions, stop }: RunningClient,
     sdk: SdkEnvironment,
     deps: Pick<SdkClientDeps, 'openSocket' | 'onMessage'>,
   ): Promise<NymClient> {
     const onRandom = (bytes: Uint8Array): void => {
+      // Dummies are created long before they leave, so their acks say nothing about the round trip.
+      if (id !== dummyClient) retransmissions.recordRandomBytes(bytes)
       // The main client receives every frame that no other client expects. It needs routes only to limit reply blocks,
       // which a node does not do.
-      const isNeeded = id !== mainLane || this.#deps.isLimited
+      const isNeeded = id !== mainLane || this.#deps.isUser
       if (isNeeded && !stop.signal.aborted) this.#routes.addRouteFromRandomBytes(id, bytes)
     }
     return startSdkClient(sdk, { ...deps, clock, onRandom, stopped: stop.signal })
@@ -293,8 +347,14 @@ export class PacedMixnetStream {
 
   #onPacketSent(queue: number, bytes: number): void {
     this.#sentBytes += bytes
-    if (bytes > 0) this.#connection?.recordPacketAwaitingAnswer()
-    if (queue === replyDummies || queue === supplyDummies) this.#dummies?.onDummySent(queue)
+    const isDummy = queue === replyDummies || queue === supplyDummies
+    const running = isDummy ? undefined : this.#running.get(queue)
+    const onSettled = running?.retransmissions.recordSent() ?? ((): void => {})
+    if (bytes > 0 && this.#isUp) {
+      this.#connection?.recordPacketAwaitingAnswer(onSettled)
+      if (this.#deps.isUser) this.#forwarding.recordPacketSent()
+    } else onSettled()
+    if (isDummy) this.#dummies?.onDummySent(queue)
     else this.#lanes.get(queue)?.onPacketSent()
   }
 
@@ -309,12 +369,23 @@ export class PacedMixnetStream {
       route === undefined && !isAck && plaintext && this.#dummies?.isOwnSupplyDummy(plaintext)
     const id = route?.client ?? (isDummy ? dummyClient : mainLane)
     const lane = this.#lanes.get(id)
-    if (isAck) lane?.traffic.countAck()
-    else if (route && lane?.blockRequests.admitReplyWithinCredit(plaintext, route.drawn) === false)
+    if (isAck) {
+      lane?.traffic.countAck()
+      this.#running.get(id)?.retransmissions.recordAck(plaintext)
+      if (route !== undefined) this.#forwarding.recordAck()
+    } else if (
+      route &&
+      lane?.blockRequests.admitReplyWithinCredit(plaintext, route.drawn) === false
+    )
       return
     const running = this.#running.get(id)
     running?.socket?.deliver(reencryptIfNeeded(frame, this.#connection?.key, running.key))
   }
+}
+
+/** A node keeps its network, and would lose requests with each needless reconnection. */
+function gatewaySilenceMsOf({ isUser, ackTimeoutMs }: StreamDeps): number {
+  return isUser ? Math.max(gatewaySilenceMsMin, 2 * ackTimeoutMs) : gatewaySilenceMsMax
 }
 
 function reencryptIfNeeded(
@@ -328,7 +399,7 @@ function reencryptIfNeeded(
 }
 
 /**
- * Returns the environment for the client that creates dummies. It never retransmits, and never asks itself for more
+ * Returns the environment for a client that creates dummies or probes. It never retransmits, and never asks itself for more
  * reply blocks.
  */
 function dummyClientEnvironment(sdk: SdkEnvironment): SdkEnvironment {
