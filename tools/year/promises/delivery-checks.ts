@@ -1,4 +1,5 @@
 /** Checks that each message is shown on each device in time (promises 1 and 2). */
+
 import type { Device } from '../device.js'
 import type { TrackedMessage } from '../ledger.js'
 import { dayMs, hourMs } from '../simulated-time.js'
@@ -8,6 +9,7 @@ import {
   type Excuse,
   joinMs,
   type Postponement,
+  releasedSuccessorMs,
   repairCharactersMax,
   requestLimits,
   showMs,
@@ -248,15 +250,18 @@ export class DeliveryChecks {
     return this.#hasWriterLeft(message) ? 'writer left' : 'no copy'
   }
 
-  #needsAbsentAdmin({ writer, readers }: WrittenMessage, chat: string): boolean {
+  #needsAbsentAdmin({ writer, readers, atMs }: WrittenMessage, chat: string): boolean {
     const { facts } = this
     const admins = facts.chatOn(writer, chat)?.roles?.admins
     if (admins === undefined || !readers.some(({ isReleased }) => isReleased)) return false
-    // A client of 0.3.0 may take days to replace a sequencer.
     const needsSuccessor = facts.isPresentSequencerOff(writer, chat)
+    const isReplacingSequencer = ({ id, isReleased }: Device): boolean =>
+      isReleased &&
+      needsSuccessor &&
+      facts.online.afterTogether([id], atMs, releasedSuccessorMs) > facts.nowMs
     return !admins
       .flatMap((name) => facts.devicesOf(name))
-      .filter(({ isReleased }) => !(isReleased && needsSuccessor))
+      .filter((one) => !isReplacingSequencer(one))
       .some((one) => one.isOpen && facts.chatOn(one, chat))
   }
 

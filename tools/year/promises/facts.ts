@@ -131,6 +131,11 @@ export class Facts {
     return streams.some((one) => former.includes(bytesToHex(one.device)) && hasExpectedGap(one))
   }
 
+  wasInvitedByReleasedClient(reader: Device, group: string): boolean {
+    const inviters = this.#inviters.get(`${group} ${keyOf(reader)}`)?.keys() ?? []
+    return [...inviters].some(({ isReleased }) => isReleased)
+  }
+
   /** Returns whether a device that is no longer listed has sent a Welcome, since which the reader was hardly online. */
   wasInvitedByFormerDevice(reader: Device, group: string, untilMs: number): boolean {
     return [...(this.#inviters.get(`${group} ${keyOf(reader)}`) ?? [])].some(

@@ -100,7 +100,8 @@ export class GroupChecks {
     const needsAdmin =
       admins !== undefined && !inside.some((one) => one.isOpen && admins.includes(one.name))
     const pending = isUnconfirmed && needsAdmin ? 'removal pending' : undefined
-    const excuse = isUnconfirmed && facts.isSequencerOff(group) ? 'node off' : pending
+    const isSequencerOff = inside.some((one) => facts.isPresentSequencerOff(one, group))
+    const excuse = isUnconfirmed && isSequencerOff ? 'node off' : pending
     if (verdicts.postpone(expectation, awaitsKey ? 'key changed' : excuse, subject)) return
     const deadlines = inside.map((one) =>
       facts.online.afterTurns(

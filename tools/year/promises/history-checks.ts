@@ -128,13 +128,9 @@ export class HistoryChecks {
     // An invitation from 0.3.0 expires. Its repeat looks like a first one, so only the writer knows whom the message was for.
     const { firstEpochs } = facts.viewOf(device)
     const isBeforeJoin = ({ group, epoch }: Arrival): boolean =>
-      epoch < (firstEpochs.get(group) ?? 0)
-    if (
-      !facts.isOwned(writer) &&
-      readers.some(({ isReleased }) => isReleased) &&
-      facts.arrivalsOf(message.text, device).some(isBeforeJoin)
-    ) {
-      this.verdicts.excuse('0.3.0', `note ${message.text} ${device.id}`)
+      epoch < (firstEpochs.get(group) ?? 0) && facts.wasInvitedByReleasedClient(device, group)
+    if (!facts.isOwned(writer) && facts.arrivalsOf(message.text, device).some(isBeforeJoin)) {
+      this.verdicts.excuse('expired invitation', `note ${message.text} ${device.id}`)
       return false
     }
     if (facts.hasDisappearedFor(device.name, message.text)) {

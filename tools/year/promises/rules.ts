@@ -22,6 +22,8 @@ export const turnMs = 45 * minuteMs
 export const ownCopyMs = 30_000
 /** The time for which a member's device may wait to be added to a group. */
 export const joinMs = dayMs
+/** The time online that an admin on 0.3.0 gets to replace a sequencer. */
+export const releasedSuccessorMs = 5 * dayMs
 /** A client may hold back the messages of an unaccepted sender beyond these amounts. */
 export const requestLimits = { messages: 500, characters: 200_000 } as const
 /** An author who has supplied this many missed characters of a chat within two days may pause. */
@@ -58,6 +60,8 @@ const waivers = {
   'no copy': 'every device that could supply the message has lost it',
   declined: "a block or a refused change has made the reader's membership uncertain",
   forger: 'a hostile member has sent a title or timer that its own devices do not know',
+  'expired invitation':
+    'an invitation from 0.3.0 was repeated, and the only device that knew of a gap before it is gone',
   '0.3.0': 'a client of 0.3.0 takes part, and is held to its own promises',
 } as const
 
