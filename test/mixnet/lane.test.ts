@@ -1,20 +1,12 @@
 /** Tests a lane with a fake SDK client, and the pausable clock that the SDK client runs on. */
-import { mock } from 'node:test'
-import t, { type Test } from 'tap'
+
+import t from 'tap'
 import { Lane } from '../../client/mixnet/stream/lane.js'
 import { PausableClock } from '../../client/mixnet/stream/pausable-clock.js'
+import { mockTime } from './mock-time.js'
 
 const packet = new Uint8Array(1)
 const settled = () => new Promise(setImmediate)
-
-function mockTime(t: Test): (ms: number) => void {
-  mock.timers.enable({ apis: ['setTimeout', 'Date'] })
-  mock.method(performance, 'now', () => Date.now())
-  t.teardown(() => mock.reset())
-  return (ms) => {
-    for (let passed = 0; passed < ms; passed += 10) mock.timers.tick(10)
-  }
-}
 
 function openLane({ awaitsDeparture = () => true } = {}) {
   const seen = { handed: [] as number[], done: [] as number[], kinds: [] as string[] }

@@ -32,7 +32,7 @@ export async function startNymApi(t: Test, gateways: readonly string[]): Promise
   return api
 }
 
-function documentAt(url: string, { gateways, withTls }: NymApi): unknown {
+export function documentAt(url: string, { gateways, withTls }: NymApi): unknown {
   if (url.endsWith('rewarded-set')) return { epoch_id: 1 }
   if (url.endsWith('key-rotation-info')) {
     return {

@@ -112,6 +112,35 @@ t.test('a burst has a fixed size, and begins for a file or a long backlog', asyn
   }
 })
 
+t.test('a file waits for the other lanes', async (t) => {
+  const { pass, enqueue } = start('balanced')
+  enqueue(1, 2, 'background')
+  enqueue(2, 3)
+  t.strictSame(realOf(pass(10_000)), [2, 2, 2, 1, 1])
+})
+
+t.test('the stream becomes idle only when its queue is empty', async (t) => {
+  const { pass, enqueue } = start('balanced')
+  pass(54_000)
+  enqueue(1, 24)
+  t.equal(realOf(pass(10_000)).length, 24)
+  enqueue(1, 24)
+  t.ok(pass(10_000).length < 12, 'later packets do not speed it up')
+})
+
+t.test(
+  'a reconnection speeds an idle stream up briefly, unless it soon follows another',
+  async (t) => {
+    const { pacer, pass } = start('balanced')
+    for (const slots of [32, 4]) {
+      pass(minuteMs)
+      pacer.setLoggedIn(false)
+      pacer.setLoggedIn(true)
+      t.ok(isNear(pass(8_000).length, slots))
+    }
+  },
+)
+
 t.test('lanes take turns, and a dropped lane sends nothing more', async (t) => {
   const { pacer, pass, enqueue } = start('balanced')
   enqueue(1, 4)

@@ -10,7 +10,10 @@ import { situations } from './situations.js'
 
 const program = fileURLToPath(new URL('situation-process.js', import.meta.url))
 
-export async function benchConnection(current: InstalledBuild, release: InstalledBuild): Promise<Row[]> {
+export async function benchConnection(
+  current: InstalledBuild,
+  release: InstalledBuild,
+): Promise<Row[]> {
   const rows: Row[] = []
   for (const [name, situation] of Object.entries(situations)) {
     process.stderr.write(`    ${name} …\n`)
@@ -18,7 +21,12 @@ export async function benchConnection(current: InstalledBuild, release: Installe
     const references = await measureSituation(name, release)
     for (const [i, [what, unit, atMost]] of situation.rows.entries()) {
       const beside = { what: `with ${release.name}`, value: references[i] ?? Number.NaN }
-      rows.push(createResultRow(what, figures[i] ?? Number.NaN, unit, { beside, target: { of: 'value', atMost } }))
+      rows.push(
+        createResultRow(what, figures[i] ?? Number.NaN, unit, {
+          beside,
+          target: { of: 'value', atMost },
+        }),
+      )
     }
   }
   return rows
@@ -27,7 +35,12 @@ export async function benchConnection(current: InstalledBuild, release: Installe
 async function measureSituation(name: string, { folder }: InstalledBuild): Promise<number[]> {
   const data = createTemporaryFolder()
   try {
-    const { stdout } = await promisify(execFile)(process.execPath, [program, name, folder, data.path])
+    const { stdout } = await promisify(execFile)(process.execPath, [
+      program,
+      name,
+      folder,
+      data.path,
+    ])
     return JSON.parse(stdout)
   } finally {
     data.remove()

@@ -24,8 +24,14 @@ export interface Scene {
 
 /** @param folder The folder of the version that the node and the users run. */
 export async function startScene(folder: string, data: string): Promise<Scene> {
-  const { openNode } = await importFrom<typeof import('../../../../node/library.js')>({ folder }, 'node/library.js')
-  const { openRookery } = await importFrom<typeof import('../../../../client/library/index.js')>({ folder }, 'client/library/index.js')
+  const { openNode } = await importFrom<typeof import('../../../../node/library.js')>(
+    { folder },
+    'node/library.js',
+  )
+  const { openRookery } = await importFrom<typeof import('../../../../client/library/index.js')>(
+    { folder },
+    'client/library/index.js',
+  )
   const network = await startLocalnet({ gateways: 2, likePublic: true })
   const keyOf = (gateway: number): string => network.gateways[gateway]?.identity ?? ''
   const mixnetAt = (gateway: number): CarrierConfiguration => ({
@@ -37,7 +43,12 @@ export async function startScene(folder: string, data: string): Promise<Scene> {
   const nodeOptions = { data, mixnet: mixnetAt(0), founding: { admissionBits: 0 } }
   let node = await openNode(nodeOptions)
   const register = async (name: string, gateway = 0): Promise<Rookery> => {
-    const rookery = await openRookery({ memory: true, invite: node.invite, mixnet: mixnetAt(gateway), timeoutMs })
+    const rookery = await openRookery({
+      memory: true,
+      invite: node.invite,
+      mixnet: mixnetAt(gateway),
+      timeoutMs,
+    })
     await rookery.register(name)
     await rookery.start()
     return rookery
@@ -51,10 +62,12 @@ export async function startScene(folder: string, data: string): Promise<Scene> {
     peer,
     register,
     stopNode: () => node.close(),
-async startNode() {
+    async startNode() {
       node = await openNode(nodeOptions)
     },
-    uploadedBytes: () => network.counters().nodes.find(({ identity }) => identity === keyOf(userGateway))?.traffic?.receivedBytes ?? 0,
+    uploadedBytes: () =>
+      network.counters().nodes.find(({ identity }) => identity === keyOf(userGateway))?.traffic
+        ?.receivedBytes ?? 0,
   }
 }
 
@@ -72,5 +85,7 @@ export function secondsToDeliver(from: Rookery, to: Rookery): Promise<number> {
 }
 
 export function secondsUntilShown(from: Rookery, to: Rookery, text: string): Promise<number> {
-  return secondsUntil(async () => (await to.history(`@${from.name}`).catch(() => [])).some((one) => one.text === text))
+  return secondsUntil(async () =>
+    (await to.history(`@${from.name}`).catch(() => [])).some((one) => one.text === text),
+  )
 }

@@ -5,7 +5,9 @@ import threads, { type WorkerOptions } from 'node:worker_threads'
 
 const key = 'rookery-simulated-sleep'
 /** The offset of the date in milliseconds, and 1 while the threads are asleep. */
-const shared = (threads.getEnvironmentData(key) as Int32Array | undefined) ?? new Int32Array(new SharedArrayBuffer(8))
+const shared =
+  (threads.getEnvironmentData(key) as Int32Array | undefined) ??
+  new Int32Array(new SharedArrayBuffer(8))
 const [offset, asleep] = [0, 1]
 threads.setEnvironmentData(key, shared)
 const channel = new threads.BroadcastChannel(key).unref()

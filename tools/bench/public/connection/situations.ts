@@ -4,7 +4,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { startLocalnet } from '../../../localnet/index.js'
 import { importFrom } from '../../../release/installed-release.js'
 import { timed } from '../../measure.js'
-import { type Scene, secondsToDeliver, secondsUntil, secondsUntilShown, userGateway } from './scene.js'
+import {
+  type Scene,
+  secondsToDeliver,
+  secondsUntil,
+  secondsUntilShown,
+  userGateway,
+} from './scene.js'
 
 export interface SituationContext {
   /** The folder of the measured version. */
@@ -26,15 +32,21 @@ const hourMs = 3_600_000
 /** Starts an upload, and returns a function that tells whether it is complete. */
 function startUpload({ user, peer }: Scene): () => boolean {
   let isDone = false
-  void user.sendFile(peer.name ?? '', randomBytes(fileBytes), { timeoutMs: hourMs }).then(({ upload }) => {
-    isDone = upload === undefined
-  })
+  void user
+    .sendFile(peer.name ?? '', randomBytes(fileBytes), { timeoutMs: hourMs })
+    .then(({ upload }) => {
+      isDone = upload === undefined
+    })
   return () => isDone
 }
 
 function slowUplink(kbits: number, secondsAtMost: number): Situation {
   return {
-    rows: [[`A file of 300 KB at ${kbits} kbit/s`, 's', secondsAtMost], ['  its upload', 'MB', 1.2], ['  a text meanwhile', 's', 5]],
+    rows: [
+      [`A file of 300 KB at ${kbits} kbit/s`, 's', secondsAtMost],
+      ['  its upload', 'MB', 1.2],
+      ['  a text meanwhile', 's', 5],
+    ],
     async measure({ startScene }) {
       const scene = await startScene()
       scene.network.faults.limitUplink(userGateway, kbits)
@@ -60,7 +72,10 @@ export const situations: Readonly<Record<string, Situation>> = {
       const stalls = setInterval(() => Atomics.wait(never, 0, 0, 500), 505)
       await sleep(overloadMs)
       clearInterval(stalls)
-      const seconds = await Promise.all([...uploads.map(secondsUntil), secondsToDeliver(scene.user, scene.peer)])
+      const seconds = await Promise.all([
+        ...uploads.map(secondsUntil),
+        secondsToDeliver(scene.user, scene.peer),
+      ])
       return [Math.max(...seconds)]
     },
   },
@@ -83,25 +98,39 @@ export const situations: Readonly<Record<string, Situation>> = {
       await startNode()
       const writer = await register('cat')
       await writer.send(user.name ?? '', 'Good morning')
-wake()
+      wake()
       return [await secondsUntilShown(writer, user, 'Good morning')]
     },
   },
   'dead-socket': {
-    rows: [['A dead socket, until it is noticed', 's', 5], ['  until a message arrives', 's', 15]],
+    rows: [
+      ['A dead socket, until it is noticed', 's', 5],
+      ['  until a message arrives', 's', 15],
+    ],
     async measure({ startScene }) {
       const { network, user, peer } = await startScene()
       network.faults.freezeConnections(userGateway)
-      return Promise.all([secondsUntil(() => user.client?.connection !== 'connected'), secondsToDeliver(peer, user)])
+      return Promise.all([
+        secondsUntil(() => user.client?.connection !== 'connected'),
+        secondsToDeliver(peer, user),
+      ])
     },
   },
   'silent-api': {
-    rows: [['Two silent nym-api addresses, first download', 's', 5], ['  the next download', 's', 1]],
+    rows: [
+      ['Two silent nym-api addresses, first download', 's', 5],
+      ['  the next download', 's', 1],
+    ],
     async measure(context) {
-      const { NetworkDirectory } = await importFrom<typeof import('../../../../client/mixnet/network-directory.js')>(context, 'client/mixnet/network-directory.js')
+      const { NetworkDirectory } = await importFrom<
+        typeof import('../../../../client/mixnet/network-directory.js')
+      >(context, 'client/mixnet/network-directory.js')
       const networks = await Promise.all([1, 2, 3].map(() => startLocalnet({ likePublic: true })))
       for (const { faults } of networks.slice(0, 2)) faults.silenceApi(true)
-      const directory = new NetworkDirectory({ apiUrls: networks.map(({ apiUrl }) => apiUrl), fetch })
+      const directory = new NetworkDirectory({
+        apiUrls: networks.map(({ apiUrl }) => apiUrl),
+        fetch,
+      })
       const downloads = [await timed(directory.refresh()), await timed(directory.refresh())]
       return downloads.map(({ ms }) => ms / 1_000)
     },
