@@ -15,7 +15,7 @@ export interface GatewayCriteria {
   readonly preferred?: string | undefined
   /** Like `preferred`, but a new identity also takes another gateway if this one fails. */
   readonly suggested?: string | undefined
-  /** The keys of gateways that have just failed. Other gateways are tried first. */
+  /** The keys of gateways that have just failed, oldest first. Other gateways are tried first. */
   readonly tried?: readonly string[]
   readonly tls: boolean
 }
@@ -195,8 +195,9 @@ function pickReliableGateway(
   const offered = directory
     .gateways()
     .filter(({ identity, tlsUrl }) => identity !== registered && (!tls || tlsUrl !== undefined))
-  const untried = offered.filter(({ identity }) => !tried.includes(identity))
-  const fitting = untried.length > 0 ? untried : offered
+  // An untried gateway has the position -1. If there is none, the one that failed longest ago comes next.
+  const earliest = Math.min(...offered.map(({ identity }) => tried.lastIndexOf(identity)))
+  const fitting = offered.filter(({ identity }) => tried.lastIndexOf(identity) === earliest)
   const best = Math.max(...fitting.map(({ performance }) => performance))
   const least = Math.min(best, reliablePerformance)
   const reliable = fitting.filter(({ performance }) => performance >= least)

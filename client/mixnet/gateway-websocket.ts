@@ -144,6 +144,11 @@ export class GatewayWebSocket {
     this.#answers.add(onSettled)
   }
 
+  /** Calls `onSettled` when the gateway has answered all packets so far, or the connection is lost. */
+  afterPendingAnswers(onSettled: () => void): void {
+    this.#answers.afterAll(onSettled)
+  }
+
   /** Checks that the connection is alive or, if it is down, skips the wait before the next attempt. */
   check(): void {
     if (this.readyState !== 1) return

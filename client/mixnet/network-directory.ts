@@ -2,6 +2,7 @@
  * Keeps the network's topology up to date. It is downloaded on a timer, once for all Nym
  * clients of a stream: a download for each new client would reveal to nym-api when we send to a contact.
  */
+import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import {
   type DirectoryDownload,
   type DirectorySource,
@@ -69,6 +70,8 @@ export class NetworkDirectory {
   /** Whether the newest download was the first of its key rotation. */
   #hasJustRotated = false
   #loading: Promise<NymApiDocuments> | undefined
+  #failures = 0
+  #retryAtMs = 0
   #receivedBytes = 0
   #periodMs = Number.POSITIVE_INFINITY
 
@@ -113,21 +116,33 @@ export class NetworkDirectory {
       epochMs / downloadsPerEpoch[isUser ? 'user' : 'node'],
     )
     this.#periodMs = periodMs
-    setInterval(() => this.refreshIfOutdated(), Math.min(directoryCheckMsMax, periodMs))
+    setInterval(
+      () => this.#downloadIfDue(this.#isOutdated),
+      Math.min(directoryCheckMsMax, periodMs),
+    )
   }
 
-  /**
-   * Starts the regular download if it is due. A failure is ignored: mixes keep their keys for a day, and gateways keep
-   * their addresses, so the old documents usually still work.
-   */
+  /** Starts the regular download if it is due, even if the last one has just failed. Call it when the network is back. */
   refreshIfOutdated(): void {
-    if (this.#ageMs >= this.#periodMs - Math.min(directoryCheckMsMax, this.#periodMs))
-      this.#startOrJoinDownload().catch(() => {})
+    this.#retryAtMs = 0
+    this.#downloadIfDue(this.#isOutdated)
   }
 
   /** Starts a download in the background, ever more rarely as the outage goes on. */
   refreshDuringOutage(outageSinceMs: number): void {
-    if (isDueInOutage(this.#ageMs, outageSinceMs)) this.#startOrJoinDownload().catch(() => {})
+    this.#downloadIfDue(isDueInOutage(this.#ageMs, outageSinceMs))
+  }
+
+  get #isOutdated(): boolean {
+    return this.#ageMs >= this.#periodMs - Math.min(directoryCheckMsMax, this.#periodMs)
+  }
+
+  /**
+   * Downloads in the background. A failure only delays the next attempt: mixes keep their keys for a day, and gateways
+   * keep their addresses, so the old documents usually still work.
+   */
+  #downloadIfDue(isDue: boolean): void {
+    if (isDue && performance.now() >= this.#retryAtMs) this.#startOrJoinDownload().catch(() => {})
   }
 
   /** Returns a gateway as it was last listed. Undefined if it is unknown, or before the first download. */
@@ -176,7 +191,8 @@ export class NetworkDirectory {
   async #getOrDownloadDocuments(): Promise<NymApiDocuments> {
     const known = this.#documents
     if (known === undefined) return this.#startOrJoinDownload()
-    return this.#ageMs < 2 * this.#periodMs ? known : this.#startOrJoinDownload().catch(() => known)
+    const isUsable = this.#ageMs < 2 * this.#periodMs || performance.now() < this.#retryAtMs
+    return isUsable ? known : this.#startOrJoinDownload().catch(() => known)
   }
 
   get #documents(): NymApiDocuments | undefined {
@@ -197,7 +213,15 @@ export class NetworkDirectory {
   async #download(): Promise<NymApiDocuments> {
     const download = await downloadDirectory({ ...this.#deps, apiUrls: this.#apiUrls }, (bytes) => {
       this.#receivedBytes += bytes
+    }).catch((error: unknown) => {
+      const delays = {
+        firstMs: outageAgeMs.min,
+        longestMs: Math.min(outageAgeMs.max, this.#periodMs),
+      }
+      this.#retryAtMs = performance.now() + retryDelayMs(2 * this.#failures++, delays)
+      throw error
     })
+    this.#failures = 0
     this.#preferApiUrl(download.apiUrl)
     this.#listed = new Set(
       download.documents.gateways.nodes.data.map((node) => node.ed25519_identity_pubkey),

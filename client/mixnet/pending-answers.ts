@@ -10,7 +10,7 @@ const timeoutMemoryMs = 600_000
 export class PendingAnswers {
   readonly #silenceMs: number
   readonly #onSilence: () => void
-  readonly #pending: (() => void)[] = []
+  readonly #pending: (() => void)[][] = []
   #timer: ReturnType<typeof setInterval> | undefined
   #silentMs = 0
   #isSuspect = false
@@ -23,8 +23,13 @@ export class PendingAnswers {
 
   /** @param onSettled Called when the frame is answered, or the connection is lost. */
   add(onSettled: () => void): void {
-    this.#pending.push(onSettled)
+    this.#pending.push([onSettled])
     this.#timer ??= setInterval(() => this.#tick(), tickMs)
+  }
+
+  afterAll(onSettled: () => void): void {
+    if (this.#pending.length === 0) onSettled()
+    else this.#pending.at(-1)?.push(onSettled)
   }
 
   /** Adds a frame that checks a connection which has probably died, and therefore has the shortest timeout. */
@@ -40,7 +45,7 @@ export class PendingAnswers {
   }
 
   settleOldest(): void {
-    this.#pending.shift()?.()
+    for (const onSettled of this.#pending.shift() ?? []) onSettled()
     if (this.#pending.length === 0) this.settleAll()
   }
 
@@ -48,20 +53,19 @@ export class PendingAnswers {
     clearInterval(this.#timer)
     this.#timer = undefined
     this.recordFrame()
-    for (const onSettled of this.#pending.splice(0)) onSettled()
+    for (const onSettled of this.#pending.splice(0).flat()) onSettled()
   }
 
   #tick(): void {
     const nowMs = performance.now()
     this.#silentMs += tickMs
     this.#timeoutsAtMs = this.#timeoutsAtMs.filter((atMs) => nowMs - atMs < timeoutMemoryMs)
-    const firstMs = this.#isSuspect ? gatewaySilenceMsMin : this.#silenceMs
-    if (
-      this.#silentMs <
-      retryDelayMs(this.#timeoutsAtMs.length, { firstMs, longestMs: gatewaySilenceMsMax })
-    )
-      return
-    this.#timeoutsAtMs.push(nowMs)
+    const delays = { firstMs: this.#silenceMs, longestMs: gatewaySilenceMsMax }
+    const timeoutMs = this.#isSuspect
+      ? gatewaySilenceMsMin
+      : retryDelayMs(this.#timeoutsAtMs.length, delays)
+    if (this.#silentMs < timeoutMs) return
+    if (!this.#isSuspect) this.#timeoutsAtMs.push(nowMs)
     this.settleAll()
     this.#onSilence()
   }

@@ -337,6 +337,7 @@ export class SdkTransport implements ServerTransport {
         if (this.#threads !== threads) return
         if (message.kind === 'starting') {
           this.#startProblem = undefined
+          this.#tried.delete(message.gateway)
           this.#tried.add(message.gateway)
           limit(timeoutMs)
         } else if (message.kind === 'unready') abandon(this.#interpretStartFailure(message))
@@ -370,7 +371,7 @@ export class SdkTransport implements ServerTransport {
     return {
       clientId,
       apiUrls: [apiUrl].flat(),
-      wish: { ...wish, tried: [...this.#failedBefore, ...this.#tried, ...left], tls: forceTls },
+      wish: { ...wish, tried: [...this.#failedBefore, ...left, ...this.#tried], tls: forceTls },
       moves: this.#moves,
       directoryHistory: this.#directoryHistory,
       failedBefore: this.#connectedAtMs === 0 ? this.#failedBefore : [],

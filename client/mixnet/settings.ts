@@ -85,6 +85,8 @@ export const gatewayResponseTimeoutMs = 10_000
  */
 export const gatewaySilenceMsMin = 4_000
 export const gatewaySilenceMsMax = 30_000
+/** A local gateway shares its cores with its clients, so its silence seldom means that the connection is dead. */
+export const localGatewaySilenceMs = 15_000
 
 /** The remaining bandwidth, in bytes, below which we claim more. */
 export const gatewayBandwidthMin = 1_000_000

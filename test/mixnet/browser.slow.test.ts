@@ -135,6 +135,39 @@ t.test('the transport works in Chromium', { skip }, async (t) => {
   })
 
   await t.test(
+    'a return to the page reveals a dead socket, although nothing is sent',
+    async (t) => {
+      await page.evaluate((given) => pageApi.keepOpen(given), {
+        ...options,
+        trafficMode: 'save-data',
+        preferredGateway: pagesGateway.identity,
+      })
+      network.faults.freezeConnections(1)
+      await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
+      await page.evaluate(() => pageApi.untilState('reconnecting', 1))
+      t.equal(await asked(page, options, 'on a new socket'), 'on a new socket')
+      await page.evaluate(() => pageApi.closeKept())
+    },
+  )
+  await t.test('a registration that was interrupted is repeated', async (t) => {
+    await page.evaluate(async () => {
+      const request = indexedDB.open('wasm-client-storage-rookery')
+      await new Promise((resolve) => request.addEventListener('success', resolve))
+      request.result
+        .transaction('active_gateway', 'readwrite')
+        .objectStore('active_gateway')
+        .clear()
+      request.result.close()
+    })
+    const address = await page.evaluate((given) => pageApi.keepOpen(given), {
+      ...options,
+      preferredGateway: pagesGateway.identity,
+    })
+    t.equal(gatewayKeyOf(address), pagesGateway.identity)
+    await page.evaluate(() => pageApi.closeKept())
+  })
+
+  await t.test(
     'a silent gateway is tried only once, even by transports opened later',
     async (t) => {
       const keys = network.gateways.map(({ identity }) => identity)

@@ -9,7 +9,6 @@ import {
   type TrafficMode,
   trafficModes,
 } from '../../client/mixnet/traffic-modes.js'
-import { SmoothedRoundTrip } from '../../proto/basics/smoothed-round-trip.js'
 import { AccessLine } from '../../tools/localnet/gateway/access-line.js'
 import { createSeededRandom } from '../../tools/year/seeded-random.js'
 import { mockTime } from './mock-time.js'
@@ -125,7 +124,7 @@ function startSender(t: Test) {
   const clock = new PausableClock()
   const control = new RetransmissionControl({
     clock,
-    roundTrip: new SmoothedRoundTrip(),
+
     ackTimeoutMs: 1_500,
   })
   const sentAtMs: number[] = []
@@ -173,4 +172,19 @@ t.test('the timeout follows the round trip, up and down', async (t) => {
   send(50, 600_000)
   pass(1_500)
   t.equal(sentAtMs.length, 2, 'a loss is repaired quickly again')
+})
+
+t.test('answers that wait behind a flood do not close the window of a node', async (t) => {
+  let nowMs = 0
+  const window = new CongestionWindow(() => nowMs, false)
+  const fill = () => {
+    let count = 0
+    for (; !window.isFull; count++) window.recordSent()
+    return count
+  }
+  const inFlight = fill()
+  window.recordAnswered()
+  nowMs += 5_000
+  for (let i = 1; i < inFlight; i++) window.recordAnswered()
+  t.equal(fill(), 128)
 })

@@ -89,7 +89,11 @@ t.test('a check finds a dead socket in 4 s, and skips the wait for a reconnectio
   Object.assign(gateway, { isMute: false, isDown: false })
   socket.check()
   await pass(0)
-  t.strictSame(links, [false, true])
+  t.strictSame(links.splice(0), [false, true])
+  gateway.isMute = true
+  socket.check()
+  await pass(4_000)
+  t.strictSame(links, [false], 'the next check is as quick')
 })
 
 t.test('reconnections back off when the gateway drops each one after the login', async (t) => {
@@ -154,18 +158,55 @@ t.test(
   },
 )
 
+t.test('a gateway fails if three connections in a row end without an ack', async (t) => {
+  const { state, watch } = startWatch(t)
+  for (const verdicts of [[], [], [false]]) {
+    watch.setLinkUp(true)
+    watch.recordPacketSent()
+    watch.setLinkUp(false)
+    t.strictSame(state.verdicts, verdicts)
+  }
+})
+
+function supervise(keys: string[], start: object, deps: object) {
+  const gateways = () => keys.map((identity) => ({ identity, performance: 1 }))
+  const directory = {
+    gateways,
+    refresh: async () => {},
+    refreshDuringOutage: ignore,
+    refreshIfOutdated: ignore,
+  }
+  return superviseLink(start, { directory, gateway: 'own', ...deps })
+}
+
+t.test('a client whose own network has just come back keeps its gateway', async (t) => {
+  const pass = mockAsyncTime(t, 1_000)
+  const told: unknown[] = []
+  const { onLink, onForwarding } = supervise(
+    ['own', 'other'],
+    { wish: { mayMove: true }, moves: [] },
+    {
+      tell: ({ kind, isUp }) => told.push(isUp ?? kind),
+      reconnectNow: () => setTimeout(() => onLink({ isUp: true }), 2_000),
+    },
+  )
+  onLink({ isUp: false })
+  onForwarding(true)
+  t.strictSame(told.splice(0), [false, false], 'an ack before the login does not bring the link up')
+  await pass(120_000)
+  t.strictSame(told, [true])
+})
+
 t.test('moves become rarer while no gateway works', async (t) => {
   const pass = mockAsyncTime(t, 10_000)
   const minutesOfMoves = async (keys: string[], mayMove: boolean) => {
-    const gateways = () => keys.map((identity) => ({ identity, performance: 1 }))
-    const directory = { gateways, refresh: async () => {}, refreshDuringOutage: ignore }
     const moves: { gateway: string; atMs: number }[] = []
-    const start = () =>
-      superviseLink({ wish: { mayMove, tls: false }, moves }, directory, 'own', ({ kind }) => {
-        if (kind !== 'gateway-gone') return
-        moves.push({ gateway: 'own', atMs: Date.now() })
-        start()
-      }).onForwarding(false)
+    const tell = ({ kind }) => {
+      if (kind !== 'gateway-gone') return
+      moves.push({ gateway: 'own', atMs: Date.now() })
+      start()
+    }
+    const start = () => supervise(keys, { wish: { mayMove }, moves }, { tell }).onForwarding(false)
     start()
     await pass(2 * 3_600_000)
     return moves.map(({ atMs }) => Math.floor(atMs / 60_000))

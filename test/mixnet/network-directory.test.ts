@@ -84,6 +84,25 @@ t.test('an hour of failed starts costs few downloads', async (t) => {
   t.equal(api.asked.length, 8)
 })
 
+t.test('downloads that fail back off, until the network is back', async (t) => {
+  const { pass, api, directory } = startApi(t, 30_000)
+  await directory.refresh()
+  directory.startPeriodicRefresh({ isUser: true })
+  api.edit = () => '<html>'
+  await pass(50 * minuteMs)
+  t.equal(api.asked.splice(0).length, 8)
+  directory.refreshIfOutdated()
+  await pass(0)
+  t.equal(api.asked.length, 1)
+})
+
+t.test('when all gateways have failed, they are tried in turn', async (t) => {
+  const { directory } = startApi(t, 500)
+  const tried = ['one', 'two']
+  for (let i = 0; i < 10; i++) tried.push((await choose(directory, { tried })).identity)
+  t.equal(tried.join(''), 'onetwo'.repeat(6))
+})
+
 t.test('clients are replaced only if they may have missed a key rotation', async (t) => {
   const { pass, api, directory } = startApi(t, 5 * minuteMs)
   await directory.refresh()

@@ -64,8 +64,13 @@ export function browserTransportFactories(
   }
   return {
     openCarrier(givenEvents) {
-      const events: TransportEvents =
-        onState === undefined ? givenEvents : { ...givenEvents, onState }
+      const events: TransportEvents = {
+        ...givenEvents,
+        onState(state, reason) {
+          givenEvents.onState?.(state, reason)
+          onState?.(state, reason)
+        },
+      }
       if (home === undefined) return openPassingBrowserCarrier(transportOptions, events)
       return openBrowserCarrier({ ...transportOptions, clientId: nymClientIdOf(home) }, events)
     },

@@ -4,7 +4,9 @@
  * 6817). See docs/protocol/nym.md, "Congestion control".
  */
 
-const windowPackets = { min: 4, initial: 10 }
+const userWindow = { min: 4, initial: 10 }
+/** The gateway's answers to a node wait behind incoming requests. With a small window, a flood would stop its responses. */
+const nodeWindow = { min: 128, initial: 128 }
 /** The longest time that a packet should wait on the line behind our own packets. */
 const queuingMsMax = 500
 /** After a pause of this length, the line may have changed, so the window starts small again. */
@@ -17,14 +19,17 @@ export class CongestionWindow {
   readonly #nowMs: () => number
   /** The unanswered packets, each with the number of packets that were in flight once it was sent. */
   readonly #inFlight: { readonly sentAtMs: number; readonly position: number }[] = []
-  #window = windowPackets.initial
+  readonly #limits: typeof userWindow
+  #window: number
   /** The round trip of a packet that waits behind none of ours. */
   #baseMs = Number.POSITIVE_INFINITY
   /** An upper bound of the time that the line needs for one packet, or 0 if it has never been congested. */
   #packetMs = 0
   #answeredAtMs = 0
 
-  constructor(nowMs: () => number) {
+  constructor(nowMs: () => number, isUser = true) {
+    this.#limits = isUser ? userWindow : nodeWindow
+    this.#window = this.#limits.initial
     this.#nowMs = nowMs
   }
 
@@ -40,7 +45,7 @@ export class CongestionWindow {
   recordSent(): void {
     const sentAtMs = this.#nowMs()
     if (this.#inFlight.length === 0 && sentAtMs - this.#answeredAtMs > idleMs)
-      this.#window = Math.min(this.#window, windowPackets.initial)
+      this.#window = Math.min(this.#window, this.#limits.initial)
     this.#inFlight.push({ sentAtMs, position: this.#inFlight.length + 1 })
   }
 
@@ -58,7 +63,7 @@ export class CongestionWindow {
       this.#window = Math.max(this.#window, Math.min(fittingPackets, 2 * position))
       this.#packetMs = Math.min(this.#packetMs, packetMs)
     } else {
-      this.#window = Math.max(windowPackets.min, Math.min(this.#window, fittingPackets))
+      this.#window = Math.max(this.#limits.min, Math.min(this.#window, fittingPackets))
       this.#packetMs = packetMs
     }
   }

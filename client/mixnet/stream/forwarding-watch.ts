@@ -8,6 +8,8 @@ import { retryDelayMs } from '../../../proto/basics/exponential-delay.js'
 const suspicionMs = 10_000
 const probeTimeoutMsMin = 3_000
 const lostProbesMax = 4
+/** A gateway has also failed if this many connections in a row end without an ack for their packets. */
+const lostConnectionsMax = 3
 const probeIntervalMsMax = 20_000
 
 export interface ForwardingWatchDeps {
@@ -25,6 +27,7 @@ export class ForwardingWatch {
   /** Set from the first packet after an ack until the next ack. */
   #timer: ReturnType<typeof setTimeout> | undefined
   #probes = 0
+  #lostConnections = 0
   #hasFailed = false
 
   constructor(deps: ForwardingWatchDeps) {
@@ -47,25 +50,30 @@ export class ForwardingWatch {
   }
 
   recordAck(): void {
+    this.#lostConnections = 0
     this.#reset()
     if (!this.#hasFailed) return
     this.#hasFailed = false
     this.#deps.onVerdict(true)
   }
 
-  /** Packets on a lost connection prove nothing. An earlier failure stands until a probe on the next one returns. */
+  /** The probes start anew with each connection. An earlier failure stands until one of them returns. */
   setLinkUp(isUp: boolean): void {
+    if (!isUp && this.#timer !== undefined && ++this.#lostConnections >= lostConnectionsMax)
+      this.#fail()
     this.#reset()
     if (isUp && this.#hasFailed) this.#timer = setTimeout(() => this.#probe())
   }
 
   #probe(): void {
-    if (this.#probes >= lostProbesMax) {
-      this.#hasFailed = true
-      this.#deps.onVerdict(false)
-    }
+    if (this.#probes >= lostProbesMax) this.#fail()
     this.#probes += 1
     this.#deps.sendProbe()
+  }
+
+  #fail(): void {
+    this.#hasFailed = true
+    this.#deps.onVerdict(false)
   }
 
   #reset(): void {

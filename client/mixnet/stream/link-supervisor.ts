@@ -7,18 +7,33 @@ import type { FromWorker, WorkerStart } from '../worker-messages.js'
 const notForwardingReason =
   'the gateway is connected, but messages do not arrive through the mixnet'
 
+const lastAttemptMs = 4_000
+
+interface LinkState {
+  readonly isUp: boolean
+  readonly reason?: string
+}
+
 export interface LinkSupervisor {
-  readonly onLink: (link: { readonly isUp: boolean; readonly reason?: string }) => void
+  readonly onLink: (link: LinkState) => void
   readonly onForwarding: (isForwarding: boolean) => void
+}
+
+export interface LinkSupervisorDeps {
+  readonly directory: NetworkDirectory
+  readonly gateway: string
+  readonly tell: (message: FromWorker) => void
+  /** Skips the wait before the next attempt to connect. */
+  readonly reconnectNow: () => void
 }
 
 export function superviseLink(
   { wish, moves, outageMsMax }: WorkerStart,
-  directory: NetworkDirectory,
-  gateway: string,
-  tell: (message: FromWorker) => void,
+  { directory, gateway, tell, reconnectNow }: LinkSupervisorDeps,
 ): LinkSupervisor {
+  let socket: LinkState = { isUp: true }
   let notForwardingSinceMs: number | undefined
+  let moveTimer: ReturnType<typeof setTimeout> | undefined
   const noteLink = createOutageWatcher({
     directory,
     msMax: outageMsMax,
@@ -26,19 +41,30 @@ export function superviseLink(
       wish.mayMove === true &&
       Date.now() >= nextMoveAtMs(moves) &&
       hasOtherGateway(directory, gateway, wish.tls),
-    onOver: () => tell({ kind: 'gateway-gone' }),
+    onOver() {
+      if (socket.isUp) return tell({ kind: 'gateway-gone' })
+      // Our own network may have come back since the last attempt.
+      reconnectNow()
+      moveTimer = setTimeout(() => tell({ kind: 'gateway-gone' }), lastAttemptMs)
+    },
   })
-  const onLink: LinkSupervisor['onLink'] = (socket) => {
+  const report = (): void => {
     const link =
       socket.isUp && notForwardingSinceMs !== undefined
         ? { isUp: false, reason: notForwardingReason }
         : socket
-    if (link.isUp) directory.refreshIfOutdated()
+    if (link.isUp) {
+      clearTimeout(moveTimer)
+      directory.refreshIfOutdated()
+    }
     noteLink(link.isUp)
     tell({ kind: 'link', ...link })
   }
   return {
-    onLink,
+    onLink(link) {
+      socket = link
+      report()
+    },
     onForwarding(isForwarding) {
       notForwardingSinceMs = isForwarding ? undefined : (notForwardingSinceMs ?? Date.now())
       if (notForwardingSinceMs !== undefined) {
@@ -46,7 +72,7 @@ export function superviseLink(
         directory.refreshDuringOutage(notForwardingSinceMs)
         noteLink(false, 0)
       }
-      onLink({ isUp: true })
+      report()
     },
   }
 }

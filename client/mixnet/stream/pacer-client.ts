@@ -28,8 +28,8 @@ export class PacerClient {
   }
 
   /** Lets packets leave through the most recently opened socket, or holds them back while the link is down. */
-  setLinkUp(isUp: boolean): void {
-    this.post({ kind: 'use', socket: isUp ? this.#newest : undefined })
+  setLinkUp(isUp: boolean, isUser: boolean): void {
+    this.post({ kind: 'use', socket: isUp ? this.#newest : undefined, isUser })
   }
 
   /**

@@ -14,7 +14,7 @@ export type ToPacer =
   | { readonly kind: 'text'; socket: number; text: string }
   | { readonly kind: 'watch' | 'close'; socket: number }
   /** Selects the logged-in socket through which packets are sent, if any. */
-  | { readonly kind: 'use'; socket: number | undefined }
+  | { readonly kind: 'use'; socket: number | undefined; isUser: boolean }
   | { readonly kind: 'packet'; queue: number; packet: Uint8Array; packetKind: PacketKind }
   | { readonly kind: 'drop'; queue: number }
   | { readonly kind: 'pace'; pace: PoissonSendRate | undefined }
@@ -48,9 +48,9 @@ export function startPacerService(
       return () => clearTimeout(timer)
     },
   })
-  const use = (socket: number | undefined): void => {
+  const use = (socket: number | undefined, window?: CongestionWindow): void => {
     used = socket
-    pacer.setLoggedIn(sockets.has(socket ?? -1), new CongestionWindow(() => performance.now()))
+    pacer.setLoggedIn(sockets.has(socket ?? -1), window)
   }
   const connect = (socket: number, url: string): void => {
     const opened = openSocket(url)
@@ -80,7 +80,7 @@ export function startPacerService(
       case 'close':
         return sockets.get(message.socket)?.close()
       case 'use':
-        return use(message.socket)
+        return use(message.socket, new CongestionWindow(() => performance.now(), message.isUser))
       case 'packet':
         return pacer.enqueue(message.queue, message.packet, message.packetKind)
       case 'drop':

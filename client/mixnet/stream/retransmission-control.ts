@@ -2,7 +2,7 @@
  * Decides when one SDK client retransmits. The SDK waits a fixed time for each ack, so we control its clock: it stands
  * still while the client's packets have not left, and runs slower when acks are late or missing.
  */
-import type { SmoothedRoundTrip } from '../../../proto/basics/smoothed-round-trip.js'
+import { SmoothedRoundTrip } from '../../../proto/basics/smoothed-round-trip.js'
 import { routerEntriesMax } from '../settings.js'
 import { lookupKeyOf, randomValueBytes } from './frame-router.js'
 import type { PausableClock } from './pausable-clock.js'
@@ -13,14 +13,14 @@ const lineMsMax = 750
 
 export interface RetransmissionDeps {
   readonly clock: PausableClock
-  /** The time from a packet to its ack. All clients of a stream share this estimate. */
-  readonly roundTrip: SmoothedRoundTrip
   /** The time for which the SDK waits for an ack, by its own clock. */
   readonly ackTimeoutMs: number
 }
 
 export class RetransmissionControl {
   readonly #deps: RetransmissionDeps
+  /** The time from a packet to its ack. Lanes do not share it, or a receiver could link them by delaying acks. */
+  readonly #roundTrip = new SmoothedRoundTrip()
   /** When each possible IV of an ack was generated. A retransmission has a new IV, so no sample is ambiguous. */
   readonly #generatedAtMs = new Map<string, number>()
   /** The number of packets that wait in the pacer or on a congested line. */
@@ -61,8 +61,13 @@ export class RetransmissionControl {
     if (generatedAtMs === undefined) return
     this.#generatedAtMs.delete(key)
     this.#silentSinceMs = undefined
-    const { clock, roundTrip, ackTimeoutMs } = this.#deps
-    roundTrip.addSample(Math.min(clock.runningMs - generatedAtMs, slowdownMax * ackTimeoutMs))
+    const { clock, ackTimeoutMs } = this.#deps
+    // A single late ack, which any receiver can cause, must not delay the retransmissions to all others for long.
+    const sampleMsMax = Math.min(
+      slowdownMax * ackTimeoutMs,
+      2 * Math.max(ackTimeoutMs, this.#roundTrip.timeoutMs),
+    )
+    this.#roundTrip.addSample(Math.min(clock.runningMs - generatedAtMs, sampleMsMax))
     this.#adjustSlowdown()
   }
 
@@ -74,12 +79,12 @@ export class RetransmissionControl {
 
   /** A packet waits at least as long as the silence has lasted, which doubles the timeout with each retransmission. */
   #adjustSlowdown(): void {
-    const { clock, roundTrip, ackTimeoutMs } = this.#deps
+    const { clock, ackTimeoutMs } = this.#deps
     const silentMs = clock.runningMs - (this.#silentSinceMs ?? clock.runningMs)
     // Whole factors change seldom, and each change reschedules the client's timers.
     const factor = Math.max(
       1,
-      Math.ceil(roundTrip.timeoutMs / ackTimeoutMs),
+      Math.ceil(this.#roundTrip.timeoutMs / ackTimeoutMs),
       Math.round(silentMs / ackTimeoutMs),
     )
     clock.setSlowdown(Math.min(slowdownMax, factor))

@@ -17,6 +17,7 @@ import {
   decodeIdentity,
   encodeIdentity,
   registeredGatewayKeyOf,
+  registrationStores,
   withGatewayKey,
 } from '../identity-content.js'
 import {
@@ -26,6 +27,7 @@ import {
   readDatabase,
 } from '../indexed-db-content.js'
 import { NetworkDirectory } from '../network-directory.js'
+import { gatewaySilenceMsMax, gatewaySilenceMsMin, localGatewaySilenceMs } from '../settings.js'
 import type { FromWorker, ToWorker, WorkerStart } from '../worker-messages.js'
 import { superviseLink, watchForWake } from './link-supervisor.js'
 import { PacedMixnetStream } from './stream.js'
@@ -59,7 +61,8 @@ async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Pr
   const name = nymClientDatabaseName(start.clientId)
   if (start.identity !== undefined)
     await createDatabaseWithContent(indexedDB, decodeIdentity(start.identity))
-  const registered = registeredGatewayKeyOf(await readDatabase(indexedDB, name))
+  const stored = await readDatabase(indexedDB, name)
+  const registered = registeredGatewayKeyOf(stored)
   let ownGateway = registered
   const reportDirectory = (): void =>
     tell({ kind: 'directory', download: directory.latest, rotations: directory.rotations })
@@ -77,7 +80,9 @@ async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Pr
   })
   if (directory.isInherited) reportDirectory()
   const hasFailed = registered !== undefined && start.failedBefore.includes(registered)
-  const attempt = hasFailed ? Math.max(start.attempt, ownGatewayAttempts) : start.attempt
+  // Attempts at a gateway that the user has chosen do not count against the identity's own.
+  const ownAttempts = start.wish.tried?.includes(registered ?? '') ? start.attempt : 0
+  const attempt = hasFailed ? ownGatewayAttempts : ownAttempts
   const [gateway, module] = await Promise.all([
     pollForSuitableGateway(directory, { ...start.wish, registered }, attempt, (reason) =>
       tell({ kind: 'waiting', reason }),
@@ -87,14 +92,23 @@ async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Pr
   const isRegistered = gateway.identity === registered && !start.isForgotten
   ownGateway = gateway.identity
   tell({ kind: 'starting', gateway: ownGateway })
-  if (registered !== undefined && !isRegistered) await deleteGatewayRegistration(indexedDB, name)
+  // An interrupted start can leave a registration that is not active. The SDK would refuse that gateway for ever.
+  const hasRegistration = stored?.stores.some(
+    (store) => registrationStores.includes(store.name) && store.rows.length > 0,
+  )
+  if (hasRegistration && !isRegistered) await deleteGatewayRegistration(indexedDB, name)
   const loadIdentity = async (): Promise<DatabaseContent> => {
     const content = await readDatabase(indexedDB, name)
     if (content === undefined) throw new Error('the client stored no identity')
     return content
   }
-  const { onLink, onForwarding } = superviseLink(start, directory, ownGateway, tell)
-  const stream = new PacedMixnetStream({
+  const { onLink, onForwarding } = superviseLink(start, {
+    directory,
+    gateway: ownGateway,
+    tell,
+    reconnectNow: () => stream.checkConnection(),
+  })
+  const stream: PacedMixnetStream = new PacedMixnetStream({
     sdk: {
       module,
       indexedDB,
@@ -127,6 +141,7 @@ async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Pr
     loadIdentity,
     isUser: start.isUser,
     ackTimeoutMs: ackTimeoutMsOf(start.clientOverride),
+    silenceMs: gatewaySilenceMsOf(start),
     onForwarding,
     onMessage: (lane, bytes, senderTag) =>
       tell({ kind: 'frame', lane, bytes, ...(senderTag && { senderTag }) }),
@@ -189,6 +204,14 @@ function serveTransportMessages(
         return tell({ kind: 'closed' })
     }
   })
+}
+
+/** Returns how long the gateway may stay silent. A node keeps its network, and loses requests with each reconnection. */
+function gatewaySilenceMsOf({ isUser, clientOverride }: WorkerStart): number {
+  if (!isUser) return gatewaySilenceMsMax
+  return clientOverride.traffic?.averagePacketDelayMs === 0
+    ? localGatewaySilenceMs
+    : gatewaySilenceMsMin
 }
 
 function errorMessageOf(error: unknown): string {

@@ -4,11 +4,9 @@
  */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { SmoothedRoundTrip } from '../../../proto/basics/smoothed-round-trip.js'
 import { reencryptFrame } from '../gateway-authentication.js'
 import { type GatewayHooks, GatewayWebSocket, type PlainSocket } from '../gateway-websocket.js'
 import { type DatabaseContent, encryptionSecretKeyOf, identityKeysOf } from '../identity-content.js'
-import { gatewaySilenceMsMax, gatewaySilenceMsMin } from '../settings.js'
 import type { PoissonSendRate } from '../traffic-modes.js'
 import type { TransportTraffic } from '../transport.js'
 import { mainLane } from '../worker-messages.js'
@@ -39,6 +37,8 @@ export interface StreamDeps {
   /** False for a node, which probes the mixnet and limits its backlog itself, and gives out no reply blocks. */
   readonly isUser: boolean
   readonly ackTimeoutMs: number
+  /** How long the gateway may stay silent while a packet is unanswered. */
+  readonly silenceMs: number
   readonly onForwarding: ForwardingWatchDeps['onVerdict']
   readonly onMessage: (lane: number, bytes: Uint8Array, senderTag: string | undefined) => void
   readonly onDone: (lane: number, id: number, refusal?: unknown) => void
@@ -61,7 +61,6 @@ export class PacedMixnetStream {
   readonly #routes = new FrameRouter()
   readonly #running = new Map<number, RunningClient>()
   readonly #lanes = new Map<number, Lane>()
-  readonly #roundTrip = new SmoothedRoundTrip()
   readonly #forwarding: ForwardingWatch
   /** The job that sends a probe. Its message begins like a dummy, so the main lane ignores it. */
   #probe: LaneJob | undefined
@@ -103,7 +102,7 @@ export class PacedMixnetStream {
         this.#connection = new GatewayWebSocket(
           url,
           this.#gatewayHooksFor(lane),
-          gatewaySilenceMsOf(this.#deps),
+          this.#deps.silenceMs,
         )
         running.socket = this.#connection
         return this.#connection
@@ -188,7 +187,7 @@ export class PacedMixnetStream {
   #setLinkUp(isUp: boolean): void {
     this.#forwarding.setLinkUp(isUp)
     this.#isUp = isUp
-    this.#pacer.setLinkUp(isUp)
+    this.#pacer.setLinkUp(isUp, this.#deps.isUser)
     this.#applyLinkAndPace()
   }
 
@@ -230,7 +229,7 @@ export class PacedMixnetStream {
     const { ackTimeoutMs } = this.#deps
     const retransmissions = new RetransmissionControl({
       clock,
-      roundTrip: this.#roundTrip,
+
       ackTimeoutMs,
     })
     const running = { clock, retransmissions, stop: new AbortController() }
@@ -256,7 +255,7 @@ export class PacedMixnetStream {
       },
       awaitsDeparture: () => this.#deps.isUser || this.#pace !== undefined,
       onDone: (job, refusal) =>
-        id === probeLane ? this.#forwarding.recordProbeSent() : this.#deps.onDone(id, job, refusal),
+        id === probeLane ? this.#onProbeSent() : this.#deps.onDone(id, job, refusal),
     })
     this.#lanes.set(id, lane)
     return lane
@@ -345,6 +344,11 @@ export class PacedMixnetStream {
     })
   }
 
+  /** A probe's time starts when the gateway has answered it. Until then, acks may be waiting on a slow line. */
+  #onProbeSent(): void {
+    this.#connection?.afterPendingAnswers(() => this.#forwarding.recordProbeSent())
+  }
+
   #onPacketSent(queue: number, bytes: number): void {
     this.#sentBytes += bytes
     const isDummy = queue === replyDummies || queue === supplyDummies
@@ -381,11 +385,6 @@ export class PacedMixnetStream {
     const running = this.#running.get(id)
     running?.socket?.deliver(reencryptIfNeeded(frame, this.#connection?.key, running.key))
   }
-}
-
-/** A node keeps its network, and would lose requests with each needless reconnection. */
-function gatewaySilenceMsOf({ isUser, ackTimeoutMs }: StreamDeps): number {
-  return isUser ? Math.max(gatewaySilenceMsMin, 2 * ackTimeoutMs) : gatewaySilenceMsMax
 }
 
 function reencryptIfNeeded(
