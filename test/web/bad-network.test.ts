@@ -1,4 +1,5 @@
 /** Tests the page on a network that accepts requests and answers them late or never. */
+
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import t, { type Test } from 'tap'
@@ -7,6 +8,7 @@ import {
   type ConnectionStatus,
 } from '../../client/web/page/account/connection-status.js'
 import { fetchOrCached, fetchWithTimeout } from '../../client/web/page/fetch-with-timeout.js'
+import { mockAsyncTime } from '../mixnet/mock-time.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 
@@ -118,5 +120,21 @@ t.test('reports being online when nodes answer', async (t) => {
   pinged()
   await heeded
   is({ state: 'online' }, 'a node answers again')
+  watch.close()
+})
+
+t.test('the pings after a change of network back off until there is news', async (t) => {
+  const pass = mockAsyncTime(t, 5_000)
+  let pings = 0
+  const ping = () => Promise.reject(new Error(`Ping ${++pings} has no answer.`))
+  const watch = new ConnectionMonitor({ isDeviceOffline: () => false, ping })
+  watch.recordConnectionOpened()
+  void watch.handleNetworkChange()
+  await pass(600_000)
+  t.equal(pings, 9)
+  watch.handleTransportState('connected', undefined)
+  t.strictSame([pings, watch.reach.value.state], [10, 'connecting'])
+  watch.handleHomeStates([{ state: 'live' }])
+  t.equal(watch.reach.value.state, 'online')
   watch.close()
 })

@@ -27,8 +27,8 @@ export const updateIntervalMs = 3_600_000
 /** The timeout with which the page opens the account. */
 export const connectTimeoutMs = 60_000
 
-/** The pause between pings that check the connection. */
-export const pingEveryMs = 5_000
+/** The pauses between pings that check the connection. */
+export const pingDelays = { firstMs: 5_000, longestMs: 120_000 }
 
 /** How long a postponed backup reminder stays hidden. */
 export const backupPostponeMs = 7 * 86_400_000

@@ -1,7 +1,9 @@
 /** Derives the connection status from the state of the browser's network, the transport and the home nodes. */
+
 import { type Signal, signal } from '@preact/signals'
+import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import type { HomeState, TransportState } from '../../../library/browser.js'
-import { pingEveryMs } from '../limits.js'
+import { pingDelays } from '../limits.js'
 
 export interface ConnectionStatus {
   /** While the state is `offline`, the account retries automatically. */
@@ -70,10 +72,14 @@ export class ConnectionMonitor {
 
   handleTransportState(state: TransportState, reason: string | undefined): void {
     this.#transport = { state, reason }
+    if (state === 'connected' && this.#isUnconfirmed) void this.handleNetworkChange()
     this.#publishStatusIfChanged()
   }
 
   handleHomeStates(homes: readonly HomeNodeState[]): void {
+    const isLive = ({ state }: HomeNodeState): boolean => state === 'live'
+    // A session that has just begun answers the same question as a ping.
+    if (homes.some(isLive) && !this.#homes.some(isLive)) this.#isUnconfirmed = false
     this.#homes = homes
     this.#publishStatusIfChanged()
   }
@@ -86,14 +92,14 @@ export class ConnectionMonitor {
     const change = ++this.#networkChanges
     this.#isUnconfirmed = true
     this.#publishStatusIfChanged()
-    while (change === this.#networkChanges && this.#isUnconfirmed) {
+    for (let failures = 0; change === this.#networkChanges && this.#isUnconfirmed; failures++) {
       const isAnswered = await this.#deps.ping().then(
         () => true,
         () => false,
       )
       if (change !== this.#networkChanges) return
       if (isAnswered) this.#isUnconfirmed = false
-      else await new Promise((resolve) => setTimeout(resolve, pingEveryMs))
+      else await new Promise((resolve) => setTimeout(resolve, retryDelayMs(failures, pingDelays)))
     }
     this.#publishStatusIfChanged()
   }
