@@ -82,7 +82,11 @@ export async function benchWeb(): Promise<Row[]> {
   }
 }
 
-async function openPageAndRegister(browser: Browser, url: string, name: string): Promise<Page> {
+export async function openPageAndRegister(
+  browser: Browser,
+  url: string,
+  name: string,
+): Promise<Page> {
   const page = await (await browser.newContext()).newPage()
   page.setDefaultTimeout(120_000)
   await page.goto(url)

@@ -14,10 +14,7 @@ const registeredAtOnce = 10
 const sendingMsMax = 60_000
 
 export async function benchContacts(setting: BenchSetup): Promise<Row[]> {
-  const names = Array.from({ length: contacts }, setting.network.newName)
-  await runAndTimeConcurrentJobs(contacts, registeredAtOnce, (i) =>
-    registerContact(setting.network, names[i] ?? ''),
-  )
+  const names = await registerContacts(setting.network, contacts)
   const figures = await measureCurrentAndRelease(setting, async (network, version) => {
     const user = await startRegisteredUserProcess(network, version, gateways.user)
     const { ms, value: stored } = await timed(user.call('sendToEach', names, sendingMsMax))
@@ -33,6 +30,15 @@ export async function benchContacts(setting: BenchSetup): Promise<Row[]> {
     row('  gateway connections', 'connections', 'connections', connectionsMin),
     row('  downloads of the directory', 'downloads', 'downloads', 1),
   ]
+}
+
+/** Registers users who then stay offline, and returns their names. */
+export async function registerContacts(network: Network, count: number): Promise<string[]> {
+  const names = Array.from({ length: count }, network.newName)
+  await runAndTimeConcurrentJobs(count, registeredAtOnce, (i) =>
+    registerContact(network, names[i] ?? ''),
+  )
+  return names
 }
 
 async function registerContact({ invite, apiUrl, gateway }: Network, name: string): Promise<void> {

@@ -1,7 +1,8 @@
 /**
  * Benchmarks what users get on the public network: clients with their public defaults, on a mixnet with the same delay
- * and loss. Each figure is compared with the release f24a687.
+ * and loss. Most figures are compared with a release.
  */
+
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { installRelease } from '../../release/installed-release.js'
@@ -10,23 +11,46 @@ import { createTemporaryFolder } from '../temporary-folder.js'
 import { benchCapacity } from './capacity.js'
 import { benchCommand } from './command.js'
 import { measureCurrentAndRelease } from './comparison.js'
+import { benchConnection } from './connection/index.js'
 import { benchContacts } from './contacts.js'
 import { conversationRows, measureConversation } from './conversation.js'
 import { startMixnetAndNodes } from './network.js'
+import { benchSlowPage } from './slow-page.js'
 import { benchTrafficModes } from './traffic.js'
 
-export const publicParts = ['traffic', 'conversation', 'command', 'contacts', 'capacity'] as const
-type Part = (typeof publicParts)[number]
+/** These parts share one federation. */
+const federationParts = [
+  'traffic',
+  'conversation',
+  'command',
+  'contacts',
+  'page',
+  'capacity',
+] as const
+export const publicParts = [...federationParts, 'connection'] as const
+type Part = (typeof federationParts)[number]
+
+const current = { name: 'current', folder: fileURLToPath(new URL('../../../..', import.meta.url)) }
 
 export async function benchOnPublicLikeMixnet({
   part: chosen = publicParts,
 }: {
   readonly part?: readonly string[] | undefined
 }): Promise<Row[]> {
-  const current = {
-    name: 'current',
-    folder: fileURLToPath(new URL('../../../..', import.meta.url)),
+  const rows = federationParts.some((part) => chosen.includes(part))
+    ? await benchFederation(chosen)
+    : []
+  for (const [part, bench] of Object.entries({ connection: benchConnection })) {
+    if (!chosen.includes(part)) continue
+    process.stderr.write(`  ${part} …\n`)
+    rows.push(
+      ...(await bench(current, { name: 'cc07c4f', folder: await installRelease('cc07c4f') })),
+    )
   }
+  return rows
+}
+
+async function benchFederation(chosen: readonly string[]): Promise<Row[]> {
   const release = { name: 'f24a687', folder: await installRelease('f24a687') }
   const folder = createTemporaryFolder()
   const network = await startMixnetAndNodes(folder.path)
@@ -51,6 +75,7 @@ export async function benchOnPublicLikeMixnet({
       ...(shouldRun('command') ? await benchCommand(setting) : []),
       ...(shouldRun('contacts') ? await benchContacts(setting) : []),
       ...((await traffic?.rows) ?? []),
+      ...(shouldRun('page') ? await benchSlowPage(network) : []),
       ...(conversation && shouldRun('capacity') ? await benchCapacity(setting, conversation) : []),
     ]
   } finally {
