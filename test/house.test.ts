@@ -57,6 +57,7 @@ const house: readonly Room[] = [
     rooms: ['proto/', 'client/mixnet/', 'client/core/'],
     packages: ['@noble/', 'ts-mls', '@hpke/core'],
   },
+  { folder: 'client/doctor/', rooms: ['proto/', 'client/mixnet/', 'client/core/'], packages: [] },
   { folder: 'client/nymchat/', rooms: ['proto/', 'client/mixnet/', 'client/core/'] },
   {
     folder: 'client/store/',
@@ -70,6 +71,7 @@ const house: readonly Room[] = [
     rooms: [
       ...['proto/', 'client/mixnet/', 'client/core/', 'client/messaging/', 'client/store/'],
       ...['client/platform/files/', 'client/platform/native/', 'client/nymchat/', system],
+      'client/doctor/',
     ],
   },
   {
@@ -117,7 +119,7 @@ const house: readonly Room[] = [
     folder: 'node/',
     rooms: [
       ...['proto/', 'proto/nym-api/', 'cluster/', 'cluster/rules/'],
-      ...['client/mixnet/', 'client/platform/sqlite/', system],
+      ...['client/mixnet/', 'client/doctor/', 'client/platform/sqlite/', system],
       ...['client/platform/files/', 'client/platform/native/', 'client/platform/command-line/'],
     ],
   },

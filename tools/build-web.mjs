@@ -19,14 +19,17 @@ const target = 'es2022'
  * bundlers rename each file that they copy. The SDK's own worker is embedded as a function that replaces
  * `importScripts`.
  */
-async function buildWholeWorker(common, worker, sdkWorker, outfile) {
+async function buildWholeWorker(common, scripts, sdkWorker, outfile) {
   // Removes the reference to a source map that is not published.
   const sdk = sdkWorker.replace(/\n\/\/# sourceMappingURL=.*\s*$/, '')
   await build({
     ...common,
     outdir: undefined,
     outfile,
-    entryPoints: [worker],
+    stdin: {
+      contents: scripts.map((file) => `import ${JSON.stringify(file)}`).join('\n'),
+      resolveDir: dirname(outfile),
+    },
     format: 'iife',
     define: { importScripts: 'startNymSdk' },
     banner: { js: `function startNymSdk() {\n${sdk}\n}` },
@@ -97,15 +100,22 @@ export async function buildWeb(root) {
   }
   const messenger = compiled('library/messenger/messaging.js')
   const plugins = [...splitOptions.plugins, await oneFirstLoad(main, messenger, splitOptions)]
+  const worker = compiled('mixnet/browser-worker.js')
+  const doctorWorker = compiled('doctor/browser-worker.js')
   const built = await Promise.all([
     build({ ...splitOptions, plugins }),
-    bundle({ worker: compiled('mixnet/browser-worker.js') }, 'iife', {
+    bundle({ 'doctor-worker': doctorWorker }, 'iife', {
+      plugins: [...common.plugins, shared.workerPlugin],
+    }),
+    bundle({ worker }, 'iife', {
+      // The connection check needs this worker's security policy, but is not part of the first load.
+      footer: { js: "if (self.name === 'rookery-doctor') importScripts('doctor-worker.js')" },
       plugins: [...common.plugins, shared.workerPlugin],
     }),
   ])
   const files = readdirSync(site).sort()
   for (const file of files.filter((name) => name.endsWith('.js'))) {
-    minifyAgain(join(site, file), /^(worker|crypto-\w+)\.js$/.test(file) ? 'iife' : 'esm')
+    minifyAgain(join(site, file), /^((doctor-)?worker|crypto-\w+)\.js$/.test(file) ? 'iife' : 'esm')
   }
   const hash = createHash('sha256')
   for (const file of files) hash.update(file).update(readFileSync(join(site, file)))
@@ -116,8 +126,7 @@ export async function buildWeb(root) {
     SITE_FILES: JSON.stringify([...files, 'nym-sdk-worker.js']),
     SITE_VERSION: JSON.stringify(hash.digest('hex').slice(0, 16)),
   }
-  const worker = compiled('mixnet/browser-worker.js')
-  await buildWholeWorker(common, worker, sdkWorker, compiled('web/whole-worker.js'))
+  await buildWholeWorker(common, [worker, doctorWorker], sdkWorker, compiled('web/whole-worker.js'))
   await bundle({ 'service-worker': compiled('web/page/service-worker.js') }, 'iife', { define })
   const inputs = [shared, ...built].flatMap(({ metafile }) => Object.keys(metafile.inputs))
   inputs.push('node_modules/@nymproject/sdk/web-worker-0.js')

@@ -5,7 +5,8 @@ import { dirname, relative, resolve } from 'node:path'
 
 const namespace = 'narrow entry'
 /** Matches the re-exports that the messenger does not need. A chunk that shares code with it would have to load all of it. */
-const reExport = /^export \{([^}]*)\} from .*\/(?:picture-size|pictures|videos|push)\.js.*$/gm
+const reExport =
+  /^export \{([^}]*)\} from .*\/(?:picture-size|pictures|videos|push|diagnose-connection)\.js.*$/gm
 
 /**
  * Creates the esbuild plugin.

@@ -197,6 +197,17 @@ function defineStatusCommands(y: GlobalArgv, { running, run }: DefinitionContext
         run(importNameCommands().then((m) => m.listNodes(running(options), options.ask))),
     )
     .command(
+      'doctor [invite]',
+      'check the connection, step by step',
+      (y) =>
+        y.positional('invite', {
+          type: 'string',
+          describe: "an invite or a web site, instead of the home's federation",
+        }),
+      (options) =>
+        run(import('./doctor.js').then((m) => m.runDoctor(running(options), options.invite))),
+    )
+    .command(
       'report',
       'print a problem report without names',
       (y) => y,

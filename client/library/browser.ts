@@ -25,6 +25,9 @@ import { validateArgument, validateOptions } from './validate-calls.js'
 
 export type { PushSubscriptionKeys } from '../../proto/requests/push.js'
 export type { FriendInvites } from '../core/names/invite-friends.js'
+export type { CheckCode } from '../doctor/advice.js'
+export type { DiagnosisOptions } from '../doctor/diagnose.js'
+export type { ConnectionCheck, Diagnosis } from '../doctor/report.js'
 export {
   type DisplayNameFault,
   type DisplayNameProblem,
@@ -58,6 +61,7 @@ export {
   unsealWithPassphrase,
 } from './page/client-secrets.js'
 export type { CopiedHome, CopyHomeOptions } from './page/copy-home.js'
+export { diagnoseConnection, type PageDiagnosisOptions } from './page/diagnose-connection.js'
 export { copyHomeUnderNewKey } from './page/lazy-copy-home.js'
 export { canReadCanvas, shrinkPicture, smallPicture, withoutMetadata } from './page/pictures.js'
 export {

@@ -11,6 +11,9 @@ import type {
   StoredNymchatAccount,
 } from './nymchat/online-account.js'
 
+export type { CheckCode } from '../doctor/advice.js'
+export type { DiagnosisOptions } from '../doctor/diagnose.js'
+export type { ConnectionCheck, Diagnosis } from '../doctor/report.js'
 export { checkCarrierConfiguration } from '../mixnet/open-carrier.js'
 export { assertNoHome, defaultHome, type Home, hasHome } from '../store/home.js'
 export type {
@@ -33,6 +36,7 @@ export {
 } from './home-nodes/federation-nodes.js'
 export { givenOrStoredInvite, type InviteErrors } from './homes/choose-invite.js'
 export { currentInviteOf } from './homes/current-invite.js'
+export { diagnoseConnection, type HomeDiagnosisOptions } from './homes/diagnose-home.js'
 export {
   type BackupSummary,
   createBackup,

@@ -61,6 +61,11 @@ export interface Home extends PortableHome {
 const databaseName = 'rookery.db'
 const identityName = 'mixnet-identity'
 
+/** Returns the path of a home's mixnet identity. */
+export function identityFileIn(folder: string): string {
+  return join(folder, identityName)
+}
+
 /** Returns the path of `~/.rookery`, the folder in which the `rookery` command keeps its home by default. */
 export function defaultHome(): string {
   return join(osHomeDirectory(), '.rookery')
@@ -85,7 +90,7 @@ export function hasHome(folder: string | undefined): boolean {
  * @throws HomeError `missing`
  */
 export function assertDatabaseNotLost(folder: string): void {
-  if (hasHome(folder) || !existsSync(join(folder, identityName))) return
+  if (hasHome(folder) || !existsSync(identityFileIn(folder))) return
   throw new HomeError('missing', `${join(folder, databaseName)} is missing. ${lostHomeRemedy}`)
 }
 
@@ -102,7 +107,7 @@ export function openHome(options: HomeOptions): Home {
     throw new HomeError('missing', errorMessage)
   }
   ensurePrivateHomeFolder(folder)
-  const identityFile = join(folder, identityName)
+  const identityFile = identityFileIn(folder)
   const database = openAndLockDatabase(path, {
     mayBeNew: options.create && !existsSync(identityFile),
   })

@@ -32,13 +32,16 @@ const proposeOptions = [
   'contact',
 ] as const
 const recoverOptions = ['out', 'recovery', 'members', 'announce', 'passphrase-file'] as const
-const startOptions = [
+const mixnetOptions = [
   'mixnet',
   'mixnet-api',
   'gateway',
   'tls',
   'mixnet-hop-delay-ms',
   'nym-client',
+] as const
+const startOptions = [
+  ...mixnetOptions,
   'loop-probe-seconds',
   'passphrase-file',
   'listen',
@@ -91,6 +94,7 @@ interface CommandDeps {
 
 /** Commands are loaded lazily, so that a quick one such as `status` does not wait for libp2p to load. */
 const backup = () => import('./backup.js')
+const doctor = () => import('./doctor.js')
 const init = () => import('./init.js')
 const invitations = () => import('./invitations.js')
 const invite = () => import('./invite.js')
@@ -158,6 +162,14 @@ function addLifecycleCommands(
       commandBuilderWithOptions([]),
       choose(async (cliOptions, json) =>
         (await status()).runStatusCommand(cliOptions, json, terminal),
+      ),
+    )
+    .command(
+      'doctor',
+      'Check the connection to the mixnet and to each node; give it the mixnet options of start',
+      commandBuilderWithOptions([...mixnetOptions, 'serve-nym-api']),
+      choose(async (cliOptions, json) =>
+        (await doctor()).runDoctorCommand(cliOptions, json, terminal),
       ),
     )
     .command(

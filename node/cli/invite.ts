@@ -84,7 +84,8 @@ function isEmptyOrInviteFile(file: string): boolean {
   }
 }
 
-function buildInviteFromStoredAddress(paths: DataPaths): string {
+/** Returns the invite without asking the running node. @throws OperatorError if the node has no address yet */
+export function buildInviteFromStoredAddress(paths: DataPaths): string {
   const address = lastMixnetAddress(paths)
   if (address === undefined) {
     throw new OperatorError(

@@ -13,6 +13,7 @@ import { removeTestFolder } from '../support/systems.js'
 export interface LocalFederation {
   readonly apiUrl: string
   readonly node: RunningNode
+  readonly dataDirectory: string
   /** Releases all resources. It is safe to call if the node is already closed. */
   close(): Promise<void>
 }
@@ -42,7 +43,7 @@ export async function startLocalFederation(
       await node.close()
       await release()
     }
-    return { apiUrl, node, close }
+    return { apiUrl, node, dataDirectory, close }
   } catch (error) {
     await release()
     throw error

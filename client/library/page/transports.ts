@@ -97,7 +97,12 @@ export function nymClientIdOf(home: string): string {
   return `rookery-home-${home}`
 }
 
-function transportOptionsOf({ kind, apiUrl, ...options }: PageMixnet): BrowserCarrierOptions {
+/** @throws ClientError `invalid-input` */
+export function transportOptionsOf({
+  kind,
+  apiUrl,
+  ...options
+}: PageMixnet): BrowserCarrierOptions {
   if (kind === 'nym') return { apiUrl: apiUrl ?? nymApiUrls, ...options }
   if (apiUrl === undefined) {
     throw new ClientError('invalid-input', 'Mixnet: a local one needs its apiUrl.')

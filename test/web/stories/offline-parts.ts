@@ -51,6 +51,9 @@ export async function offlineLanguage(t: Test, browser: Browser): Promise<void> 
     told.some((text) => /Loading|Choose/.test(text)),
     'no word of English',
   )
+  await page.getByRole('button', { name: 'Verbindung prüfen' }).click()
+  await page.getByText(/^Diese Adresse ist nicht erreichbar\./).waitFor()
+  await page.getByRole('button', { name: 'Schließen' }).click()
   await page.getByText('Hast du schon einen Namen?').click()
   await page.getByLabel('Name auf deinem Zettel').fill('ann')
   await page.getByLabel('Deine 24 Wörter in der richtigen Reihenfolge').fill('abandon abilty')

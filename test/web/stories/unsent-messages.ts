@@ -1,4 +1,5 @@
 import type { Test } from 'tap'
+import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
 import { fillDisk, fillDiskNow, freeDisk, holdDisk } from '../page-disk.js'
 import type { Stage } from '../stage.js'
@@ -57,7 +58,12 @@ export async function unsentTexts(
         }
       }
       await gateways('stop-gateway')
-      await again.page.locator('.reach.offline').waitFor()
+      await again.page.locator('nav .reach.offline').waitFor()
+      const lineInChat = again.page.getByRole('main').getByText(/^Offline\./)
+      t.notOk(await lineInChat.isVisible(), 'a wide screen shows the status only once')
+      await again.page.setViewportSize({ width: 390, height: 844 })
+      await lineInChat.waitFor()
+      await again.page.setViewportSize({ width: 1280, height: 720 })
       await again.type('from the tunnel')
       await again.isSaved()
       const other = await ChatUser.open(again.context, `${site.url}#/tom`)
@@ -71,6 +77,27 @@ export async function unsentTexts(
       await other.page.close()
     },
   )
+
+  await t.test('the connection check passes again, at the gateway of the page', async (t) => {
+    const { page } = again
+    await page.locator('nav .reach.online').waitFor()
+    t.equal(await page.locator('main .reach').count(), 0, 'the chat no longer says offline')
+    await again.button('Settings')
+    await again.button('Check connection')
+    await again.see('No check failed.')
+    t.strictSame(await accessibilityFaults(page), [])
+    const dialog = page.getByRole('dialog', { name: 'Connection check' })
+    await dialog.getByRole('button', { name: 'Copy' }).click()
+    await dialog.getByRole('button', { name: 'Copied' }).waitFor()
+    await dialog.getByRole('button', { name: 'Close' }).click()
+    await again.button('Close')
+    const composer = page.getByRole('textbox', { name: /^Message to/ })
+    await composer.press('ControlOrMeta+V')
+    const report = await again.typed()
+    await composer.clear()
+    t.match(report, /^ok +clock.*your gateway.*\nok +member 0.*\nok +confirmed lookup/s)
+    t.notMatch(report, /uma|127\.0\.0\.1|\w{20}/)
+  })
 
   await t.test('a message reports a full disk, and is sent once there is space', async (t) => {
     await fillDisk(again.page)

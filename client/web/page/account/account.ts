@@ -125,6 +125,12 @@ export class Account {
     return account
   }
 
+  /** The settings that a connection check needs. */
+  get connectionSettings(): Pick<AccountOptions, 'home' | 'invite' | 'mixnet'> {
+    const { home, invite, mixnet } = this.#options
+    return { home, invite, mixnet }
+  }
+
   private constructor(
     options: AccountOptions,
     home: BrowserHome,

@@ -44,6 +44,7 @@ export const english = {
     /** Shown instead of `offline` before the user has a name. */
     offlineFirst: 'Offline. Check your connection.',
     noWss: 'Offline. This page uses https, but no gateway offers wss. Tell the operators.',
+    check: 'Check connection',
     retry: 'Try now',
   },
 

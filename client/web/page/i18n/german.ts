@@ -42,6 +42,7 @@ export const german: Translations = {
     offlineFirst: 'Offline. Prüfe deine Verbindung.',
     noWss:
       'Offline. Diese Seite nutzt https, aber kein Gateway bietet wss an. Sag es den Betreibern.',
+    check: 'Verbindung prüfen',
     retry: 'Jetzt versuchen',
   },
 

@@ -3,6 +3,7 @@ import { useEffect } from 'preact/hooks'
 import { language, translations } from '../i18n/translations.js'
 import type { PageController } from '../page.js'
 import { ChatScreen } from './chat-screen.js'
+import { isConnectionCheckOpen } from './connection-check-button.js'
 import { lazyComponent } from './lazy-component.js'
 
 const loadStartupScreens = () => import('./startup-screens.js')
@@ -15,6 +16,9 @@ const ReencryptionProgressScreen = lazyComponent(
 const UnlockScreen = lazyComponent(async () => (await loadStartupScreens()).UnlockScreen)
 const RegistrationScreen = lazyComponent(
   async () => (await import('./registration-screen.js')).RegistrationScreen,
+)
+const ConnectionCheckDialog = lazyComponent(
+  async () => (await import('./connection-check.js')).ConnectionCheckDialog,
 )
 
 export function App({ page }: { readonly page: PageController }) {
@@ -39,9 +43,18 @@ export function App({ page }: { readonly page: PageController }) {
       return <ErrorScreen problem={screen.problem} />
     case 'open': {
       const { session } = screen
-      if (session.account.name.value === undefined)
-        return <RegistrationScreen page={page} session={session} />
-      return <ChatScreen page={page} session={session} />
+      const Screen = session.account.name.value === undefined ? RegistrationScreen : ChatScreen
+      const closeCheck = (): void => {
+        isConnectionCheckOpen.value = false
+      }
+      return (
+        <>
+          <Screen page={page} session={session} />
+          {isConnectionCheckOpen.value && (
+            <ConnectionCheckDialog account={session.account} onClose={closeCheck} />
+          )}
+        </>
+      )
     }
   }
 }

@@ -1,6 +1,7 @@
 import type { Account } from '../account/account.js'
 import { isMissingWssReason } from '../account/connection-status.js'
 import { translateStateReason, translations } from '../i18n/translations.js'
+import { ConnectionCheckButton } from './connection-check-button.js'
 
 /** Shows the connection status. While offline, it offers the reason and a button to retry at once. */
 export function ConnectionStatusLine({ account }: { readonly account: Account }) {
@@ -19,6 +20,7 @@ export function ConnectionStatusLine({ account }: { readonly account: Account })
           {reach.retry}
         </button>
       )}
+      {(state === 'offline' || state === 'connecting') && <ConnectionCheckButton isLink />}
     </p>
   )
 }

@@ -10,6 +10,7 @@ import { Avatar, PersonAvatar } from './avatar.js'
 import { ChatPictureViewer, FileDropAndVoiceRecorder } from './chat-files.js'
 import { Composer } from './composer.js'
 import { ComposerState } from './composer-state.js'
+import { ConnectionStatusLine } from './connection-status-line.js'
 import { ConversationNotice } from './conversation-notice.js'
 import type { Dialog } from './dialogs.js'
 import { formatDuration } from './format-text.js'
@@ -59,6 +60,9 @@ export function ConversationView({ session, conversation, at, onDialog }: Conver
     !isSuspended &&
     (info === undefined || ['open', 'request'].includes(info.standing))
   const isAccepted = isWritable && info?.standing !== 'request'
+  // A reason while connecting means that an attempt has failed. The line then stays, instead of moving the messages at each retry.
+  const { state, reason } = account.reach.value
+  const isDisconnected = state === 'offline' || (state === 'connecting' && reason !== undefined)
   return (
     <main class="conversation">
       <header>
@@ -103,6 +107,7 @@ export function ConversationView({ session, conversation, at, onDialog }: Conver
           </button>
         )}
       </header>
+      {isDisconnected && <ConnectionStatusLine account={account} />}
       <LazyKeyNotices account={session.account} onDialog={onDialog} isInChat />
       <BackupOrDiskFullBanner session={session} onDialog={onDialog} isInChat />
       <MessageLog

@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks'
 import { reportTranslations } from '../i18n/report-translations.js'
 import type { AccountSession } from '../page.js'
+import { ConnectionCheckButton } from './connection-check-button.js'
 import { CopyButton } from './copy-button.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -23,9 +24,12 @@ export function ProblemReportSection({ session }: { readonly session: AccountSes
           <CopyButton key={text} text={text} />
         </>
       )}
-      <button type="button" disabled={isRunning} onClick={createReport}>
-        {labels.show}
-      </button>
+      <div class="buttons">
+        <button type="button" disabled={isRunning} onClick={createReport}>
+          {labels.show}
+        </button>
+        <ConnectionCheckButton />
+      </div>
       {isRunning && <p role="status">{labels.making}</p>}
       <ErrorAlert text={problem} />
     </section>
