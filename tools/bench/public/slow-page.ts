@@ -28,11 +28,12 @@ export async function benchSlowPage(network: Network): Promise<Row[]> {
   const browser = await chromium.launch(chromiumLaunchOptions())
   try {
     const page = await openPageAndRegister(browser, site.url, network.newName())
-    page.setDefaultTimeout(300_000)
+    await page.getByRole('button', { name: 'New chat', exact: true }).first().click()
     await page.getByRole('button', { name: 'New group' }).click()
     await page.getByLabel('Group name', { exact: true }).fill('Fifty')
     await page.getByLabel('Names, separated by spaces').fill(names.join(' '))
     await page.getByRole('button', { name: 'Create group', exact: true }).click()
+    page.setDefaultTimeout(300_000)
     await writeUntilStored(page, ['Welcome'])
     await page.evaluate(() => {
       Object.assign(globalThis, { ticks: [] })
