@@ -15,7 +15,7 @@ import { isKeyFileUnencrypted } from './keys/key-file.js'
 import { nodeSignatures } from './keys/signatures.js'
 import { votingKeyFault } from './membership/federation.js'
 import { MembershipChangeService } from './membership/membership.js'
-import { pruneSessionsAndWarnExpiring } from './mixnet/session-expiry.js'
+import { announceStop, pruneSessionsAndWarnExpiring } from './mixnet/session-expiry.js'
 import { encodeSnapshotWithHash } from './names/snapshot.js'
 import { openNymApi } from './nym-api/open-nym-api.js'
 import { lockDirectoryAndOpenStores, type NodeStores } from './open-stores.js'
@@ -174,8 +174,10 @@ async function buildAndStartServices(
   shutdown.add(async () => {
     lifecycle.state = 'stopping'
     heartbeat.publish()
-    if (await drainRequests(parts, settings.stopMs)) return
-    loggers.node.warn({ waitedMs: settings.stopMs }, 'stopped with unanswered requests')
+    if (!(await drainRequests(parts, settings.stopMs)))
+      loggers.node.warn({ waitedMs: settings.stopMs }, 'stopped with unanswered requests')
+    announceStop(parts.routes, parts.push, options.clock())
+    await settlesWithin(finalRepliesTimeoutMs, parts.wayBack.settled())
   })
   await addresses.open()
   await waitUntilReachable(addresses, settings.loopProbePatienceMs, fault.raised)

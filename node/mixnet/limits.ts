@@ -53,3 +53,12 @@ export const backlogPacketsMax = 1_500
 
 /** If a probe has not returned after this time, the packets before it no longer count as waiting. */
 export const backlogProbeTimeoutMs = 30_000
+
+/** The number of sessions that a stopping node notifies. A Nym client sends about this many packets while it closes. */
+export const stopNoticesMax = 300
+
+/**
+ * How long after a change of the mix keys a session still gets pushes through its old reply blocks. Mixes accept the
+ * old keys for another hour, and a device that is online brings new blocks within a minute.
+ */
+export const oldReplyBlocksGraceMs = 120_000

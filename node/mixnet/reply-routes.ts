@@ -193,6 +193,14 @@ export class ReplyRoutes {
     for (const route of this.#byTag.values()) if (route.name === name) this.#deleteRoute(route)
   }
 
+  /** Returns the sender tags of all sessions that have usable reply blocks, those with the latest logins first. */
+  reachableTags(nowMs: number): SenderTag[] {
+    return [...this.#byTag.values()]
+      .filter((route) => route.budget > 0 && this.#hasValidReplyBlocks(route, nowMs))
+      .map(({ senderTag }) => senderTag)
+      .reverse()
+  }
+
   /** Removes expired sessions, and returns those that expire soon and have not been reported yet. */
   pruneAndListExpiringSessions(nowMs: number): SessionSweepResult {
     const before = this.#byTag.size

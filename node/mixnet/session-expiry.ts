@@ -1,6 +1,6 @@
 /**
- * Ends sessions without a Logout: when a newer registration drops the device, and when they expire. See
- * docs/protocol/requests.md, "Sessions".
+ * Ends sessions without a Logout: when a newer registration drops the device, when they expire, and when the node
+ * stops. See docs/protocol/requests.md, "Sessions".
  */
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -8,6 +8,7 @@ import type { Certificate } from '../../proto/names/certificate.js'
 import { keysAllowedToLogIn } from '../../proto/names/registration.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { NameStore } from '../store/store.js'
+import { stopNoticesMax } from './limits.js'
 import type { ReplyRoutes } from './reply-routes.js'
 
 /**
@@ -44,4 +45,17 @@ export function pruneSessionsAndWarnExpiring(
   for (const { senderTag, sessionSeconds } of routes.pruneAndListExpiringSessions(nowMs).expiring) {
     push(senderTag, { kind: 'expiring', sessionSeconds })
   }
+}
+
+/**
+ * Tells devices that their sessions end because this node stops. Each answers with a ping, which waits at our gateway.
+ * So it logs in again right after a restart, instead of up to a minute later.
+ */
+export function announceStop(
+  routes: ReplyRoutes,
+  push: (senderTag: SenderTag, body: ResponseBody) => void,
+  nowMs: number,
+): void {
+  for (const senderTag of routes.reachableTags(nowMs).slice(0, stopNoticesMax))
+    push(senderTag, { kind: 'expiring', sessionSeconds: 1 })
 }

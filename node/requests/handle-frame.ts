@@ -30,6 +30,7 @@ import { answerPublishKeyPackages, answerTakeKeyPackage } from './key-packages.j
 import { answerLabels } from './labels.js'
 import { answerLookup } from './lookup.js'
 import { answerAcknowledge, answerFetch } from './mailbox.js'
+import { OversizedPages } from './oversized-pages.js'
 import {
   answerCastBallot,
   answerDrawBallot,
@@ -133,6 +134,7 @@ export class FrameHandler {
   readonly #clock: () => number
   readonly #rateLimits: RateLimits
   readonly #responseCache: ResponseCache
+  readonly #oversizedPages = new OversizedPages()
   readonly #dropped = { anonymous: 0, unreadable: 0, flooding: 0, overloaded: 0 }
   readonly #counts = {
     requests: 0,
@@ -280,7 +282,7 @@ export class FrameHandler {
   #answerFromCacheOrHandler(
     { id, body, wantsReason }: Request,
     frame: IncomingFrame,
-  ): Promise<Uint8Array> | Uint8Array {
+  ): Promise<Uint8Array> | Uint8Array | undefined {
     const { senderTag, entrance, nowMs } = frame
     this.#deps.routes.recordRequest(
       senderTag,
@@ -288,7 +290,10 @@ export class FrameHandler {
       nowMs,
     )
     const earlier = this.#responseCache.get(senderTag, id, nowMs)
-    if (earlier !== undefined) {
+    if (
+      earlier !== undefined ||
+      this.#oversizedPages.isUnderWay({ senderTag, requestId: id, nowMs })
+    ) {
       this.#counts.repeats += 1
       return earlier
     }
@@ -318,6 +323,7 @@ export class FrameHandler {
     }
     const answer = body.then(
       (settled) => {
+        this.#oversizedPages.recordAnswer(context, request, settled)
         const bytes = this.#encodeAndCountRefusals(requestId, settled)
         if (isCacheable(settled)) this.#responseCache.set(senderTag, requestId, bytes, nowMs)
         else this.#responseCache.forget(senderTag, requestId)

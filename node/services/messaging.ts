@@ -7,6 +7,7 @@ import type { InvitationCodeStore } from '../invitations/invitations.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { createMessageService } from '../messages/message-service.js'
+import { oldReplyBlocksGraceMs } from '../mixnet/limits.js'
 import { ReplyRoutes } from '../mixnet/reply-routes.js'
 import { type RetirementEraser, startRetirementEraser } from '../names/retirement-eraser.js'
 import { createNymchatService } from '../nymchat/nymchat-service.js'
@@ -28,7 +29,11 @@ export function buildMessaging(
   const { store: names, mailboxDatabase: database, nymchatKey: replyKey } = data
   const { replyBlocksEndMs } = wayBack
   const routes = new ReplyRoutes(
-    { ...settings, noticeSeconds, replyBlocksEndMs },
+    {
+      ...settings,
+      noticeSeconds,
+      replyBlocksEndMs: (receivedAtMs) => replyBlocksEndMs(receivedAtMs) + oldReplyBlocksGraceMs,
+    },
     lifecycle.startedAtMs,
   )
   const push = (senderTag: SenderTag, body: ResponseBody) =>

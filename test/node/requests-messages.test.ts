@@ -429,13 +429,36 @@ t.test('a large envelope stays in the mailbox, and a lost hint is repeated', asy
   t.equal(pushed.length, 2)
 })
 
+t.test('does not answer a repeated Fetch while its oversized page is on its way', async (t) => {
+  const { node, clock, phone, loggedIn } = await startHomeNodeOfAda(t)
+  const device = await loggedIn(phone)
+  await new Caller(node, clock).ask(sendTo('ada', { envelope: new Uint8Array(65_000) }))
+  const isAnswered = async (id: number, bytesMax: number): Promise<boolean> => {
+    const request = { id: new Uint8Array(16).fill(id), body: { ...fetchAll, bytesMax } }
+    return (await node.handle(encodeRequest(request), device.tag)) !== undefined
+  }
+  t.strictSame([await isAnswered(1, 12_800), await isAnswered(1, 12_800)], [true, false])
+  t.strictSame([await isAnswered(2, 65_000), await isAnswered(2, 65_000)], [true, true])
+  clock.advance(45_000)
+  t.ok(await isAnswered(1, 12_800), 'by now the page counts as lost')
+})
+
+t.test('keeps pushing in the minute after the mix keys have changed', async (t) => {
+  const keys = { replyBlocksEndMs: testClock()() + 600_000 }
+  const { clock, caller, device, pushed } = await deviceOnMixnet(t, 10, createMemoryNetwork(keys))
+  clock.advance(660_000)
+  await caller.ask(sendTo('ada'))
+  await device.ask({ kind: 'ping' })
+  matches(t, pushed, [{ kind: 'arrived', waiting: 1 }])
+})
+
 t.test('does not push into expired reply blocks, and recovers without a new login', async (t) => {
   const keys = { replyBlocksEndMs: testClock()() + 600_000 }
   const { clock, caller, device, pushed } = await deviceOnMixnet(t, 10, createMemoryNetwork(keys))
-  clock.advance(600_000)
+  clock.advance(720_000)
   await caller.ask(sendTo('ada'))
   keys.replyBlocksEndMs += 86_400_000
-  matches(t, await device.ask({ kind: 'ping' }), { sessionSeconds: 23 * 3_600 + 3_000 })
+  matches(t, await device.ask({ kind: 'ping' }), { sessionSeconds: 23 * 3_600 + 2_880 })
   t.strictSame(pushed, [])
   await caller.ask(sendTo('ada'))
   await device.ask({ kind: 'ping' })
