@@ -76,6 +76,12 @@ export interface Context {
    */
   readonly onForeign: (listener: (bytes: Uint8Array) => void) => () => void
   /**
+   * Subscribes to the return of the mixnet connection. The address and the sender tags may then be new, and all earlier
+   * reply blocks dead.
+   * @returns A function that unsubscribes.
+   */
+  readonly onReconnected: (listener: () => void) => () => void
+  /**
    * Sends bytes outside the request protocol to any mixnet address, without reply blocks.
    * @throws ClientError `unreachable`, `closed`
    */

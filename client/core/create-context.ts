@@ -144,6 +144,7 @@ export function createContext(deps: ContextDeps): OpenContext {
       return exchange.address
     },
     ...createPushSubscribers(deps.unasked),
+    onReconnected: exchange.onReconnected,
     sendForeign: (address, bytes) => exchange.sendRawBytesOnce(address, bytes),
     closed,
   }
@@ -178,6 +179,7 @@ function contextForOnlineName(
   const online: Context = {
     ...contextForName(name, context, context.federation.copyForLane(laneExchange)),
     ...createPushSubscribers(unasked),
+    onReconnected: laneExchange.onReconnected,
     about: (other, deadline, work) =>
       other === name ? work(online) : context.about(other, deadline, work),
     apart: context.apart,

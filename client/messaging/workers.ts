@@ -47,7 +47,8 @@ interface WorkKind {
 }
 
 const workKinds: readonly WorkKind[] = [
-  { runningMax: 8, due: outboxDueTimes, run: processNextOutboxRow },
+  // Twelve short envelopes fill the slots of a burst, and leave half of the lanes to other work.
+  { runningMax: 12, due: outboxDueTimes, run: processNextOutboxRow },
   { runningMax: 4, due: draftDueTimes, run: ensureGroupAndEncryptDrafts },
   { runningMax: 4, due: groupChangeDueTimes, run: runGroupChanges },
   { runningMax: 1, due: removalTakeoverDueTimes, run: queueOverdueRemovals },

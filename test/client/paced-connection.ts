@@ -95,7 +95,7 @@ export function openPacedConnection(network: MemoryNetwork, mode: TrafficMode): 
         (leave) => {
           const packet = new Uint8Array()
           departures.set(packet, leave)
-          pacer.enqueue(lane, packet, isBulk)
+          pacer.enqueue(lane, packet, isBulk ? 'bulk' : 'message')
         },
         () => {
           node.blocks += blocks

@@ -145,8 +145,8 @@ t.test('each step takes the expected requests and packets without loss', async (
   await time.pass(10_000)
   const [sender, recipient] = [cleo.connection.takeUsage(), dan.connection.takeUsage()]
   t.strictSame(sender.requests, { send: 1, status: 1 })
-  t.strictSame(recipient.requests, { fetch: 1, acknowledge: 1 })
-  t.equal(sender.packetsDown + recipient.packetsDown, 5, 'these answers and the push')
+  t.strictSame(recipient.requests, { acknowledge: 1 })
+  t.equal(sender.packetsDown + recipient.packetsDown, 4, 'these answers and the push')
   for (const { rookery } of [bob, cleo, dan]) await time.outcome(rookery.close())
 })
 

@@ -44,6 +44,8 @@ export interface MailboxNode {
   store(body: SendBody): void
   /** The kind of push that the node sends for each stored envelope. */
   pushes: 'envelope' | 'hint' | 'nothing'
+  /** The position of the last stored envelope. */
+  lastPlace: number
   full: boolean
   sessionSeconds: number
   /** The number of logins so far. */
@@ -60,7 +62,6 @@ export function createMailboxNode(federationId: Uint8Array, nodeKey: Uint8Array)
   const sent = new Map<string, Kept>()
   const orders = new Map<string, SendBody>()
   const shelves = new Map<string, Shelf>()
-  let lastPlace = 0
   let node: FakeNode | undefined
 
   const queueOf = (device: Uint8Array) => {
@@ -79,8 +80,8 @@ export function createMailboxNode(federationId: Uint8Array, nodeKey: Uint8Array)
     if (known?.state === 'stored' || known?.state === 'fetched') return
     sent.set(keyOf(recipient, messageId), { body, state: 'stored' })
     for (const device of keysAllowedToLogIn(registration)) {
-      lastPlace += 1
-      const message = { place: lastPlace, messageId, envelope, storedAtMs: 1_795_228_800_000 }
+      made.lastPlace += 1
+      const message = { place: made.lastPlace, messageId, envelope, storedAtMs: 1_795_228_800_000 }
       queueOf(device).push(message)
       push(recipient, device, message)
     }
@@ -226,6 +227,7 @@ export function createMailboxNode(federationId: Uint8Array, nodeKey: Uint8Array)
     sent,
     store,
     pushes: 'envelope',
+    lastPlace: 0,
     full: false,
     sessionSeconds: 3_600,
     logins: 0,

@@ -30,7 +30,7 @@ import { LookupBatcher } from '../names/lookup-batcher.js'
 import type { Clock, Memory, RandomBytes } from '../ports.js'
 import { askInTurn } from '../requests/ask-in-turn.js'
 import { PrefetchedChallenges } from '../requests/challenges.js'
-import type { NodeResponse, RequestExchange } from '../requests/exchange.js'
+import type { AskOptions, NodeResponse, RequestExchange } from '../requests/exchange.js'
 import {
   isNodeTimeout,
   mostInformativeError,
@@ -412,9 +412,10 @@ export class Federation {
     address: string,
     request: Body,
     deadline: Deadline,
+    options?: AskOptions,
   ): Promise<MatchedResponse<Body>> {
     for (let attempt = 1; ; attempt++) {
-      const { requestId, body } = await this.#requestOnce(address, request, deadline)
+      const { requestId, body } = await this.#requestOnce(address, request, deadline, options)
       if (body.kind !== 'refusal') return { requestId, body: body as AnswerTo<Body> }
       const pauseMs = Math.max(body.retryAfterMs, refusedPauseMinMs)
       // A full mailbox empties only when its owner comes online, which is unlikely to happen during this call.
@@ -436,16 +437,17 @@ export class Federation {
     address: string,
     request: RequestBody,
     deadline: Deadline,
+    options: AskOptions | undefined,
   ): Promise<NodeResponse> {
     if (request.kind === 'lookup')
       return this.#lookups.ask(address, request.name, deadline, request)
     const { exchange } = this.#options
     const { introduced } = this.#knowledge
     const wantsReason = request.kind !== 'hello' && introduced.get(address)?.givesReasons
-    const response = await exchange.ask(address, request, deadline, { wantsReason })
+    const response = await exchange.ask(address, request, deadline, { ...options, wantsReason })
     if (!wantsReason || !isMalformedRefusal(response)) return response
     // The operator may have gone back to a version without extensions since the node's Hello.
-    const plain = await exchange.ask(address, withoutExtensions(request), deadline)
+    const plain = await exchange.ask(address, withoutExtensions(request), deadline, options)
     if (!isMalformedRefusal(plain)) introduced.delete(address)
     return plain
   }

@@ -34,7 +34,8 @@ import { lateRequestsMax } from '../limits.js'
 import type { Clock, OpenCarrier, RandomBytes } from '../ports.js'
 import { NodeWaitStopwatch } from '../stopwatch.js'
 import { classifyFrame } from './classify-frame.js'
-import { ReplyBlockBudget } from './reply-blocks.js'
+import { createListeners } from './listeners.js'
+import { blocksForUnknownSender, ReplyBlockBudget } from './reply-blocks.js'
 import type { RoundTripEstimator } from './round-trips.js'
 
 export interface NodeResponse {
@@ -53,6 +54,13 @@ export interface ExchangeOptions {
   /** Called for a frame that is not part of the request protocol. It may come from anyone. */
   readonly onForeign: (bytes: Uint8Array) => void
   readonly onRepeat: (address: string, attempt: number) => void
+}
+
+export interface AskOptions extends Pick<Request, 'wantsReason'> {
+  /** Whether the request is one of many, which may start a burst of fast send slots. */
+  readonly isBulk?: boolean | undefined
+  /** Whether the request is sent only once, however long the deadline is. */
+  readonly isProbe?: boolean
 }
 
 type Settle = (outcome: ResponseBody | ClientError) => void
@@ -86,7 +94,9 @@ export class RequestExchange {
   /** One listener for changes of the connection state for each request that the transport has not accepted yet. */
   readonly #queued = new Set<(state: TransportState) => void>()
   readonly #loggedInAt = new Set<string>()
+  readonly #reconnections = createListeners<void>()
   #transport: ClientTransport | undefined
+  #connections = 1
   #closed = false
 
   /**
@@ -95,10 +105,17 @@ export class RequestExchange {
    */
   static async open(options: ExchangeOptions, signal: AbortSignal): Promise<RequestExchange> {
     const exchange = new RequestExchange(options)
+    let wasReconnecting = false
     const events: TransportEvents = {
       onFrame: (frame) => exchange.#onFrame(frame),
       onState(state) {
         for (const follow of exchange.#queued) follow(state)
+        if (wasReconnecting && state === 'connected') {
+          exchange.#connections++
+          exchange.#replyBlocks.forgetRemainingBlocks()
+          exchange.#reconnections.call()
+        }
+        wasReconnecting = state === 'reconnecting'
       },
       signal,
     }
@@ -119,6 +136,9 @@ export class RequestExchange {
     return this.#transport?.state ?? 'connecting'
   }
 
+  /** Implements `Context.onReconnected`. */
+  readonly onReconnected: (listener: () => void) => () => void = this.#reconnections.add
+
   /** The timeouts that follow from the measured round-trip times. */
   get roundTrips(): Pick<RoundTripEstimator, 'doubtMs' | 'silenceMs'> {
     return this.#options.roundTrips
@@ -135,7 +155,7 @@ export class RequestExchange {
     address: string,
     body: RequestBody,
     deadline: Deadline,
-    { wantsReason }: Pick<Request, 'wantsReason'> = {},
+    { wantsReason, isBulk, isProbe = false }: AskOptions = {},
   ): Promise<NodeResponse> {
     if (this.#closed) throw closedError()
     const requestId = this.#options.random(requestIdBytes)
@@ -150,20 +170,32 @@ export class RequestExchange {
     const withdrawal = new AbortController()
     const options = {
       signal: withdrawal.signal,
-      isBulk: mayStartSendBurst(body) || this.#isFirstLogin(address, body),
+      isBulk: isBulk || mayStartSendBurst(body) || this.#isFirstLogin(address, body),
       isBackground: isFileTransfer(body),
     }
-    const surbs = this.#replyBlocks.reserveBlocksToAttach(address, body)
+    const estimate = isProbe
+      ? blocksForUnknownSender
+      : this.#replyBlocks.reserveBlocksToAttach(address, body)
+    const connection = this.#connections
+    const blocks = (): number =>
+      this.state === 'reconnecting' || connection !== this.#connections
+        ? Math.max(estimate, blocksForUnknownSender)
+        : estimate
     const stopwatch = new NodeWaitStopwatch(this.#options.clock)
     pauseAllowancesWithRequest(deadline, stopwatch)
     const send = () =>
       this.#pauseStopwatchWhileQueued(
-        this.#send(address, bytes, surbs, options),
+        this.#send(address, bytes, blocks(), options),
         stopwatch,
         withdrawal.signal,
       )
     try {
-      const response = await this.#sendUntilAnswered(address, send, answer, deadline)
+      const response = isProbe
+        ? await resultWithinDeadline(
+            send().then(() => answer),
+            deadline,
+          )
+        : await this.#sendUntilAnswered(address, send, answer, deadline)
       if (response === undefined) throw timeoutError(address, deadline, stopwatch)
       if (response.kind === body.kind || response.kind === 'refusal') {
         return { requestId, body: response }
@@ -171,7 +203,8 @@ export class RequestExchange {
       const message = `it answers a ${body.kind} request with '${response.kind}'.`
       throw misbehaviour(address, 'answer', message)
     } catch (error) {
-      if (error instanceof ClientError && error.code === 'timeout') {
+      // A probe may wait at the gateway of a stopped node, so its response says nothing about round trips.
+      if (!isProbe && error instanceof ClientError && error.code === 'timeout') {
         this.#rememberTimedOut(key, { address, stopwatch })
       }
       throw error
@@ -235,8 +268,8 @@ export class RequestExchange {
   }
 
   /**
-   * Sends a request, and retransmits it with backoff until the response arrives. Returns undefined if the deadline
-   * passes first.
+   * Sends a request, and retransmits it with backoff, and after each reconnection, until the response arrives. Returns
+   * undefined if the deadline passes first.
    */
   async #sendUntilAnswered(
     address: string,
@@ -253,10 +286,15 @@ export class RequestExchange {
       if (early === undefined) break
       if (early !== 'sent') return early
       const sentAtMs = clock.elapsedMs()
+      let unsubscribe = (): void => {}
+      const reconnected = new Promise<'reconnected'>((resolve) => {
+        unsubscribe = this.onReconnected(() => resolve('reconnected'))
+      })
       const response = await resultWithinDeadline(
-        answer,
+        Promise.race([answer, reconnected]),
         narrowDeadline(deadline, this.#addJitterMs(waitMs)),
-      )
+      ).finally(unsubscribe)
+      if (response === 'reconnected') continue
       if (response !== undefined) {
         if (attempt === 1) roundTrips.recordRoundTrip(clock.elapsedMs() - sentAtMs)
         else roundTrips.recordLateResponse(waitMs)

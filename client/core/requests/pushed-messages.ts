@@ -1,6 +1,7 @@
 /** Distributes unsolicited messages, which come from nodes or from anyone who knows our address. */
 import type { ResponseBody } from '../../../proto/requests/requests.js'
 import type { Context } from '../context.js'
+import { createListeners } from './listeners.js'
 
 export type PushListeners = ReturnType<typeof createPushListeners>
 
@@ -23,27 +24,5 @@ export function createPushSubscribers({
         if (body.kind === kind) listener(body as Parameters<typeof listener>[0])
       }),
     onForeign: foreign.add,
-  }
-}
-
-interface Listeners<Told> {
-  readonly add: (listener: (value: Told) => void) => () => void
-  readonly call: (value: Told) => void
-}
-
-function createListeners<Told>(): Listeners<Told> {
-  // Each subscription has its own entry, so that the same function can be added twice.
-  const listeners = new Set<{ readonly listener: (value: Told) => void }>()
-  return {
-    add(listener) {
-      const entry = { listener }
-      listeners.add(entry)
-      return () => {
-        listeners.delete(entry)
-      }
-    },
-    call(value) {
-      for (const { listener } of listeners) listener(value)
-    },
   }
 }

@@ -13,6 +13,8 @@ import { replyBlocksMax } from '../limits.js'
  * responses get more extra blocks.
  */
 const extraBlocks = { short: 1, long: 3 }
+/** The blocks with which a node that has none of ours can send one packet without asking for more. */
+export const blocksForUnknownSender = 1 + extraBlocks.short
 /**
  * The assumed share of retransmitted packets in a response of several packets, since we cannot observe them. It is
  * twice the share that lost packets and acks cause on the public network.
@@ -73,6 +75,11 @@ export class ReplyBlockBudget {
   releaseReservedBlocks(address: string, body: RequestBody): void {
     if (body.kind !== 'take-piece') return
     this.#reserved.set(address, (this.#reserved.get(address) ?? 0) - packetsOfAnswer(body))
+  }
+
+  /** Assumes that no node has a usable block, as after a move to another gateway. */
+  forgetRemainingBlocks(): void {
+    this.#remaining.clear()
   }
 
   /** Subtracts the blocks that a node used for a response of this size. */

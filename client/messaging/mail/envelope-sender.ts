@@ -15,7 +15,7 @@ import { withNodeByKey } from './home-nodes.js'
 import type { OrderedPostResult, OutgoingEnvelope, PostResult, RecipientInfo } from './mail.js'
 import { expectHomeNodes, type RecipientDirectory } from './recipient-directory.js'
 import { isLaterRegistration } from './registration-order.js'
-import { skipSilentNodeMs } from './timings.js'
+import { oldLookupMaxAgeMs, skipSilentNodeMs } from './timings.js'
 
 const noNode = new Uint8Array()
 
@@ -72,7 +72,8 @@ export class EnvelopeSender {
   /** Tries the recipient's home nodes, then those of a newer registration, then a relay. */
   async #sendToHomeNodesOrRelay(attempt: SendAttempt): Promise<PostResult> {
     const { letter: outgoing, deadline, failures } = attempt
-    let to = await this.#recipients.find(outgoing.recipient, deadline)
+    const maxAgeMs = outgoing.allowsOldLookup ? oldLookupMaxAgeMs : undefined
+    let to = await this.#recipients.find(outgoing.recipient, deadline, maxAgeMs)
     // The cached registration may be some minutes old, and home nodes may have been added since.
     if (to.homeNodes.length === 0) {
       to = await this.#recipients.findNewest(outgoing.recipient, deadline)
@@ -209,7 +210,7 @@ async function sendToNode(
   { address, keepsWelcomes }: IntroducedNode,
   deadline: Deadline,
 ): Promise<SendOutcome> {
-  const { recipient, messageId, envelope, receiptHash } = outgoing
+  const { recipient, messageId, envelope, receiptHash, isBulk } = outgoing
   const body: SendBody = {
     kind: 'send',
     recipient,
@@ -219,7 +220,7 @@ async function sendToNode(
     order,
     ...(outgoing.isLasting && keepsWelcomes && { isLasting: true }),
   }
-  const answer = (await federation.ask(address, body, deadline)).body
+  const answer = (await federation.ask(address, body, deadline, { isBulk })).body
   if (order === undefined && answer.outcome === 'conflict') {
     throw misbehaviour(address, 'answer', 'it finds a conflict where no order was asked for.')
   }

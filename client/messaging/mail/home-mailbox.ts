@@ -184,6 +184,15 @@ export class HomeMailbox {
     this.#session.onSuspensionChanged()
   }
 
+  onReconnected(): void {
+    this.#session.onReconnected()
+  }
+
+  /** Whether a pushed envelope has provably come from this home node. */
+  hasPushed({ place }: WaitingMessage): boolean {
+    return this.#session.state.state === 'live' && this.#position?.provesOrigin(place) === true
+  }
+
   /** Acknowledges a pushed envelope. A home node that does not have the envelope ignores the acknowledgement. */
   acknowledgePushedEnvelope({ messageId, place }: WaitingMessage, isNew: boolean): void {
     // After the next login the envelope is fetched again, recognised as a duplicate, and acknowledged.

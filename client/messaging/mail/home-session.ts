@@ -73,9 +73,12 @@ export class HomeSession {
   #failures = 0
   /** When the home node stopped answering. */
   #silentSinceMs: number | undefined
-  #addressLookupAtMs = -never
-  /** When the pause after a failure ends. */
-  #retryAtMs = -never
+  #addressLookups = 0
+  #addressLookupDueMs = -never
+  /** Whether a probe was answered since the session last worked. */
+  #hasAnsweredProbe = false
+  /** Whether the current backoff should end, because a login may succeed now. */
+  #shouldRetry = false
 
   constructor(node: Uint8Array, deps: HomeSessionDeps, work: SessionWork) {
     this.#node = node
@@ -120,8 +123,19 @@ export class HomeSession {
 
   /** Ends the session or the pause, because our name was suspended or its suspension was lifted. */
   onSuspensionChanged(): void {
+    this.#loginAgain()
+  }
+
+  /** Logs in again at once, because the node may no longer have a working route to us. */
+  onReconnected(): void {
+    this.#failures = 0
+    if (this.#state.state === 'live') this.#setState('connecting')
+    this.#loginAgain()
+  }
+
+  #loginAgain(): void {
     this.#renewAtMs = Math.min(this.#renewAtMs, this.#nowMs)
-    this.#retryAtMs = -never
+    this.#shouldRetry = true
     this.wake()
   }
 
@@ -129,6 +143,12 @@ export class HomeSession {
   noteWorking(): void {
     this.#failures = 0
     this.#silentSinceMs = undefined
+    this.#addressLookups = 0
+    this.#addressLookupDueMs = Math.min(
+      this.#addressLookupDueMs,
+      this.#nowMs + this.#deps.timings.backoffMsMax,
+    )
+    this.#hasAnsweredProbe = false
   }
 
   /**
@@ -244,6 +264,7 @@ export class HomeSession {
 
   async #login(): Promise<void> {
     const { context, name, device } = this.#deps
+    this.#shouldRetry = false
     // The node may just be slower than the others. While no caller waits, a long timeout can find that out.
     const isPatient = this.#failures > 0 && this.#deps.waiters.isEmpty
     this.#deps.waiters.onLoginStarted(this.#nowMs, isPatient)
@@ -271,7 +292,6 @@ export class HomeSession {
 
   /** Waits before the next login, with exponential backoff. A call of `fetch` ends the wait. */
   async #backOff(failure: ClientError): Promise<void> {
-    const { context, timings } = this.#deps
     this.#work.onFailure()
     const isForgotten = isRefusedFor(failure, 'no-session')
     // The node has restarted, so the login is repeated at once. If it keeps forgetting the session, that counts as an
@@ -287,31 +307,69 @@ export class HomeSession {
     this.#silentSinceMs = isNodeUnresponsive(failure)
       ? (this.#silentSinceMs ?? this.#nowMs)
       : undefined
-    const isBrief = this.#nowMs < (this.#silentSinceMs ?? -never) + timings.briefMs
-    const longestMs = isBrief ? timings.briefBackoffMsMax : timings.backoffMsMax
-    const delayMs = retryDelayMs(this.#failures, { firstMs: timings.backoffMs, longestMs })
-    this.#failures += 1
-    if (
-      isNodeUnresponsive(failure) &&
-      this.#nowMs >= this.#addressLookupAtMs + timings.backoffMsMax
-    ) {
-      this.#addressLookupAtMs = this.#nowMs
-      await this.#refreshHomeNodeAddress()
-    }
-    this.#retryAtMs = this.#nowMs + delayMs * (0.8 + (0.4 * (context.random(1)[0] ?? 0)) / 255)
-    while (this.#nowMs < this.#retryAtMs && this.#deps.waiters.isEmpty) {
-      await this.sleepUnlessWoken(this.#retryAtMs - this.#nowMs)
-    }
+    if (!isNodeUnresponsive(failure)) return this.#pause(this.#nextPauseMs())
+    // A node that answers only probes must not get one login after another.
+    if (this.#hasAnsweredProbe) await this.#pause(this.#nextPauseMs())
+    do {
+      await this.#probeDuringPause(this.#nextPauseMs())
+    } while (this.#isBackingOff)
   }
 
-  /** Looks up the home node's address again, since it may have come back at another one. */
-  async #refreshHomeNodeAddress(): Promise<void> {
+  get #isBackingOff(): boolean {
+    return !this.#shouldRetry && this.#deps.waiters.isEmpty
+  }
+
+  /** Counts a failure, and returns the pause that follows it. */
+  #nextPauseMs(): number {
+    const { context, timings } = this.#deps
+    const isBrief = this.#nowMs < (this.#silentSinceMs ?? -never) + timings.briefMs
+    const longestMs = isBrief ? timings.briefBackoffMsMax : timings.backoffMsMax
+    const delayMs = retryDelayMs(this.#failures++, { firstMs: timings.backoffMs, longestMs })
+    return delayMs * (0.85 + (0.15 * (context.random(1)[0] ?? 0)) / 255)
+  }
+
+  async #pause(delayMs: number): Promise<void> {
+    const endMs = this.#nowMs + delayMs
+    while (this.#nowMs < endMs && this.#isBackingOff)
+      await this.sleepUnlessWoken(endMs - this.#nowMs)
+  }
+
+  /**
+   * Sends one ping, whose answer ends the backoff. The gateway of a stopped node keeps the ping, so the answer comes as
+   * soon as the node is back, however long the pause is.
+   */
+  async #probeDuringPause(delayMs: number): Promise<void> {
     const { federation } = this.#deps.context
-    await findNewAddress(
-      federation,
-      this.#node,
-      federation.deadlineShareForNode(this.requestDeadline()),
-    )
+    const address = federation.addressOf(this.#node)
+    const ended = new AbortController()
+    const onAnswer = (): void => {
+      this.#hasAnsweredProbe = true
+      this.#loginAgain()
+    }
+    if (address !== undefined && this.#isBackingOff) {
+      const deadline = { ...this.requestDeadline(this.#deps.timings.briefMs), signal: ended.signal }
+      federation
+        .ask(address, { kind: 'ping' }, deadline, { isProbe: true })
+        .then(onAnswer, () => {})
+    }
+    const search = this.#searchAddressIfDue()
+    await this.#pause(delayMs).finally(() => ended.abort())
+    // The next login decides the call of a waiter, so it should use the result.
+    if (!this.#shouldRetry) await search
+  }
+
+  /** Looks up the home node's address again, since it may have come back at another one. It never rejects. */
+  async #searchAddressIfDue(): Promise<void> {
+    const { context, timings } = this.#deps
+    const { federation } = context
+    if (this.#nowMs < this.#addressLookupDueMs) return
+    // While all nodes are silent, the regular lookup of our name finds the first that is back.
+    if (this.#addressLookups > 0 && !federation.hasOtherResponsiveNode([this.#node])) return
+    const delays = { firstMs: timings.backoffMsMax, longestMs: timings.addressLookupMsMax }
+    this.#addressLookupDueMs = this.#nowMs + retryDelayMs(this.#addressLookups++, delays)
+    const deadline = federation.deadlineShareForNode(this.requestDeadline())
+    if (await findNewAddress(federation, this.#node, deadline).catch(() => false))
+      this.#loginAgain()
   }
 }
 

@@ -67,6 +67,10 @@ export interface OutgoingEnvelope {
   readonly alreadyAt?: Uint8Array
   /** Asks the home node to keep the envelope as long as commits. `PostResult.untilMs` shows whether it does. */
   readonly isLasting?: boolean
+  /** Whether the envelope is one of many, which may start a burst of fast send slots. */
+  readonly isBulk?: boolean
+  /** Whether the home nodes may come from a lookup that is hours old. A former home node relays the envelope. */
+  readonly allowsOldLookup?: boolean
 }
 
 export interface PostResult {

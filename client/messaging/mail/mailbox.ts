@@ -23,7 +23,12 @@ import {
   expectHomeNodes,
   type RecipientDirectory,
 } from './recipient-directory.js'
-import { type MailboxTimings, mailboxTimings, recentNameChangeMs } from './timings.js'
+import {
+  type MailboxTimings,
+  mailboxTimings,
+  outageLookupRounds,
+  recentNameChangeMs,
+} from './timings.js'
 
 /**
  * Opens the mailbox of one device of a name. It resolves once the name's home nodes are known. The logins continue in
@@ -155,6 +160,9 @@ class OpenMailbox implements Mailbox {
       context.onPushed('expiring', () => {
         for (const home of this.#homeMailboxes) home.scheduleSessionPing()
       }),
+      context.onReconnected(() => {
+        for (const home of this.#homeMailboxes) home.onReconnected()
+      }),
       context.onForeign((bytes) => {
         const envelope = readDirectEnvelope(bytes)
         if (envelope !== undefined) incoming.offer(envelope, () => {})
@@ -274,8 +282,9 @@ class OpenMailbox implements Mailbox {
    * Arranges the acknowledgement of a pushed envelope.
    *
    * A push does not say which home node sent it, and need not be what a home node stores under that id. So with several
-   * home nodes, the envelope is acknowledged only after it was fetched. Otherwise a home node that has learned the id
-   * could push anything under it, and the real envelope at another would be deleted unread.
+   * home nodes, the envelope is acknowledged only if its position proves its origin, or after it was fetched.
+   * Otherwise a home node that has learned the id could push anything under it, and the real envelope at another would
+   * be deleted unread.
    *
    * Senders prefer the first home node that answers, so the others are fetched from only if that one lacks the
    * envelope.
@@ -283,11 +292,12 @@ class OpenMailbox implements Mailbox {
   #arrangePushAcknowledgement(message: WaitingMessage, outcome: EnvelopeOutcome): void {
     const homes = this.#homeMailboxes
     const first = homes.find(({ state }) => state.state === 'live')
+    const origin = homes.length === 1 ? homes[0] : homes.find((home) => home.hasPushed(message))
     const hintOthers = () => {
       for (const home of homes) if (home !== first) home.scheduleFetch()
     }
     if (outcome === 'rejected') for (const home of homes) home.scheduleFetchAfterRejection()
-    else if (homes.length === 1) first?.acknowledgePushedEnvelope(message, outcome === 'taken')
+    else if (origin !== undefined) origin.acknowledgePushedEnvelope(message, outcome === 'taken')
     else if (first === undefined || outcome === 'known')
       for (const home of homes) home.scheduleFetch()
     else first.fetchPushedEnvelope(message.messageId, hintOthers)
@@ -311,10 +321,14 @@ class OpenMailbox implements Mailbox {
   async #watchHomeNodes(): Promise<void> {
     const { clock } = this.#context
     const { signal } = this.#stop
+    let failedRounds = 0
     for (;;) {
       try {
         await sleep(this.#timings.homesMs, { clock, signal })
+        const isOutage = this.homes.every(({ state }) => state === 'unreachable')
+        if (isOutage && failedRounds++ % outageLookupRounds > 0) continue
         await this.follow(backgroundDeadline(clock, this.#timings.requestMs, signal))
+        failedRounds = 0
       } catch (error) {
         if (!(error instanceof ClientError)) throw error
         if (isAbortedOrClosed(error)) return

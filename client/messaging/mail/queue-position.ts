@@ -7,6 +7,9 @@ import type { ReadPositions } from './mail.js'
 /** A larger jump means that the node has created a new queue, which begins at a random position. */
 const gapMax = 100_000
 
+/** A queue begins at a random position below 2⁴⁷. A position below this one may be from an early node, and guessable. */
+const secretPositionMin = 2 ** 42
+
 export class QueuePosition {
   readonly #node: Uint8Array
   readonly #store: ReadPositions
@@ -38,6 +41,11 @@ export class QueuePosition {
   #recordGap(): void {
     this.#hasGap = true
     this.#onGap()
+  }
+
+  /** Whether a push with this position must be from this node: it is the next one, which no other party can know. */
+  provesOrigin(position: number): boolean {
+    return position >= secretPositionMin && position - 1 === this.#last
   }
 
   /** Returns false if the push skips a position. Pushes get lost and overtake each other, so only a Fetch shows why. */

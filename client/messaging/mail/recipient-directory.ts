@@ -66,9 +66,10 @@ export class LookupCache {
 export interface RecipientDirectory {
   /**
    * Returns the recipient from a result of the last few minutes (one, if it is suspended), or else looks the name up.
+   * @param maxAgeMs Replaces those few minutes.
    * @throws ClientError `unknown-name`, `pending`, `outdated` for an unconfirmed absence, and the errors of `lookup`
    */
-  find(name: string, deadline: Deadline): Promise<RecipientInfo>
+  find(name: string, deadline: Deadline, maxAgeMs?: number): Promise<RecipientInfo>
   /**
    * Looks the name up at a node, bypassing the cache.
    * @throws ClientError as `find` does
@@ -140,11 +141,9 @@ export function createRecipientDirectory(context: Context): RecipientDirectory {
   }
 
   return {
-    async find(name, deadline) {
+    async find(name, deadline, usualMaxAgeMs = recipientCacheMaxAgeMs) {
       const known = remembered(name)
-      const maxAgeMs = context.suspensions.of(name)
-        ? suspendedCacheMaxAgeMs
-        : recipientCacheMaxAgeMs
+      const maxAgeMs = context.suspensions.of(name) ? suspendedCacheMaxAgeMs : usualMaxAgeMs
       // A cached "not registered" is not reused, because the name may have been registered since.
       if (known?.addressee !== undefined && known.ageMs < maxAgeMs) return known.addressee
       return lookups.joinOrStart(name, deadline, (own) => lookUpNewestRegistration(name, own))

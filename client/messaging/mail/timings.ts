@@ -3,7 +3,7 @@
 export interface MailboxTimings {
   /**
    * The idle time after which a home node is pinged. The ping gives it ten reply blocks for pushes, and the answer
-   * shows whether it still knows our session. So a restarted node goes without our session for at most a minute. A few
+   * shows whether it still knows our session. So a node that has crashed goes without our session for at most a minute. A few
    * packets a minute are negligible beside a mixnet client's cover traffic of many packets a second.
    */
   readonly pingMs: number
@@ -34,6 +34,8 @@ export interface MailboxTimings {
    */
   readonly briefBackoffMsMax: number
   readonly briefMs: number
+  /** The longest pause between searches for a new address of a silent node. The first pause is `backoffMsMax`. */
+  readonly addressLookupMsMax: number
   /** How often a home node is asked how many of our key packages it has left. */
   readonly supplyMs: number
   /**
@@ -58,8 +60,9 @@ export const mailboxTimings: MailboxTimings = {
   requestMs: 45_000,
   backoffMs: 5_000,
   backoffMsMax: 210_000,
-  briefBackoffMsMax: 10_000,
+  briefBackoffMsMax: 60_000,
   briefMs: 3_600_000,
+  addressLookupMsMax: 900_000,
   supplyMs: 600_000,
   wordsMs: 6 * 3_600_000,
   readMs: 3_600_000,
@@ -73,6 +76,9 @@ export const mailboxTimings: MailboxTimings = {
  */
 export const laggingNodeDelaysMs: readonly number[] = [250, 500, 1_000, 2_000]
 export const recentNameChangeMs = 120_000
+
+/** While no node answers, our name is looked up only once in this many `homesMs`, because each attempt tries all nodes. */
+export const outageLookupRounds = 3
 
 /** The size limit of the first page of a fetch. It fits into ten reply packets, and most mailboxes hold less. */
 export const firstPageBytes = 12_800
@@ -133,6 +139,8 @@ export const contactTokenRoundsMax = 3
  * device goes unnoticed.
  */
 export const recipientCacheMaxAgeMs = 5 * 60_000
+/** The same for an envelope with `allowsOldLookup`. A messenger looks each contact up this often anyway. */
+export const oldLookupMaxAgeMs = 6 * 3_600_000
 /** The same for a suspended name. It is shorter, because envelopes are dropped until a lookup finds the lift. */
 export const suspendedCacheMaxAgeMs = 60_000
 

@@ -103,7 +103,7 @@ export function checkAtMs(deps: MessengerDeps, row: OutboxRow, attempts: number)
 
 /**
  * Asks the nodes now about the messages of a conversation that have no receipt yet, because the user is looking at
- * them.
+ * them. In a large group, the questions about a mailbox end at the first message that still waits there.
  */
 export async function queryUnconfirmedDeliveries(
   deps: MessengerDeps,
@@ -114,12 +114,23 @@ export async function queryUnconfirmedDeliveries(
     .list('outbox')
     .filter(({ stage, text }) => stage === 'taken' && text !== undefined)
     .filter(({ group }) => transactions.find('groups', group)?.conversation === conversation)
-  const asked = rows.map((row) =>
+  const ask = (row: OutboxRow): Promise<void> =>
     queryEnvelopeStatus(deps, row, { isExtra: true }).catch((error: unknown) => {
       // The check is repeated at its regular time.
       if (!signal.aborted) rethrowIfFault(error)
-    }),
-  )
+    })
+  const isLarge = isLargeGroup(transactions.find('groups', conversation))
+  const mailboxes = new Map<string, OutboxRow[]>()
+  for (const row of rows.sort((a, b) => (a.place ?? 0) - (b.place ?? 0))) {
+    const key = isLarge && row.envelope.length === 0 ? `${row.recipient} ${row.takenBy}` : row.key
+    mailboxes.set(key, [...(mailboxes.get(key) ?? []), row])
+  }
+  const asked = [...mailboxes.values()].map(async (inOrder) => {
+    for (const row of inOrder) {
+      await ask(row)
+      if (transactions.find('outbox', row.key)?.stage === 'taken') return
+    }
+  })
   await Promise.all(asked)
 }
 

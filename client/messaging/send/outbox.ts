@@ -8,6 +8,7 @@ import { assertKeysTrusted } from '../contacts/contacts.js'
 import { assertNotSuspended } from '../contacts/suspended-names.js'
 import { startOwnExpiry } from '../conversations/message-expiry.js'
 import type { PostResult } from '../mail/mail.js'
+import { isLargeGroup } from '../membership/group-states.js'
 import { resendsMax } from '../runtime/limits.js'
 import {
   clampDueTime,
@@ -152,10 +153,19 @@ async function sendEnvelope(deps: MessengerDeps, row: OutboxRow): Promise<void> 
     ...outgoingEnvelopeOf(row.recipient, row),
     ...(alreadyAt && { alreadyAt }),
     ...(row.wantsLongRetention && { isLasting: true }),
+    ...(mayStartBurst(deps, row) && { isBulk: true }),
+    ...(row.allowsOldLookup && { allowsOldLookup: true }),
   }
   const posted = await mail.post(outgoing, newRequestDeadline(deps))
   await withCurrentRowIfPresent(deps, row, (transaction, current) =>
     handleSendResult(deps, transaction, current, posted),
+  )
+}
+
+/** Only envelopes that the members of a large group wait for may start a burst. Retries do not, so that an outage stays cheap. */
+function mayStartBurst({ transactions }: MessengerDeps, row: OutboxRow): boolean {
+  return (
+    row.attempts === 0 && !row.isExpendable && isLargeGroup(transactions.find('groups', row.group))
   )
 }
 

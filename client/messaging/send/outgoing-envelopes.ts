@@ -85,6 +85,7 @@ export interface OutgoingMessage {
   /** The key of the history row that this message carries. */
   readonly text?: string
   readonly isExpendable?: boolean
+  readonly allowsOldLookup?: boolean
   readonly timesAgain?: number
   /** The delay before the first envelope is sent. It is at most ten minutes (`repeatMaxMs`). */
   readonly delayMs?: number
@@ -142,6 +143,7 @@ export async function sealAndQueueEnvelopes(
       recipient,
       group,
       isExpendable,
+      ...(outgoing.allowsOldLookup && { allowsOldLookup: true }),
       ...part,
       ...(text !== undefined && { text, epoch: transaction.find('groups', group)?.epoch }),
       ...(isInvitation && {

@@ -57,6 +57,7 @@ export interface ContentSendOptions {
   readonly includesRemoved?: boolean
   readonly isCopy?: boolean
   readonly isAside?: boolean
+  readonly allowsOldLookup?: boolean
   readonly isLasting?: boolean
   readonly text?: string
   readonly isExpendable?: boolean
@@ -140,6 +141,7 @@ async function encryptAndQueue(
     ...(isExpendable && { isExpendable }),
     ...(isCopy && { isCopy }),
     ...(isAside && { isAside }),
+    ...(addressing.allowsOldLookup && { allowsOldLookup: true }),
     ...(addressing.isLasting && { isLasting: true }),
     // A commit can depend on a leave note, so both have to survive the outage of one home node.
     ...(content.kind === 'group-note' && content.note === 'left' && { needsSpare: true }),

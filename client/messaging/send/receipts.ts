@@ -312,7 +312,8 @@ async function sendReceipt(
   if (group === undefined || !(await canReceiveReceipt(deps, transaction, group, pending))) return
   const rest = pending.ids.slice(receiptIdsMax)
   if (rest.length > 0) transaction.put('pendingReceipts', { ...pending, ids: rest })
-  const addressing = { names: [pending.name], isExpendable: true }
+  const allowsOldLookup = pending.about === undefined && isLargeGroup(group)
+  const addressing = { names: [pending.name], isExpendable: true, allowsOldLookup }
   const streams = streamsRowOf(transaction, pending.conversation)
   const report =
     pending.about === undefined

@@ -62,6 +62,12 @@ t.test('a large group sends fewer receipts, and causes no status checks', async 
     Object.values(one.deliveries ?? {}),
   )
   t.equal(deliveries.filter(({ isConfirmed }) => isConfirmed).length, 31 * names.length)
+
+  for (const { messenger } of devices.slice(1)) await messenger.close()
+  for (let i = 0; i < 5; i++) await alice.messenger.sendGroup(key, `late message ${i}`)
+  await clock.pass(minute)
+  await Promise.all([alice.messenger.checkDeliveries(key), clock.pass(minute)])
+  t.equal(office.statusChecks, 5 + 9, 'an open chat asks only once about each absent member')
 })
 
 t.test('only the oldest message to an absent user is checked again', async (t) => {

@@ -69,6 +69,11 @@ const lies: readonly Lie[] = [
     requestsMax: 60,
   },
   {
+    about: 'pings, and nothing else',
+    twist: (said) => (said.kind === 'ping' ? said : undefined),
+    requestsMax: 60,
+  },
+  {
     about: 'answers of another kind',
     twist: (said) => (said.kind === 'fetch' ? { kind: 'acknowledge', waiting: 3 } : said),
     requestsMax: 20,
@@ -133,3 +138,46 @@ t.test(
     t.ok(box.taken.some((one) => equalBytes(one.envelope, envelope)))
   },
 )
+
+/** Opens a mailbox at two home nodes, whose queues both end at a position that the device knows. */
+async function mailboxAtPosition(t: Parameters<typeof postOffice>[0], position: number) {
+  const office = await postOffice(t)
+  const device = office.name('bob', [2, 1])
+  office.at(1).lastPlace = position
+  office.at(2).lastPlace = 2 ** 46
+  const lastAt = (node: Uint8Array) => (equalBytes(node, office.nodeKey(1)) ? position : 2 ** 46)
+  const positions = { lastAt, save: async () => {} }
+  const box = await office.open(await office.enter(), 'bob', device, { positions })
+  await office.clock.settle()
+  return { office, device, box }
+}
+
+t.test('a push with the next secret position is acknowledged without a fetch', async (t) => {
+  const { office, device, box } = await mailboxAtPosition(t, 2 ** 45)
+  office.at(1).store({ kind: 'send', ...testEnvelope('bob', 1) })
+  await office.clock.run(5_000)
+  t.equal(box.taken.length, 1)
+  t.equal(office.at(1).waiting(device.publicKey).length, 0)
+  t.strictSame(
+    [office.requests(1, 'fetch'), office.requests(2, 'fetch'), office.requests(2, 'acknowledge')],
+    [0, 0, 0],
+  )
+})
+
+for (const [about, position, forgedPosition] of [
+  ['an earlier position', 2 ** 45, 2 ** 44],
+  ['the guessable position of an early node', 7, 8],
+] as const) {
+  t.test(`a forged push with ${about} deletes nothing at another home node`, async (t) => {
+    const { office, box } = await mailboxAtPosition(t, position)
+    office.at(1).pushes = 'nothing'
+    office.at(1).store({ kind: 'send', ...testEnvelope('bob', 1) })
+    const forged = { ...message(1, forgedPosition), envelope: new Uint8Array(1_400) }
+    await office.place.at(2).push({ kind: 'arrived', message: forged, waiting: 0 })
+    await office.clock.run(125_000)
+    t.strictSame(
+      box.taken.map(({ envelope }) => envelope[0]),
+      [0, 1],
+    )
+  })
+}

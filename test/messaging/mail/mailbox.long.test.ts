@@ -375,8 +375,9 @@ t.test('fetch() does not wait for the next scheduled reconnection', async (t) =>
 
 t.test('fetch() succeeds although an earlier connection attempt fails meanwhile', async (t) => {
   const { office, bob, box } = await silentHome(t)
-  const asked = office.place.at(2).asked().length
-  await office.clock.until(() => office.place.at(2).asked().length > asked, 3_600_000)
+  office.twist(2, (said) => (said.kind === 'ping' ? said : undefined))
+  const hellos = office.requests(2, 'hello')
+  await office.clock.until(() => office.requests(2, 'hello') > hellos, 3_600_000)
   // Wait until near the end of the attempt's 15 s, when its request is no longer repeated.
   await office.clock.run(14_500)
   office.twist(2, undefined)

@@ -41,6 +41,8 @@ export interface OutboxRow extends Row, StoredEnvelope, AwaitsRecipient {
   readonly invitedAtMs?: number
   /** Whether the envelope may be lost, because nothing waits for it. */
   readonly isExpendable: boolean
+  /** See `OutgoingEnvelope.allowsOldLookup`. */
+  readonly allowsOldLookup?: boolean
   readonly group: string
   /**
    * How far the envelope has come.
