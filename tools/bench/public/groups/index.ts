@@ -1,0 +1,60 @@
+/**
+ * Measures groups and outages in a model: real nodes and clients run on a simulated clock, with the product's pacer in
+ * Balanced. Clients compute in no time, and their connections are never congested.
+ */
+import { execFile } from 'node:child_process'
+import process from 'node:process'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import type { SceneFigures, SceneName } from './scenes.js'
+
+export interface ModelOptions<Name extends SceneName> {
+  /** A built clone, of `cc07c4f` or later. Both the nodes and the clients come from it. */
+  readonly folder: string
+  /** The size of the group, at least 4. Each person has two devices. */
+  readonly people: number
+  readonly scenes: readonly Name[]
+  readonly seed?: number
+}
+
+export type GroupFigures = Record<
+  | 'fifthMessageSeconds'
+  | 'livelyMedianSeconds'
+  | 'livelyLastSeconds'
+  | 'packetsFromNodes'
+  | 'joinInUseSeconds'
+  | 'joinIdleSeconds'
+  | 'restartSeconds',
+  number
+>
+
+export async function runModel<Name extends SceneName>(
+  options: ModelOptions<Name>,
+): Promise<Pick<SceneFigures, Name>> {
+  const program = fileURLToPath(new URL('model-process.js', import.meta.url))
+  const { stdout } = await promisify(execFile)(process.execPath, [program, JSON.stringify(options)])
+  return JSON.parse(stdout)
+}
+
+/** Measures a group of 50, and the restart of a home node in a group of 12, where the writer's own delay is small. */
+export async function measureGroups({
+  folder,
+}: {
+  readonly folder: string
+}): Promise<GroupFigures> {
+  const { joinInUse, join, burst, lively, packets } = await runModel({
+    folder,
+    people: 50,
+    scenes: ['joinInUse', 'join', 'burst', 'lively', 'packets'],
+  })
+  const { restart } = await runModel({ folder, people: 12, scenes: ['restart'] })
+  return {
+    fifthMessageSeconds: burst.lastSeconds,
+    livelyMedianSeconds: lively.medianSeconds,
+    livelyLastSeconds: lively.lastSeconds,
+    packetsFromNodes: packets.fromNodes,
+    joinInUseSeconds: joinInUse.storedSeconds,
+    joinIdleSeconds: join.storedSeconds,
+    restartSeconds: restart.medianSeconds,
+  }
+}
