@@ -181,6 +181,8 @@ export class LifetimeChecker {
     this.#shown.delete(`${device.id} ${key}`)
     // The user has deleted the message on another device before this one got it.
     if (this.#simulation.ledger.isDeletedBy({ text: one.head }, device.name)) return
+    // Another device of the user may report an unread message as gone before its author's deletion arrives.
+    if (this.#simulation.ledger.deletedForAll.has(one.head)) return
     this.gone += 1
     // The sender's client reports no further delivery states for a message that has disappeared.
     if (one.isOwn) this.#simulation.ledger.delete(one.head)

@@ -71,6 +71,8 @@ export class DeliveryLedger {
   /** The value of `written` when a direct conversation was last deleted, by writer and conversation. */
   readonly #deletedChats = new Map<string, number>()
   readonly #deleted = new Set<string>()
+  /** The messages that their authors have deleted for everybody. */
+  readonly deletedForAll = new Set<string>()
   /** Each entry is a name and a message that it has deleted for itself, or that one of its devices has shown. */
   readonly #ownDeletions = new Set<string>()
   /** The deliveries that a restore has settled, although the restored outbox may still have them. */

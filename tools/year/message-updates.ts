@@ -102,7 +102,10 @@ export class MessageUpdates {
       this.#reportUnexpectedFailure(device, error)
       return
     }
-    if (isDeletion) this.#simulation.ledger.delete(head)
+    if (isDeletion) {
+      this.#simulation.ledger.delete(head)
+      this.#simulation.ledger.deletedForAll.add(head)
+    }
     if (kind !== 'reaction') this.#rewritten.set(head, keyOf(message))
     const atMs = town.time.elapsedMs
     const facts = { text: head, from: device.name, device: device.id, conversation, atMs }

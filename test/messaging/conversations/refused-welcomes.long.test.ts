@@ -1,8 +1,10 @@
 /** Tests invitations that are read only after the inviting device was lost. */
+
 import t from 'tap'
 import { refusedWelcomesFollowedMax } from '../../../client/messaging/runtime/limits.js'
 import { closeAtEnd } from './hostile.js'
 import { createWorld, Device, openUser, register } from './people.js'
+import { createWalks } from './walks.js'
 
 const hourMs = 3_600_000
 
@@ -88,3 +90,27 @@ for (const end of ['retires', 'replaces her device']) {
     t.equal(bob.messenger.conversation(late), undefined)
   })
 }
+
+t.test(
+  "a second device gets the messages of a stranger's lost device from the first",
+  async (t) => {
+    const { world, clock, phone, laptop } = await createWalks(t)
+    await laptop.messenger.close()
+    const lost = await openUser(world, 'dave')
+    await lost.messenger.send('carol', 'One')
+    await clock.pass(hourMs)
+    await phone.messenger.acceptRequest('@dave')
+    lost.kill()
+    const dave = new Device(world, 'dave')
+    register(world, 'dave', [dave], 2)
+    await dave.open()
+    closeAtEnd(t, dave)
+    await dave.messenger.send('carol', 'Two')
+    await clock.pass(hourMs)
+    await phone.messenger.accept('dave')
+    await clock.pass(hourMs)
+    await laptop.open()
+    await clock.pass(3 * hourMs)
+    t.strictSame(await laptop.texts('@dave'), ['One', 'Two'])
+  },
+)

@@ -148,3 +148,23 @@ t.test(
     t.strictSame(bob.messenger.conversation(key)?.members, ['alice'])
   },
 )
+
+t.test(
+  'a device that learns of a block late does not add the other one to the group',
+  async (t) => {
+    const { world, clock, phone, laptop } = await createScene(t)
+    const dave = await openUser(world, 'dave')
+    t.teardown(() => dave.messenger.close())
+    await dave.messenger.send('carol', 'Hello')
+    await clock.pass(hour)
+    await phone.messenger.block('dave')
+    await phone.messenger.close()
+    const key = await dave.messenger.createGroup('Choir', ['carol'])
+    await clock.pass(13 * day)
+    t.equal(laptop.messenger.conversation(key)?.standing, 'request')
+    await dave.messenger.sendGroup(key, 'One')
+    await phone.open()
+    await clock.pass(day)
+    t.equal(phone.messenger.conversation(key), undefined)
+  },
+)

@@ -4,6 +4,7 @@
  * A request never admits a non-member: a removed name stays out, and a device that its name does not list is
  * not added.
  */
+
 import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { hasKeyChanged } from '../../contacts/contacts.js'
@@ -29,6 +30,7 @@ import { endedEpochs, handledRejoins } from '../../store/group-records.js'
 import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../../streams/streams.js'
+import { scheduleAnswer } from '../../sync/reports.js'
 import { canMove } from '../commits/sequencer-moves.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { sendSharedSettings } from '../shared-settings.js'
@@ -61,7 +63,8 @@ async function answerRejoinRequest(
   const groups = isReplaced ? transaction.list('groups') : joinedUnreplacedGroups(transaction)
   const left = isReplaced ? undefined : leftGroupAheadOf(transaction, request)
   const row = left ?? groups.find((one) => one.key === key)
-  if (row === undefined || equalBytes(deviceKey, deps.engine.deviceKey)) return
+  if (equalBytes(deviceKey, deps.engine.deviceKey)) return
+  if (row === undefined) return supplyFormerStreams(deps, transaction, request)
   const isOut = memberDevicesOf(row, name).length === 0
   // The request of a device that is not in the group is ignored. If its name lists it, it is added without a request.
   if (!isOut && !hasKey(memberDevicesOf(row, name), deviceKey)) return
@@ -100,7 +103,10 @@ async function answerRejoinRequest(
   // A requester on a lost branch trusts an admin's Welcome soonest, so the admins go first.
   const yieldsToAdmins =
     isOnLaterBranch(row.epoch, request.epoch) && !hasPermission(row, deps.name, 'manage')
-  const aheadMs = request.epoch > row.epoch || yieldsToAdmins ? deps.timings.catchUpMs : 0
+  // Our own device may have ignored its Welcome because of a block that we have yet to read.
+  const mayBeUnwanted = unacceptedInviterOf(deps, transaction, request) !== undefined
+  const aheadMs =
+    request.epoch > row.epoch || yieldsToAdmins || mayBeUnwanted ? deps.timings.catchUpMs : 0
   const delayMs = request.turn * deps.timings.turnMs + aheadMs
   queueGroupChange(deps, transaction, key, {
     want: 'renew',
@@ -109,6 +115,41 @@ async function answerRejoinRequest(
     request: signed,
     delayMs,
   })
+}
+
+/**
+ * Answers our own device's request for a direct group that another has replaced. Its messages are passed on instead,
+ * since no later number reveals those of a device that has been lost.
+ */
+function supplyFormerStreams(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  request: RejoinRequest,
+): void {
+  const former = transaction.find('groups', bytesToHex(request.groupId))
+  const group = joinedUnreplacedGroups(transaction).find(
+    ({ conversation }) => conversation === former?.conversation,
+  )
+  if (
+    !group ||
+    request.name !== deps.name ||
+    !hasKey(memberDevicesOf(group, deps.name), request.deviceKey)
+  )
+    return
+  const { streams, answers } = streamsRowOf(transaction, group.conversation)
+  const current = streams.filter(({ name, device }) => hasKey(memberDevicesOf(group, name), device))
+  if (!findByDevice(answers, request.deviceKey))
+    scheduleAnswer(deps, transaction, group, request, current)
+}
+
+/** Returns the inviter of a group that our own device asks for, if the user has not accepted it here. */
+function unacceptedInviterOf(
+  deps: MessengerDeps,
+  reading: RowReader,
+  { name, groupId }: RejoinRequest,
+): string | undefined {
+  const row = reading.find('conversations', bytesToHex(groupId))
+  return name === deps.name && row?.standing === 'request' ? row.inviter : undefined
 }
 
 /**
@@ -194,7 +235,11 @@ export async function reviewRequestedRenewals(
     if (change.request === undefined) continue
     const request = decodeRejoinRequest(deps.federationId, deps.engine.signatures, change.request)
     const state = await requesterStateOf(deps, transaction, group, request)
-    if (state === 'current') transaction.remove('pendingChanges', change.key)
+    const inviter = transaction.find(
+      'contacts',
+      unacceptedInviterOf(deps, transaction, request) ?? '',
+    )
+    if (state === 'current' || inviter?.isBlocked) transaction.remove('pendingChanges', change.key)
     const isRanked =
       isOnLaterBranch(request.epoch, group.epoch) || isOnLaterBranch(group.epoch, request.epoch)
     if (state !== 'apart' || isRanked) continue
