@@ -30,7 +30,7 @@ export async function importFrom<Module>(
 
 /** Installs a version with its own dependencies, and caches it for later runs. Returns the folder that contains its `dist`. */
 export async function installRelease(commit: ReleasedCommit): Promise<string> {
-  const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'rookery')
+  const cache = cacheFolder()
   const installation = join(cache, `test-version-${commit}`)
   const folder = join(installation, 'node_modules/rookery')
   if (existsSync(folder)) return folder
@@ -47,6 +47,27 @@ export async function installRelease(commit: ReleasedCommit): Promise<string> {
   })
   moveIntoPlace(unfinished, installation)
   return folder
+}
+
+/** Builds a version with its tools from the git history, and caches it. Returns undefined if the history lacks it. */
+export async function buildReleaseFromHistory(commit: ReleasedCommit): Promise<string | undefined> {
+  const folder = join(cacheFolder(), `source-version-${commit}`)
+  if (existsSync(folder)) return folder
+  const run = promisify(execFile)
+  const root = fileURLToPath(new URL('../../..', import.meta.url))
+  if (!(await run('git', ['cat-file', '-e', commit], { cwd: root }).catch(() => undefined)))
+    return undefined
+  mkdirSync(cacheFolder(), { recursive: true })
+  const cwd = mkdtempSync(`${folder}-`)
+  await run('git', ['clone', '--quiet', '--no-checkout', root, cwd])
+  await run('git', ['checkout', '--quiet', commit], { cwd })
+  await run(process.execPath, ['tools/run.mjs', 'build'], { cwd })
+  moveIntoPlace(cwd, folder)
+  return folder
+}
+
+function cacheFolder(): string {
+  return join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'rookery')
 }
 
 /**

@@ -14,6 +14,7 @@ import { measureCurrentAndRelease } from './comparison.js'
 import { benchConnection } from './connection/index.js'
 import { benchContacts } from './contacts.js'
 import { conversationRows, measureConversation } from './conversation.js'
+import { benchGroups } from './groups/index.js'
 import { startMixnetAndNodes } from './network.js'
 import { benchSlowPage } from './slow-page.js'
 import { benchTrafficModes } from './traffic.js'
@@ -27,7 +28,7 @@ const federationParts = [
   'page',
   'capacity',
 ] as const
-export const publicParts = [...federationParts, 'connection'] as const
+export const publicParts = [...federationParts, 'connection', 'groups'] as const
 type Part = (typeof federationParts)[number]
 
 const current = { name: 'current', folder: fileURLToPath(new URL('../../../..', import.meta.url)) }
@@ -40,12 +41,13 @@ export async function benchOnPublicLikeMixnet({
   const rows = federationParts.some((part) => chosen.includes(part))
     ? await benchFederation(chosen)
     : []
-  for (const [part, bench] of Object.entries({ connection: benchConnection })) {
+  for (const [part, bench] of Object.entries({
+    connection: benchConnection,
+    groups: benchGroups,
+  })) {
     if (!chosen.includes(part)) continue
     process.stderr.write(`  ${part} …\n`)
-    rows.push(
-      ...(await bench(current, { name: 'cc07c4f', folder: await installRelease('cc07c4f') })),
-    )
+    rows.push(...(await bench(current)))
   }
   return rows
 }

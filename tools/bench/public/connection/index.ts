@@ -1,8 +1,10 @@
 /** Benchmarks how a connection copes with slow lines and faults. Each measurement has a process of its own. */
+
 import { execFile } from 'node:child_process'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { installRelease } from '../../../release/installed-release.js'
 import { createResultRow, type Row } from '../../measure.js'
 import { createTemporaryFolder } from '../../temporary-folder.js'
 import type { InstalledBuild } from '../network.js'
@@ -10,10 +12,8 @@ import { situations } from './situations.js'
 
 const program = fileURLToPath(new URL('situation-process.js', import.meta.url))
 
-export async function benchConnection(
-  current: InstalledBuild,
-  release: InstalledBuild,
-): Promise<Row[]> {
+export async function benchConnection(current: InstalledBuild): Promise<Row[]> {
+  const release = { name: 'cc07c4f', folder: await installRelease('cc07c4f') }
   const rows: Row[] = []
   for (const [name, situation] of Object.entries(situations)) {
     process.stderr.write(`    ${name} …\n`)

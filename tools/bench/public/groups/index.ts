@@ -2,10 +2,13 @@
  * Measures groups and outages in a model: real nodes and clients run on a simulated clock, with the product's pacer in
  * Balanced. Clients compute in no time, and their connections are never congested.
  */
+
 import { execFile } from 'node:child_process'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { buildReleaseFromHistory } from '../../../release/installed-release.js'
+import { createResultRow, type Row } from '../../measure.js'
 import type { SceneFigures, SceneName } from './scenes.js'
 
 export interface ModelOptions<Name extends SceneName> {
@@ -17,7 +20,7 @@ export interface ModelOptions<Name extends SceneName> {
   readonly seed?: number
 }
 
-export type GroupFigures = Record<
+type GroupFigures = Record<
   | 'fifthMessageSeconds'
   | 'livelyMedianSeconds'
   | 'livelyLastSeconds'
@@ -37,11 +40,7 @@ export async function runModel<Name extends SceneName>(
 }
 
 /** Measures a group of 50, and the restart of a home node in a group of 12, where the writer's own delay is small. */
-export async function measureGroups({
-  folder,
-}: {
-  readonly folder: string
-}): Promise<GroupFigures> {
+async function measureGroups({ folder }: { readonly folder: string }): Promise<GroupFigures> {
   const { joinInUse, join, burst, lively, packets } = await runModel({
     folder,
     people: 50,
@@ -57,4 +56,28 @@ export async function measureGroups({
     joinIdleSeconds: join.storedSeconds,
     restartSeconds: restart.medianSeconds,
   }
+}
+
+export async function benchGroups(current: { readonly folder: string }): Promise<Row[]> {
+  const folder = await buildReleaseFromHistory('cc07c4f')
+  if (folder === undefined)
+    process.stderr.write('    The comparison with cc07c4f needs the git history.\n')
+  const [figures, release] = await Promise.all([
+    measureGroups(current),
+    folder === undefined ? undefined : measureGroups({ folder }),
+  ])
+  const row = (what: string, key: keyof GroupFigures, atMost: number, unit = 's'): Row =>
+    createResultRow(what, figures[key], unit, {
+      target: { of: 'value', atMost },
+      ...(release && { beside: { what: 'with cc07c4f', value: release[key] } }),
+    })
+  return [
+    row('A home node restarts, until a message is shown, p50', 'restartSeconds', 20),
+    row('50 people: the last of five quick messages is shown to all', 'fifthMessageSeconds', 20),
+    row('  a lively chat, p50', 'livelyMedianSeconds', 10),
+    row('  its slowest message', 'livelyLastSeconds', 20),
+    row('  one message with its receipts, from nodes', 'packetsFromNodes', 400, 'packets'),
+    row('  from an invitation until the first message is stored', 'joinInUseSeconds', 30),
+    row('  the same on an idle device', 'joinIdleSeconds', 30),
+  ]
 }
