@@ -175,6 +175,18 @@ t.test('fails with unreachable while the mixnet is down', async (t) => {
   matches(t, await client.lookup('alice'), { status: 'absent' })
 })
 
+t.test('a timeout while the mixnet is down does not blame the node', async (t) => {
+  const made = await rig(t)
+  const client = await made.connect()
+  made.network.interrupt()
+  const error = {
+    code: 'timeout',
+    message: 'The mixnet cannot be reached: the network is interrupted.',
+  }
+  await t.rejects(client.lookup('alice', { timeoutMs: 200 }), error)
+  await t.rejects(client.ping({ timeoutMs: 200 }), error)
+})
+
 t.test('closing the client rejects requests in flight', async (t) => {
   let isSilent = false
   const made = await rig(t, { twist: (truth) => (isSilent ? undefined : truth) })

@@ -49,10 +49,10 @@ interface NodeQueue {
 }
 
 export class LookupBatcher {
-  readonly #exchange: Pick<RequestExchange, 'ask'>
+  readonly #exchange: Pick<RequestExchange, 'ask' | 'outage'>
   readonly #queues = new Map<string, NodeQueue>()
 
-  constructor(exchange: Pick<RequestExchange, 'ask'>) {
+  constructor(exchange: Pick<RequestExchange, 'ask' | 'outage'>) {
     this.#exchange = exchange
   }
 
@@ -91,7 +91,8 @@ export class LookupBatcher {
     this.#sendOrScheduleBatches(queue)
     try {
       const answered = await resultWithinDeadline(promise, deadline)
-      if (answered === undefined) throw timeoutError(address, deadline, stopwatch)
+      if (answered === undefined)
+        throw timeoutError(address, deadline, stopwatch, this.#exchange.outage)
       return answered
     } finally {
       lookup.isOver = true

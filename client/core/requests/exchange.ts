@@ -97,6 +97,7 @@ export class RequestExchange {
   readonly #reconnections = createListeners<void>()
   #transport: ClientTransport | undefined
   #connections = 1
+  #outage: string | undefined
   #closed = false
 
   /**
@@ -108,7 +109,9 @@ export class RequestExchange {
     let wasReconnecting = false
     const events: TransportEvents = {
       onFrame: (frame) => exchange.#onFrame(frame),
-      onState(state) {
+      onState(state, reason) {
+        exchange.#outage =
+          state === 'reconnecting' ? (reason ?? 'the gateway does not answer') : undefined
         for (const follow of exchange.#queued) follow(state)
         if (wasReconnecting && state === 'connected') {
           exchange.#connections++
@@ -134,6 +137,11 @@ export class RequestExchange {
 
   get state(): TransportState {
     return this.#transport?.state ?? 'connecting'
+  }
+
+  /** Why the connection is down, while it is. */
+  get outage(): string | undefined {
+    return this.#outage
   }
 
   /** Implements `Context.onReconnected`. */
@@ -196,7 +204,7 @@ export class RequestExchange {
             deadline,
           )
         : await this.#sendUntilAnswered(address, send, answer, deadline)
-      if (response === undefined) throw timeoutError(address, deadline, stopwatch)
+      if (response === undefined) throw timeoutError(address, deadline, stopwatch, this.#outage)
       if (response.kind === body.kind || response.kind === 'refusal') {
         return { requestId, body: response }
       }
@@ -407,14 +415,19 @@ export async function openExchange(
 }
 
 /**
- * Creates the `timeout` error of a request. The error names the node, unless the caller's deadline passed while the
- * request had spent most of its time in our own send queue.
+ * Creates the `timeout` error of a request. The error names the node, unless our connection is down, or the caller's
+ * deadline passed while the request had spent most of its time in our own send queue.
  */
 export function timeoutError(
   address: string,
   deadline: Deadline,
   request: NodeWaitStopwatch,
+  outage: string | undefined,
 ): ClientError {
+  if (outage !== undefined) {
+    const cause = new CarrierError('disconnected', outage)
+    return new ClientError('timeout', `The mixnet cannot be reached: ${outage}.`, {}, { cause })
+  }
   if (remainingMs({ ...deadline, allowances: [] }) === 0 && request.pausedMs >= request.elapsedMs) {
     return new ClientError('timeout', 'The time ran out before a node could answer.')
   }

@@ -70,6 +70,8 @@ const failuresByPriority: readonly ((error: ClientError) => boolean)[] = [
   ({ code }) => code === 'clock',
   ({ code }) => code === 'refused',
   ({ code }) => code === 'federation-recovery',
+  // A failure of our own connection also explains the silence of the nodes before it was noticed.
+  ({ code, cause }) => code === 'timeout' && cause instanceof CarrierError,
   isNodeTimeout,
   ({ code }) => code === 'timeout',
   ({ code }) => code === 'unreachable',
