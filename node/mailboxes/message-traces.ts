@@ -3,10 +3,12 @@
  * client that knows the message or the commit slot can find its trace again. An attacker who only has the disk learns
  * no name, time, size or group.
  */
+
 import { createCipheriv, createDecipheriv, randomBytes, randomInt } from 'node:crypto'
 import { asciiBytes, asPlainUint8Array, uint64BigEndianBytes } from '../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../proto/limits.js'
 import type { CommitOrder } from '../../proto/requests/messages.js'
+import { secretPositionMin } from '../../proto/requests/queue-position.js'
 import { sha256OfParts } from '../../proto/signatures/sha256.js'
 
 const keyBytes = 16
@@ -89,7 +91,7 @@ const firstPositionMax = 2 ** 47
  * nor how many entries it has had.
  */
 export function randomFirstPosition(): number {
-  return randomInt(1, firstPositionMax)
+  return randomInt(secretPositionMin, firstPositionMax)
 }
 
 /**

@@ -28,7 +28,7 @@ export const earlyBytesMax = 16 * 2 ** 20
 /** The longest lifetime of a reply block. The mix nodes rotate their keys at least this often. */
 export const replyBlockLifetimeMsMax = 24 * 3_600_000
 
-/** The most reply blocks that a transport keeps for one sender (docs/protocol/nym.md, "Reply blocks"). */
+/** The most reply blocks that are counted for one sender. A transport that has this many asks for no more (docs/protocol/nym.md, "Reply blocks"). */
 export const replyBudgetMax = 200
 
 /** The longest time that a response should wait in the backlog. */

@@ -2,13 +2,11 @@
  * Follows this device's position in its queue at one home node. Positions rise by one, so a position that a Fetch skips
  * belongs to an envelope that has expired, was evicted, or was fetched before this device was restored from a copy.
  */
+import { secretPositionMin } from '../../../proto/requests/queue-position.js'
 import type { ReadPositions } from './mail.js'
 
 /** A larger jump means that the node has created a new queue, which begins at a random position. */
 const gapMax = 100_000
-
-/** A queue begins at a random position below 2⁴⁷. A position below this one may be from an early node, and guessable. */
-const secretPositionMin = 2 ** 42
 
 export class QueuePosition {
   readonly #node: Uint8Array
