@@ -18,11 +18,11 @@ export const recentClaimMsMax = 2_000
 export const lateRequestsMax = 64
 
 /**
- * The maximum number of open lanes in the pool. A lane takes 2 to 3 MB and a WASM instance. Chromium allows 124
+ * The maximum number of open lanes in the pool, enough for a group of 50. A lane takes 2 to 3 MB and a WASM instance. Chromium allows 124
  * instances, which must also cover lanes that are closing, file transfers and ballots. A message to a larger group
  * replaces lanes as soon as they are idle.
  */
-export const openLanesMax = 24
+export const openLanesMax = 52
 
 /** How long an idle lane stays open. Follow-up requests about a name usually come soon. */
 export const laneIdleMs = 30_000

@@ -4,7 +4,7 @@ import { backgroundDeadline } from '../core/deadlines.js'
 import { ClientError } from '../core/errors.js'
 import { deleteForMe } from './account/delete-for-me.js'
 import { setArchived, setConversationMarks } from './account/marks.js'
-import { type ProfileChange, readOwnProfile, saveAndSyncOwnProfile } from './account/own-profile.js'
+import type { ProfileChange } from './account/own-profile.js'
 import { recordRead } from './account/read-state.js'
 import {
   acceptMessageRequest,
@@ -273,8 +273,12 @@ export function createContactMethods(deps: MessengerDeps) {
       const name = normalizeTypedName(typed)
       return deps.transactions.step((transaction) => readVisiblePicture(deps, transaction, name))
     },
-    ownProfile: () => deps.transactions.step((transaction) => readOwnProfile(deps, transaction)),
-    setProfile: (change: ProfileChange) => saveAndSyncOwnProfile(deps, change),
+    async ownProfile() {
+      const { readOwnProfile } = await import('./account/own-profile.js')
+      return deps.transactions.step((transaction) => readOwnProfile(deps, transaction))
+    },
+    setProfile: async (change: ProfileChange) =>
+      (await import('./account/own-profile.js')).saveAndSyncOwnProfile(deps, change),
     async syncDevices() {
       await deps.nameCache.lookUpAndNotify(deps.name, newRequestDeadline(deps), { isFresh: true })
       await stepWithLookups(deps, async (transaction) => syncOwnDevices(deps, transaction))

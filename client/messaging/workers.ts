@@ -47,7 +47,7 @@ interface WorkKind {
 }
 
 const workKinds: readonly WorkKind[] = [
-  // Twelve short envelopes fill the slots of a burst, and leave half of the lanes to other work.
+  // Twelve short envelopes fill the slots of a burst.
   { runningMax: 12, due: outboxDueTimes, run: processNextOutboxRow },
   { runningMax: 4, due: draftDueTimes, run: ensureGroupAndEncryptDrafts },
   { runningMax: 4, due: groupChangeDueTimes, run: runGroupChanges },

@@ -38,6 +38,8 @@ export interface DummyDeps {
   readonly enqueue: (queue: number, packet: Uint8Array) => void
   /** Called when the client no longer produces packets, and must be replaced. */
   readonly onStuck: () => void
+  /** Returns the pause after each dummy, in which the thread is left to real messages. */
+  readonly pauseMs: () => number
 }
 
 export class DummyGenerator {
@@ -49,6 +51,7 @@ export class DummyGenerator {
   #mark = new Uint8Array()
   #ownTag = ''
   #blocks = 0
+  #isPausing = false
   /** The dummy that is being created. The client creates one at a time, so that we know the kind of each packet. */
   #making: { readonly queue: number; readonly timer: ReturnType<typeof setTimeout> } | undefined
 
@@ -84,8 +87,11 @@ export class DummyGenerator {
     this.#making = undefined
     this.#stock.set(queue, (this.#stock.get(queue) ?? 0) + 1)
     this.#deps.enqueue(queue, packet)
-    // Refill in a later turn, so that the thread can handle real messages in between.
-    setTimeout(() => this.#refillDummyQueues())
+    this.#isPausing = true
+    setTimeout(() => {
+      this.#isPausing = false
+      this.#refillDummyQueues()
+    }, this.#deps.pauseMs())
   }
 
   onDummySent(queue: number): void {
@@ -118,7 +124,7 @@ export class DummyGenerator {
 
   #refillDummyQueues(): void {
     const client = this.#client
-    if (client === undefined || this.#making !== undefined) return
+    if (client === undefined || this.#making !== undefined || this.#isPausing) return
     const fullness = (queue: number): number =>
       (this.#stock.get(queue) ?? 0) / (stockMax.get(queue) ?? 1)
     const isReply = this.#blocks > 0 && fullness(replyDummies) <= fullness(supplyDummies)

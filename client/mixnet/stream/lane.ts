@@ -53,6 +53,10 @@ export class Lane {
     this.#deps = deps
   }
 
+  get isStarting(): boolean {
+    return this.#client === undefined
+  }
+
   /** Starts feeding messages to the client, which has just started. */
   start(client: NymClient): void {
     this.#client = client

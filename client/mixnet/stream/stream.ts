@@ -25,6 +25,7 @@ import { type SdkClientDeps, type SdkEnvironment, startSdkClient } from './sdk-c
 const dummyClient = -1
 /** The lane of the probes, so that they wait behind no other packets. */
 const probeLane = -3
+const startingLanesMax = 2
 
 export interface StreamDeps {
   readonly sdk: SdkEnvironment
@@ -305,7 +306,11 @@ export class PacedMixnetStream {
     }
     const enqueue = (queue: number, packet: Uint8Array): void =>
       this.#enqueueAtPacer(queue, running, packet, 'message')
-    const dummies = new DummyGenerator({ enqueue, onStuck: restart })
+    const dummies = new DummyGenerator({
+      enqueue,
+      onStuck: restart,
+      pauseMs: () => this.#dummyPauseMs(),
+    })
     this.#dummies = dummies
     const write = (packet: Uint8Array): void => dummies.enqueueDummyPacket(packet)
     this.#startAdditionalClient(
@@ -319,6 +324,15 @@ export class PacedMixnetStream {
         running.stop.signal.aborted || dummies.start(client, encryptionSecretKeyOf(identity)),
       () => setTimeout(restart, 1_000),
     )
+  }
+
+  /**
+   * While several lanes wait to start, as for a large group on a slow device, dummies are made only for the regular
+   * slots. Filling those of a burst would take most of the thread's time.
+   */
+  #dummyPauseMs(): number {
+    const starting = [...this.#lanes.values()].filter(({ isStarting }) => isStarting)
+    return this.#pace?.burst && starting.length > startingLanesMax ? this.#pace.slotMs / 2 : 0
   }
 
   #stopDummies(): void {
