@@ -39,8 +39,8 @@ import {
   readMetadataValue,
   settingPrefix,
 } from './home-database.js'
+import { lazyNymchatArchive } from './lazy-nymchat-archive.js'
 import { accountIdOf, createPageMessageStore } from './message-store.js'
-import { pageNymchatArchive } from './nymchat-archive.js'
 
 export { homeDatabaseName, type PageHomeOptions } from './home-database.js'
 
@@ -99,7 +99,7 @@ export async function createPageStorage(
       runWriteTransaction(database, 'keys', (store) => store.add(key)),
     ),
     memory: createDirectoryStore(database),
-    nymchatArchive: pageNymchatArchive(database, vault),
+    nymchatArchive: lazyNymchatArchive(database, vault),
     async messages(name, deviceKey) {
       return createPageMessageStore(database, vault, accountIdOf(name, deviceKey))
     },
