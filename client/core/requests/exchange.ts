@@ -425,8 +425,12 @@ export function timeoutError(
   outage: string | undefined,
 ): ClientError {
   if (outage !== undefined) {
-    const cause = new CarrierError('disconnected', outage)
-    return new ClientError('timeout', `The mixnet cannot be reached: ${outage}.`, {}, { cause })
+    return new ClientError(
+      'timeout',
+      `The mixnet cannot be reached: ${outage}.`,
+      {},
+      { cause: outage },
+    )
   }
   if (remainingMs({ ...deadline, allowances: [] }) === 0 && request.pausedMs >= request.elapsedMs) {
     return new ClientError('timeout', 'The time ran out before a node could answer.')

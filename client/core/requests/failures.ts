@@ -71,7 +71,7 @@ const failuresByPriority: readonly ((error: ClientError) => boolean)[] = [
   ({ code }) => code === 'refused',
   ({ code }) => code === 'federation-recovery',
   // A failure of our own connection also explains the silence of the nodes before it was noticed.
-  ({ code, cause }) => code === 'timeout' && cause instanceof CarrierError,
+  ({ code, cause }) => code === 'timeout' && cause !== undefined,
   isNodeTimeout,
   ({ code }) => code === 'timeout',
   ({ code }) => code === 'unreachable',

@@ -1,4 +1,5 @@
 /** Schedules the requests to our mailbox at one home node: fetches, acknowledgements, pings, and what this device publishes there. */
+
 import { retryDelayMs } from '../../../proto/basics/exponential-delay.js'
 import type { WaitingMessage } from '../../../proto/requests/messages.js'
 import type { RequestBody } from '../../../proto/requests/requests.js'
@@ -14,6 +15,7 @@ import { type ExchangeTokens, PublishedContactTokens } from './published-contact
 import { PublishedKeyPackages } from './published-key-packages.js'
 import { type PushSetting, publishPushToken } from './published-push-token.js'
 import { QueuePosition } from './queue-position.js'
+import { relogins } from './timings.js'
 
 export interface HomeMailboxDeps extends Omit<HomeSessionDeps, 'waiters'> {
   readonly keyPackages: KeyPackageSupply
@@ -70,6 +72,7 @@ export class HomeMailbox {
   #readAtMs: number | undefined
   /** The login has just found the mailbox empty, and nothing has suggested otherwise since. */
   #isEmpty = false
+  #reloginsAtMs: number[] = []
 
   constructor(node: Uint8Array, deps: HomeMailboxDeps) {
     this.node = node
@@ -184,8 +187,14 @@ export class HomeMailbox {
     this.#session.onSuspensionChanged()
   }
 
+  /** Logs in again. On a line that keeps dropping, a ping checks the session instead, which is cheaper. */
   onReconnected(): void {
-    this.#session.onReconnected()
+    this.#reloginsAtMs = this.#reloginsAtMs.filter((atMs) => this.#nowMs - atMs < relogins.windowMs)
+    if (this.#reloginsAtMs.length >= relogins.max) this.scheduleSessionPing()
+    else {
+      this.#reloginsAtMs.push(this.#nowMs)
+      this.#session.onReconnected()
+    }
   }
 
   /** Whether a pushed envelope has provably come from this home node. */

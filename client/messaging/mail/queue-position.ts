@@ -14,6 +14,8 @@ export class QueuePosition {
   readonly #onGap: () => void
   /** It is 0 while the node is known to have no queue for this device. */
   #last: number | undefined
+  /** Whether the node itself has stated the position in this run. Anybody could have sent a push. */
+  #isConfirmed = false
   #hasGap = false
 
   constructor(node: Uint8Array, store: ReadPositions, onGap: () => void = () => {}) {
@@ -27,10 +29,12 @@ export class QueuePosition {
     const distance = position - (this.#last || Number.NEGATIVE_INFINITY)
     if (distance > 1 && distance <= gapMax) this.#recordGap()
     if (distance > 0 || distance < -gapMax) this.#last = position
+    this.#isConfirmed ||= this.#last === position
   }
 
   /** Records where an empty queue ends. That reveals the loss of its last envelopes, which no later one may follow. */
   recordEmptyAt(position: number): void {
+    this.#isConfirmed ||= position >= (this.#last ?? 0)
     if (position <= (this.#last ?? -1)) return
     if (this.#last !== undefined) this.#recordGap()
     this.#last = position
@@ -43,13 +47,15 @@ export class QueuePosition {
 
   /** Whether a push with this position must be from this node: it is the next one, which no other party can know. */
   provesOrigin(position: number): boolean {
-    return position >= secretPositionMin && position - 1 === this.#last
+    return this.#isConfirmed && position >= secretPositionMin && position - 1 === this.#last
   }
 
   /** Returns false if the push skips a position. Pushes get lost and overtake each other, so only a Fetch shows why. */
   recordPushed(position: number): boolean {
     if (this.#last && position > this.#last + 1) return false
+    const isConfirmed = this.#isConfirmed && Math.abs(position - (this.#last ?? 0)) <= gapMax
     this.recordFetched(position)
+    this.#isConfirmed = isConfirmed
     return true
   }
 

@@ -146,3 +146,6 @@ export const suspendedCacheMaxAgeMs = 60_000
 
 /** The maximum number of cached names. The least recently looked up are evicted. */
 export const cachedRecipientsMax = 1_024
+
+/** How often a reconnection causes a new login. */
+export const relogins = { max: 3, windowMs: 180_000 }

@@ -57,6 +57,7 @@ import type { WaitingRow } from '../store/rows/queue-rows.js'
 import { markEnvelopeSeen, seenEnvelopes } from '../store/seen-records.js'
 import type { Transaction } from '../store/transactions.js'
 import { scheduleRequest } from '../streams/gap-requests.js'
+import { supplyFormerStreams } from '../sync/former-streams.js'
 import { handleApplicationMessage } from './incoming-messages.js'
 import {
   deferMessage,
@@ -66,7 +67,8 @@ import {
 } from './waiting-messages.js'
 
 const handlersOutsideMls = {
-  rejoin: handleRejoinRequest,
+  rejoin: (deps: MessengerDeps, message: Uint8Array) =>
+    handleRejoinRequest(deps, message, supplyFormerStreams),
   removal: handleRemovalNotice,
   knock: handleJoinRequest,
   'knock-refusal': handleJoinRefusal,

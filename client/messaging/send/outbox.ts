@@ -9,13 +9,14 @@ import { assertNotSuspended } from '../contacts/suspended-names.js'
 import { startOwnExpiry } from '../conversations/message-expiry.js'
 import type { PostResult } from '../mail/mail.js'
 import { isLargeGroup } from '../membership/group-states.js'
-import { resendsMax } from '../runtime/limits.js'
+import { burstAgeMsMax, largeSpare, resendsMax } from '../runtime/limits.js'
 import {
   clampDueTime,
   hasOutboxExpired,
   isRetryable,
   type MessengerDeps,
   newRequestDeadline,
+  queueTimeMs,
   retryAtMs,
 } from '../runtime/messenger-deps.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
@@ -83,8 +84,12 @@ export function outboxDueTimes(deps: MessengerDeps): WorkQueue[] {
     if (head === undefined || (row.place ?? 0) < (head.place ?? 0)) heads.set(row.lane, row)
   }
   const inOrder = [...heads.values()].sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
-  const first = inOrder.map((row) => {
+  let largeSpares = 0
+  const first = inOrder.flatMap((row) => {
     const dueAtMs = isWaitingCopy(row) ? copyDueAtOf(deps, row) : retryDueAtOf(deps, row)
+    const isLargeSpare = row.alreadyAt !== undefined && row.envelope.length > largeSpare.bytesMin
+    if (isLargeSpare && dueAtMs <= deps.clock.nowMs() && ++largeSpares > largeSpare.atOnce)
+      return []
     return { queue: row.lane, dueAtMs }
   })
   return [...first, ...queues]
@@ -163,9 +168,15 @@ async function sendEnvelope(deps: MessengerDeps, row: OutboxRow): Promise<void> 
 }
 
 /** Only envelopes that the members of a large group wait for may start a burst. Retries do not, so that an outage stays cheap. */
-function mayStartBurst({ transactions }: MessengerDeps, row: OutboxRow): boolean {
+function mayStartBurst(deps: MessengerDeps, row: OutboxRow): boolean {
+  // A reconnection resets the attempts.
+  const isRecent = queueTimeMs(deps) - row.madeAtMs < burstAgeMsMax
+
   return (
-    row.attempts === 0 && !row.isExpendable && isLargeGroup(transactions.find('groups', row.group))
+    row.attempts === 0 &&
+    isRecent &&
+    !row.isExpendable &&
+    isLargeGroup(deps.transactions.find('groups', row.group))
   )
 }
 

@@ -1,5 +1,7 @@
 /** Tests that a lying home node causes a bounded number of requests, and that the other home nodes keep working. */
+
 import t from 'tap'
+import { QueuePosition } from '../../../client/messaging/mail/queue-position.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { WaitingMessage } from '../../../proto/requests/messages.js'
 import type { ResponseRewriter } from '../../client/fake-node.js'
@@ -143,24 +145,30 @@ t.test(
 async function mailboxAtPosition(t: Parameters<typeof postOffice>[0], position: number) {
   const office = await postOffice(t)
   const device = office.name('bob', [2, 1])
-  office.at(1).lastPlace = position
+  office.at(1).lastPlace = position - 1
   office.at(2).lastPlace = 2 ** 46
-  const lastAt = (node: Uint8Array) => (equalBytes(node, office.nodeKey(1)) ? position : 2 ** 46)
+  const lastAt = (node: Uint8Array) =>
+    equalBytes(node, office.nodeKey(1)) ? position - 1 : 2 ** 46
   const positions = { lastAt, save: async () => {} }
   const box = await office.open(await office.enter(), 'bob', device, { positions })
   await office.clock.settle()
+  // The first envelope is fetched, which confirms the position.
+  office.at(1).store({ kind: 'send', ...testEnvelope('bob', 9) })
+  await office.clock.run(5_000)
+  box.taken.length = 0
   return { office, device, box }
 }
 
 t.test('a push with the next secret position is acknowledged without a fetch', async (t) => {
   const { office, device, box } = await mailboxAtPosition(t, 2 ** 45)
+  const fetches = [office.requests(1, 'fetch'), office.requests(2, 'fetch')]
   office.at(1).store({ kind: 'send', ...testEnvelope('bob', 1) })
   await office.clock.run(5_000)
   t.equal(box.taken.length, 1)
   t.equal(office.at(1).waiting(device.publicKey).length, 0)
   t.strictSame(
     [office.requests(1, 'fetch'), office.requests(2, 'fetch'), office.requests(2, 'acknowledge')],
-    [0, 0, 0],
+    [...fetches, 0],
   )
 })
 
@@ -181,3 +189,24 @@ for (const [about, position, forgedPosition] of [
     )
   })
 }
+
+t.test('a position that only a push has stated proves nothing', async (t) => {
+  const position = new QueuePosition(new Uint8Array(), { lastAt: () => 2 ** 45 })
+  t.notOk(position.provesOrigin(2 ** 45 + 1), 'a stored position may be from a push')
+  position.recordEmptyAt(2 ** 45)
+  position.recordPushed(2 ** 45 + 1)
+  t.ok(position.provesOrigin(2 ** 45 + 2))
+  position.recordPushed(2 ** 44)
+  t.notOk(position.provesOrigin(2 ** 44 + 1))
+})
+
+t.test('a line that keeps dropping causes few logins', async (t) => {
+  const { office } = await mailboxAtPosition(t, 2 ** 45)
+  const before = office.requests(1, 'login')
+  for (let i = 0; i < 15; i++) {
+    office.place.network.interrupt()
+    office.place.network.restore()
+    await office.clock.run(11_000)
+  }
+  t.equal(office.requests(1, 'login') - before, 3)
+})

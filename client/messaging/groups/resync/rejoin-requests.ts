@@ -30,13 +30,19 @@ import { endedEpochs, handledRejoins } from '../../store/group-records.js'
 import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../../streams/streams.js'
-import { scheduleAnswer } from '../../sync/reports.js'
 import { canMove } from '../commits/sequencer-moves.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { sendSharedSettings } from '../shared-settings.js'
 import { isStateCurrent } from './resync-state.js'
 
-export async function handleRejoinRequest(deps: MessengerDeps, message: Uint8Array): Promise<void> {
+/** Handles a new request for a group in which we no longer write. */
+type OnFormerGroup = (deps: MessengerDeps, transaction: Transaction, request: RejoinRequest) => void
+
+export async function handleRejoinRequest(
+  deps: MessengerDeps,
+  message: Uint8Array,
+  onFormerGroup: OnFormerGroup,
+): Promise<void> {
   const { transactions, federationId, engine } = deps
   let request: RejoinRequest
   try {
@@ -48,7 +54,9 @@ export async function handleRejoinRequest(deps: MessengerDeps, message: Uint8Arr
       transaction.emitAfterCommit({ kind: 'warning', code: 'unreadable', sentence }),
     )
   }
-  await transactions.step((transaction) => answerRejoinRequest(deps, transaction, request, message))
+  await transactions.step((transaction) =>
+    answerRejoinRequest(deps, transaction, request, message, onFormerGroup),
+  )
 }
 
 async function answerRejoinRequest(
@@ -56,6 +64,7 @@ async function answerRejoinRequest(
   transaction: Transaction,
   request: RejoinRequest,
   signed: Uint8Array,
+  onFormerGroup: OnFormerGroup,
 ): Promise<void> {
   const { name, deviceKey, sentAtMs } = request
   const key = bytesToHex(request.groupId)
@@ -64,13 +73,13 @@ async function answerRejoinRequest(
   const left = isReplaced ? undefined : leftGroupAheadOf(transaction, request)
   const row = left ?? groups.find((one) => one.key === key)
   if (equalBytes(deviceKey, deps.engine.deviceKey)) return
-  if (row === undefined) return supplyFormerStreams(deps, transaction, request)
-  const isOut = memberDevicesOf(row, name).length === 0
-  // The request of a device that is not in the group is ignored. If its name lists it, it is added without a request.
-  if (!isOut && !hasKey(memberDevicesOf(row, name), deviceKey)) return
   const known = handledRejoins.find(transaction, key, bytesToHex(deviceKey))
   const isHandled = known !== undefined && sentAtMs <= known.atMs
   if (isHandled || Math.abs(deps.timeMs() - sentAtMs) > rejoinRequestAgeMsMax) return
+  if (row === undefined) return onFormerGroup(deps, transaction, request)
+  const isOut = memberDevicesOf(row, name).length === 0
+  // The request of a device that is not in the group is ignored. If its name lists it, it is added without a request.
+  if (!isOut && !hasKey(memberDevicesOf(row, name), deviceKey)) return
   if (isReplaced) {
     if (isOut) return
     handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
@@ -115,31 +124,6 @@ async function answerRejoinRequest(
     request: signed,
     delayMs,
   })
-}
-
-/**
- * Answers our own device's request for a direct group that another has replaced. Its messages are passed on instead,
- * since no later number reveals those of a device that has been lost.
- */
-function supplyFormerStreams(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  request: RejoinRequest,
-): void {
-  const former = transaction.find('groups', bytesToHex(request.groupId))
-  const group = joinedUnreplacedGroups(transaction).find(
-    ({ conversation }) => conversation === former?.conversation,
-  )
-  if (
-    !group ||
-    request.name !== deps.name ||
-    !hasKey(memberDevicesOf(group, deps.name), request.deviceKey)
-  )
-    return
-  const { streams, answers } = streamsRowOf(transaction, group.conversation)
-  const current = streams.filter(({ name, device }) => hasKey(memberDevicesOf(group, name), device))
-  if (!findByDevice(answers, request.deviceKey))
-    scheduleAnswer(deps, transaction, group, request, current)
 }
 
 /** Returns the inviter of a group that our own device asks for, if the user has not accepted it here. */
