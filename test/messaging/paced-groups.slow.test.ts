@@ -26,7 +26,7 @@ t.test('a group of 10 needs few packets, and recovers quickly', async (t) => {
   })
   t.ok(packets.fromNodes < 180, `a message costs nodes ${packets.fromNodes} packets`)
   t.ok(packets.byKind.fetch < 20, `${packets.byKind.fetch} of them answer a Fetch`)
-  t.ok(packets.byKind.lookup < 22, `${packets.byKind.lookup} of them answer a Lookup`)
+  t.ok(packets.byKind.lookup < 16, `${packets.byKind.lookup} of them answer a Lookup`)
   t.ok(restart.medianSeconds < 25, `a restart delays a message by ${restart.medianSeconds} s`)
   const { received, sent } = reconnect
   t.ok(

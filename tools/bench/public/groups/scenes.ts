@@ -81,11 +81,17 @@ async function packets(community: Community): Promise<{ fromNodes: number; byKin
   // A member's first message also makes the readers verify the writer.
   await secondsUntilShown(community, [await write(community, writer)])
   await settle(community)
-  const idle = (await countPackets(community, 42)).fromNodes
-  await write(community, writer)
-  // Clients repeat their Hello twice a day, whatever is written.
-  const { hello: _, ...byKind } = (await countPackets(community, 42)).fromNodes
-  for (const [kind, count] of Object.entries(byKind)) byKind[kind] = count - (idle[kind] ?? 0)
+  // Routine requests blur a single count by about a tenth in a small group, so the result is the mean of several.
+  const rounds = Math.ceil(30 / community.people.length)
+  const byKind: PacketCounts = {}
+  for (let round = 0; round < rounds; round++) {
+    const idle = (await countPackets(community, 42)).fromNodes
+    await write(community, writer)
+    // Clients repeat their Hello twice a day, whatever is written.
+    const { hello: _, ...busy } = (await countPackets(community, 42)).fromNodes
+    for (const [kind, count] of Object.entries(busy))
+      byKind[kind] = (byKind[kind] ?? 0) + (count - (idle[kind] ?? 0)) / rounds
+  }
   return { fromNodes: total(byKind), byKind }
 }
 
