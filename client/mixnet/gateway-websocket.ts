@@ -92,6 +92,8 @@ export class GatewayWebSocket {
   #socket: PlainSocket
   /** True once the Nym client has logged in. From then on, disconnections are hidden from it. */
   #isLoggedIn = false
+  /** True if the Nym client has opened this socket to register. */
+  #isRegistering = false
   /** True while the current connection is logged in. */
   #isUp = false
   /** The protocol version with which the Nym client logged in. */
@@ -243,6 +245,7 @@ export class GatewayWebSocket {
 
   #recordLoginRequest(text: string): void {
     const request = parseGatewayText(text)
+    this.#isRegistering = request?.type === 'handshakePayload'
     if (request?.type !== 'authenticateV2') return
     this.#protocolVersion = Number(request.protocolVersion ?? 4)
     this.#loginSecond = Number(request.requestUnixTimestamp ?? 0)
@@ -302,6 +305,8 @@ export class GatewayWebSocket {
    * instead.
    */
   #receiveBinary(data: ArrayBuffer): void {
+    // A gateway may have stored messages since our earlier time there. They would crash the client's registration.
+    if (this.#isRegistering) return
     const frame = new Uint8Array(data)
     const plaintext = this.#gatewayKey && decryptFrame(frame, this.#gatewayKey)
     if (this.#gatewayKey !== undefined && plaintext === undefined) this.#abandonSocket(this.#socket)

@@ -116,6 +116,27 @@ t.test('a client with mayMove leaves a gateway that stays down', async (t) => {
   await mover.hears('from there')
 })
 
+t.test(
+  'a client returns at once to a chosen gateway that has stored messages for it',
+  async (t) => {
+    const { network, open } = await startNetwork(t, { gateways: 2 })
+    const identityStore = createInMemoryIdentityStore()
+    const openAt = (index: number) =>
+      open({ identityStore, mayMove: true, preferredGateway: network.gateways[index]?.identity })
+    const first = await openAt(0)
+    await first.carrier.close()
+    const second = await openAt(1)
+    t.not(second.carrier.address, first.carrier.address)
+    await second.carrier.send(first.carrier.address, utf8('for the former address'), 0)
+    while (!network.counters().nodes.some(({ clients }) => clients?.waitingMessages))
+      await pause(20)
+    await second.carrier.close()
+    const third = await openAt(0)
+    t.equal(third.carrier.address, first.carrier.address)
+    t.strictSame(third.inbox.reasons, [], 'no attempt has failed')
+  },
+)
+
 t.test('a client with mayMove tries a silent gateway only once', async (t) => {
   const { network, open } = await startNetwork(t, { gateways: 2 })
   const identityStore = createInMemoryIdentityStore()
