@@ -13,7 +13,7 @@ import {
 } from './directory-download.js'
 import { directoryCheckMsMax, directoryDownloadMsMin } from './settings.js'
 
-/** What a new worker thread inherits from the earlier ones. */
+/** The state that outlives a worker thread, so that its replacement can reuse the last download and its URL. */
 export interface DirectoryHistory {
   latest?: DirectoryDownload | undefined
   /** Since when every attempt to start a client has failed. */

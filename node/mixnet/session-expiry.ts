@@ -49,7 +49,7 @@ export function pruneSessionsAndWarnExpiring(
 
 /**
  * Tells devices that their sessions end because this node stops. Each answers with a ping, which waits at our gateway.
- * So it logs in again right after a restart, instead of up to a minute later.
+ * The restarted node's answer makes the device log in again, up to a minute before its regular ping would.
  */
 export function announceStop(
   routes: ReplyRoutes,

@@ -106,10 +106,10 @@ export class RequestExchange {
    */
   static async open(options: ExchangeOptions, signal: AbortSignal): Promise<RequestExchange> {
     const exchange = new RequestExchange(options)
-    let wasReconnecting = false
     const events: TransportEvents = {
       onFrame: (frame) => exchange.#onFrame(frame),
       onState(state, reason) {
+        const wasReconnecting = exchange.#outage !== undefined
         exchange.#outage =
           state === 'reconnecting' ? (reason ?? 'the gateway does not answer') : undefined
         for (const follow of exchange.#queued) follow(state)
@@ -118,7 +118,6 @@ export class RequestExchange {
           exchange.#replyBlocks.forgetRemainingBlocks()
           exchange.#reconnections.call()
         }
-        wasReconnecting = state === 'reconnecting'
       },
       signal,
     }

@@ -7,6 +7,7 @@ import type { FromWorker, WorkerStart } from '../worker-messages.js'
 const notForwardingReason =
   'the gateway is connected, but messages do not arrive through the mixnet'
 
+/** The time that a last attempt to reconnect gets before the client moves. */
 const lastAttemptMs = 4_000
 
 interface LinkState {

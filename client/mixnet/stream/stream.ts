@@ -228,11 +228,7 @@ export class PacedMixnetStream {
   #createClientState(id: number): RunningClient {
     const clock = new PausableClock()
     const { ackTimeoutMs } = this.#deps
-    const retransmissions = new RetransmissionControl({
-      clock,
-
-      ackTimeoutMs,
-    })
+    const retransmissions = new RetransmissionControl({ clock, ackTimeoutMs })
     const running = { clock, retransmissions, stop: new AbortController() }
     this.#running.set(id, running)
     return running
