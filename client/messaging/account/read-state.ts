@@ -19,7 +19,7 @@ import {
 import { historyPageMax, syncedUnreadMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
-import { makeOwnCopiesDueWithin, nextCopyDueAtMs } from '../send/own-copies.js'
+import { addressesInUse, makeOwnCopiesDueWithin, nextCopyDueAtMs } from '../send/own-copies.js'
 import { otherOwnDevices, sendToOwnDevices } from '../send/sync-own-devices.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow, UnreadRow } from '../store/rows/history-rows.js'
@@ -42,7 +42,12 @@ export async function recordRead(deps: MessengerDeps, keys: readonly string[]): 
         startExpiryTimer(transaction, row, timeMs()) || (await transaction.get('unread', key))
       if (!isNewlyRead || row.direction === 'out' || !hasOtherDevices) continue
       storeReadReceipt(transaction, bytesToHex(readIdOfRow(row)), timeMs())
-      scheduleReadReceipt(deps, transaction, row, nextCopyDueAtMs(deps, transaction))
+      // A read receipt concerns no other name, so a device in use can get it through the mailbox.
+      const dueAtMs =
+        addressesInUse(deps, transaction).length > 0
+          ? deps.clock.nowMs() + deps.timings.soonReceiptDelayMs
+          : nextCopyDueAtMs(deps, transaction)
+      scheduleReadReceipt(deps, transaction, row, dueAtMs)
     }
   })
 }

@@ -13,7 +13,7 @@ import { malformedError } from './read-fields.js'
 export const answerEntriesMax = 256
 /** The maximum number of groups that one answer lists. */
 export const answerGroupsMax = 64
-/** The maximum number of departed names that one answer lists. */
+/** The maximum number of departed names, and of awaited ones, that one answer lists. */
 export const answerDepartedMax = 16
 
 /** Asks for everything that the content's `report` does not list, and for a snapshot of the settings. */
@@ -59,6 +59,8 @@ export interface GapAnswerContent {
   readonly groupIds?: Uint8Array[]
   /** Names that have left, and whose devices no commit has removed yet. */
   readonly departed?: string[]
+  /** The members that have no device in the group. */
+  readonly awaited?: string[]
 }
 
 /** Asks the user's other devices which of these messages were read there. */
@@ -82,6 +84,7 @@ export function gapAnswerToWire({
   hasMore,
   groupIds = [],
   departed = [],
+  awaited = [],
 }: GapAnswerContent): wire.GapAnswer.$Properties {
   return {
     parts: parts.map((part) => ({
@@ -92,6 +95,7 @@ export function gapAnswerToWire({
     hasMore,
     groupIds,
     departed,
+    awaited,
   }
 }
 
@@ -112,7 +116,9 @@ export function gapAnswerFromWire(answer: wire.GapAnswer.$Properties): GapAnswer
   const groupIds = (answer.groupIds ?? []).map((id) => expectLength(id, groupIdBytes, 'Group'))
   if (groupIds.length > answerGroupsMax) throw malformedError('Gap answer: too many groups.')
   const departed = (answer.departed ?? []).map((name) => expectNormalName(name))
-  if (departed.length > answerDepartedMax) throw malformedError('Gap answer: too many names.')
+  const awaited = (answer.awaited ?? []).map((name) => expectNormalName(name))
+  if (Math.max(departed.length, awaited.length) > answerDepartedMax)
+    throw malformedError('Gap answer: too many names.')
   return {
     kind: 'gap-answer',
     parts,
@@ -120,6 +126,7 @@ export function gapAnswerFromWire(answer: wire.GapAnswer.$Properties): GapAnswer
     hasMore: !!answer.hasMore,
     ...(groupIds.length > 0 && { groupIds }),
     ...(departed.length > 0 && { departed }),
+    ...(awaited.length > 0 && { awaited }),
   }
 }
 

@@ -15,8 +15,8 @@ import {
 } from '../membership/group-states.js'
 import {
   hasUncommittedRemoval,
-  isMemberWithoutDevice,
   latestSuccessorKeyOf,
+  possibleMembersWithoutDevice,
   recipientNamesWithOwn,
 } from '../membership/membership.js'
 import {
@@ -79,7 +79,7 @@ export async function recordAnnouncedRemoval(
     return
   }
   endRecovery(transaction, group.conversation, name)
-  if (isMemberWithoutDevice(group, name)) {
+  if (possibleMembersWithoutDevice(group).includes(name)) {
     stopAwaiting(transaction, key, name)
     // A commit that may have reached the sequencer cannot be withdrawn.
     const isBeingAdded = transaction

@@ -10,7 +10,7 @@ import {
   memberNamesOf,
   requireGroupConversation,
 } from '../membership/group-states.js'
-import { isMemberWithoutDevice, predecessorsOf } from '../membership/membership.js'
+import { possibleMembersWithoutDevice, predecessorsOf } from '../membership/membership.js'
 import {
   dropPendingChanges,
   giveUpChange,
@@ -118,7 +118,7 @@ export async function removeMember(deps: MessengerDeps, key: string, name: strin
     if (name === deps.name)
       throw new ClientError('invalid-input', 'You cannot remove yourself. Leave the group instead.')
     assertPermission(group, deps.name, 'manage', 'remove members')
-    if (!memberNamesOf(group).includes(name) && !isMemberWithoutDevice(group, name)) {
+    if (![...memberNamesOf(group), ...possibleMembersWithoutDevice(group)].includes(name)) {
       throw new ClientError('unknown-name', { code: 'name-not-in-group', name })
     }
     await announceAndQueueRemoval(deps, transaction, group, name)

@@ -10,8 +10,8 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { addSystemMessage } from '../conversations/history.js'
-import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
-import { isMemberWithoutDevice } from '../membership/membership.js'
+import { hasKey, memberDevicesOf, memberNamesOf, stopAwaiting } from '../membership/group-states.js'
+import { possibleMembersWithoutDevice } from '../membership/membership.js'
 import {
   dropPendingChanges,
   isRemovalQueued,
@@ -125,9 +125,10 @@ export function handleNamesWithoutDevices(
     // Any member can add a leaf under another name, so an unchecked leaf proves no membership.
     const wasMember = leaves.some(({ deviceKey }) => !hasKey(before.unchecked ?? [], deviceKey))
     // Another member's commit may be weeks old, and the announcement of a later removal may have expired in our mailbox.
-    if (!isOwn && isUnconfirmedAfterAbsence(transaction, after.key))
+    if (!isOwn && isUnconfirmedAfterAbsence(transaction, after.key)) {
       dropDeviceAdditions(transaction, after.key, name)
-    else if (mayReturn && wasMember) keepAsMemberWithoutDevice(deps, transaction, after.key, name)
+      if (mayReturn && wasMember) doubtMembers(transaction, after.key, [name])
+    } else if (mayReturn && wasMember) keepAsMemberWithoutDevice(deps, transaction, after.key, name)
   }
   return explained
 }
@@ -138,10 +139,10 @@ export function handleNamesWithoutDevices(
  */
 export function forgetDepartedNames(
   transaction: Transaction,
-  { awaited, ...known }: GroupRow,
+  known: GroupRow,
   welcome: Pick<GroupRow, 'members'>,
 ): void {
-  if (awaited !== undefined) transaction.put('groups', known)
+  doubtMembers(transaction, known.key, known.awaited)
   for (const { group, name } of pendingChangesOf(transaction, known.key)) {
     if (memberDevicesOf(welcome, name).length === 0) dropDeviceAdditions(transaction, group, name)
   }
@@ -160,7 +161,7 @@ export function handleUnprovenLeaveNote(
   const contact = transaction.find('contacts', name)
   if (contact === undefined || group.conversation.startsWith('@')) return
   const leaves = memberDevicesOf(group, name)
-  const wasInGroup = hasKey(leaves, deviceKey) || isMemberWithoutDevice(group, name)
+  const wasInGroup = hasKey(leaves, deviceKey) || possibleMembersWithoutDevice(group).includes(name)
   if (!wasInGroup || leaves.some((key) => hasKey(contact.devices, key))) return
   if (atMs >= (contact.unlistedAtMs?.[bytesToHex(deviceKey)] ?? contact.devicesSinceMs ?? Infinity))
     return
@@ -217,6 +218,39 @@ export function keepAsMemberWithoutDevice(
   transaction.put('groups', { ...group, awaited })
   const contact = transaction.find('contacts', name)
   if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
+}
+
+/** Stops counting names without a device as members, because we may have missed the announcement of their removal. */
+export function doubtMembers(
+  transaction: Transaction,
+  key: string,
+  names: readonly string[] = [],
+): void {
+  const group = transaction.find('groups', key)
+  if (group === undefined || names.length === 0) return
+  transaction.put('groups', {
+    ...group,
+    awaited: group.awaited?.filter((name) => !names.includes(name)) ?? [],
+    doubted: [...(group.doubted ?? []), ...names].slice(-groupDevicesMax),
+  })
+}
+
+/**
+ * Counts doubted names as members again. In a group with admins, the commits must have kept them.
+ * @param names The names that another member awaits. Without it, only the commits decide, so our state must be current.
+ */
+export function confirmDoubtedMembers(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  names?: readonly string[],
+): void {
+  const { doubted = [], roles } = transaction.find('groups', key) ?? {}
+  for (const name of names ?? roles?.seniority ?? []) {
+    if (!doubted.includes(name) || (roles && !roles.seniority.includes(name))) continue
+    stopAwaiting(transaction, key, name)
+    keepAsMemberWithoutDevice(deps, transaction, key, name)
+  }
 }
 
 /** Removes a retired name from the groups in which our role allows that. No message can reach it any more. */

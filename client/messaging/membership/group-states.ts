@@ -2,6 +2,7 @@
  * Loads and stores MLS groups: their secret states and their public rows. Also selects the group in which a
  * conversation is written.
  */
+
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
 import type { DeviceMlsEngine } from '../mls/engine.js'
@@ -17,6 +18,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { possibleMembersWithoutDevice } from './membership.js'
 
 /**
  * Caches the decoded group of the last message, with the bytes that were stored for it. Receipts for a message arrive
@@ -119,6 +121,7 @@ function putEncodedStateAndRow(
   const hasLeaf = (name: string) => members.some((leaf) => leaf.name === name)
   const removals = before?.removals?.filter(({ name }) => hasLeaf(name)) ?? []
   const awaited = before?.awaited?.filter((name) => !hasLeaf(name)) ?? []
+  const doubted = before?.doubted?.filter((name) => !hasLeaf(name)) ?? []
   const row: GroupRow = {
     key,
     conversation,
@@ -136,6 +139,7 @@ function putEncodedStateAndRow(
     ...(upkeep && { upkeep }),
     ...(removals.length > 0 && { removals }),
     ...(awaited.length > 0 && { awaited }),
+    ...(doubted.length > 0 && { doubted }),
     ...(!isConfirmed && marks.inviter !== undefined && { inviter: marks.inviter }),
     ...(marks.leafUpdate && { leafUpdate: marks.leafUpdate }),
   }
@@ -271,6 +275,11 @@ export function requireGroupConversation(transaction: Transaction, key: string):
 /** Ends the membership of a name that has no device in the group, because it has left or was removed. */
 export function stopAwaiting(transaction: Transaction, key: string, name: string): void {
   const group = transaction.find('groups', key)
-  if (group?.awaited?.includes(name))
-    transaction.put('groups', { ...group, awaited: group.awaited.filter((one) => one !== name) })
+  const without = (names: readonly string[] = []): string[] => names.filter((one) => one !== name)
+  if (group && possibleMembersWithoutDevice(group).includes(name))
+    transaction.put('groups', {
+      ...group,
+      awaited: without(group.awaited),
+      doubted: without(group.doubted),
+    })
 }

@@ -20,6 +20,11 @@ export function isMemberWithoutDevice({ awaited = [] }: GroupRow, name: string):
   return awaited.includes(name)
 }
 
+/** Returns the members without a device, including those whose removal this device may have missed. */
+export function possibleMembersWithoutDevice({ awaited = [], doubted = [] }: GroupRow): string[] {
+  return [...awaited, ...doubted]
+}
+
 /** Whether a name has devices in the group, but its registration lists only other ones. */
 export function hasOnlyUnlistedDevices(group: GroupRow, { key, devices }: ContactRow): boolean {
   const leaves = memberDevicesOf(group, key)

@@ -12,6 +12,7 @@ export interface CommitData {
   /** The key of the new sequencer, if the commit is a move. */
   readonly sequencer?: Uint8Array | undefined
   readonly madeAtMs?: number
+  readonly awaited?: readonly string[]
 }
 
 export function encodeCommitData({
@@ -19,37 +20,45 @@ export function encodeCommitData({
   unlisted = [],
   sequencer,
   madeAtMs,
+  awaited = [],
 }: {
   readonly claim?: RoleClaim | undefined
   readonly unlisted?: readonly number[]
   readonly sequencer?: Uint8Array
   readonly madeAtMs?: number
+  readonly awaited?: readonly string[]
 }): Uint8Array {
   return encode(wire.CommitData, {
     ...(unlisted.length > 0 && { unlisted: Uint8Array.from(unlisted) }),
     ...(claim && { roles: encodeRoles(claim) }),
     ...(sequencer && { sequencerNodeKey: sequencer }),
     ...(madeAtMs && { madeAtMs }),
+    awaited: [...awaited],
   })
 }
 
-/** @param options Unless allowed, a move or a time is malformed, as it is for older clients. */
+/** @param options Unless allowed, a move, a time and awaited names are malformed, as they are for older clients. */
 export function decodeCommitData(
   bytes: Uint8Array,
   { mayMove = false, mayHaveTime = false } = {},
 ): CommitData {
   try {
-    const { unlisted, roles, sequencerNodeKey, madeAtMs } = decodeCanonical(
+    const { unlisted, roles, sequencerNodeKey, madeAtMs, awaited } = decodeCanonical(
       wire.CommitData,
       bytes,
       rolesBytesMax,
       'Commit data',
     )
     const claim = roles?.length ? decodeRoleClaim(roles) : undefined
-    if (madeAtMs && !mayHaveTime)
-      throw new RefusedError('malformed', 'This commit cannot state a time.')
+    if ((madeAtMs || awaited?.length) && !mayHaveTime)
+      throw new RefusedError('malformed', 'This commit cannot state a time or names.')
     const time = madeAtMs && { madeAtMs: expectTimestampMs(madeAtMs, 'Commit time') }
-    const data = { claim, unlistedLeaves: [...(unlisted ?? [])], ...time }
+    const data = {
+      claim,
+      unlistedLeaves: [...(unlisted ?? [])],
+      ...time,
+      ...(awaited?.length && { awaited }),
+    }
     if (!sequencerNodeKey?.length) return data
     if (!mayMove) throw new RefusedError('malformed', 'This commit cannot move its group.')
     return { ...data, sequencer: expectLength(sequencerNodeKey, nodeKeyBytes, 'Sequencer') }

@@ -45,6 +45,8 @@ export interface MembershipChange {
    * authenticated data.
    */
   readonly unlisted?: readonly number[]
+  /** The members that have no device in the group. The commit states them only if the group is movable. */
+  readonly awaited?: readonly string[]
   /** Our home node that orders the commits from now on. The group must be movable, and the commit otherwise empty. */
   readonly sequencer?: Uint8Array
   /** The name that has created the group. The Welcome states it if the group has moved. */
@@ -95,11 +97,17 @@ async function createCommitFromState(
   expectNewKeys(state, change)
   const context = { state: withCurrentCapabilities(state, change), cipherSuite: engine.suite }
   const extraProposals = proposalsOf(change)
-  const roles = rolesAfterCommit(state, commitSummaryOf(state, change), change.unlisted)
+  const stated = isMovable(state) ? change : { ...change, madeAtMs: 0, awaited: [] }
+  const roles = rolesAfterCommit(
+    state,
+    commitSummaryOf(state, change),
+    stated.unlisted,
+    stated.awaited,
+  )
   const options = {
     extraProposals,
     ratchetTreeExtension: true,
-    authenticatedData: encodeCommitData(isMovable(state) ? change : { ...change, madeAtMs: 0 }),
+    authenticatedData: encodeCommitData(stated),
     groupInfoExtensions: [
       ...(change.createdAtMs ? [creationTimeExtension(change.createdAtMs)] : []),
       ...(roles ? [{ extensionType: rolesType, extensionData: encodeRoles(roles) }] : []),

@@ -363,7 +363,7 @@ async function receiveCommit(
     proposal.proposalType === 'add' ? [memberFromLeaf(0, proposal.add.keyPackage.leafNode)] : [],
   )
   const isGroupMovable = isMovable(state)
-  const { claim, unlistedLeaves, sequencer, madeAtMs } = decodeCommitData(
+  const { claim, unlistedLeaves, sequencer, madeAtMs, awaited } = decodeCommitData(
     message.authenticatedData,
     {
       mayMove: isGroupMovable && proposals.length === 0,
@@ -402,7 +402,7 @@ async function receiveCommit(
   if (countLeaves(ratchetTree) > groupDevicesMax) throw new Error('It makes the group too large.')
   expectStillSound(state.ratchetTree, ratchetTree)
   const added = membersAddedBy(proposals, ratchetTree)
-  const roles = rolesAfterCommit(state, summary, unlistedLeaves)
+  const roles = rolesAfterCommit(state, summary, unlistedLeaves, awaited)
   wipeAfterCommit(state, result)
   const next = sequencer
     ? withMovedSequencer(result.newState, committer.leafIndex, sequencer)

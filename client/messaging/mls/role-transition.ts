@@ -11,6 +11,7 @@ export function rolesAfterCommit(
   { roles: before, ratchetTree, groupContext }: GroupState,
   { sender, added, removed, claim }: CommitSummary,
   unlistedLeaves: readonly number[] = [],
+  awaited: readonly string[] = [],
 ): Roles | undefined {
   const claimed = claim === 'malformed' ? undefined : claim
   // After a move the metadata no longer names the creator, so the receiver of the commit checks that.
@@ -32,10 +33,14 @@ export function rolesAfterCommit(
   if (before === undefined && !settings.admins.some(isMember)) return undefined
   const { seniority = [] } = before ?? {}
   const hadDevice = (name: string): boolean => members.some((one) => one.name === name)
-  // A name that has replaced all its devices stays until an admin's next commit, so that any member can add the new ones.
-  const waiting = before?.admins.includes(sender)
-    ? members.filter(({ leafIndex }) => unlistedLeaves.includes(leafIndex)).map(({ name }) => name)
-    : seniority.filter((name) => !hadDevice(name))
+  // A name that has replaced all its devices stays until an admin's commit omits it, so that any member can add the new ones.
+  const isByAdmin = before?.admins.includes(sender)
+  const waiting = [
+    ...seniority.filter((name) => !hadDevice(name) && (!isByAdmin || awaited.includes(name))),
+    ...members
+      .filter(({ leafIndex }) => isByAdmin && unlistedLeaves.includes(leafIndex))
+      .map(({ name }) => name),
+  ]
   const senior = seniority.filter((name) => hadDevice(name) && isMember(name))
   const order = [...senior, ...names, ...(upkeepOf(ratchetTree) ? waiting : [])]
   return {

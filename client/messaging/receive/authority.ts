@@ -133,6 +133,7 @@ function isAllowedByContentRule(
   reading: RowReader,
   { group, sender, senderRights, content, arrivedAtMs }: ReceivedContent,
 ): boolean {
+  if (content.kind === 'direct-address' && sender.name === deps.name) return true
   const rule = rules[content.kind]
   const isPair = group.conversation.startsWith('@')
   if (rule.in === (isPair ? 'group' : 'pair')) return false

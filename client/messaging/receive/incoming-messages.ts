@@ -66,6 +66,7 @@ import type { ReceiveResult } from '../mls/messages.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { repeatSuccessorAnnouncement } from '../send/announce-successor.js'
 import { scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
+import { copyRequest } from '../send/request-copies.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -431,11 +432,14 @@ async function dispatchContent(
 async function handleDirectAddress(
   deps: MessengerDeps,
   transaction: Transaction,
-  { group, sender }: MessageContext,
+  context: MessageContext,
   { address, expiresAtMs }: Extract<Content, { kind: 'direct-address' }>,
 ): Promise<void> {
+  const { group, sender } = context
+  // Another of our devices announces its address when it is in use, which is also a request for the waiting copies.
+  if (sender.name === deps.name) await handleTextState(deps, transaction, context, copyRequest)
   const contact = transaction.find('contacts', sender.name)
-  if (contact === undefined || sender.name === deps.name) return
+  if (contact === undefined) return
   const addresses: Record<string, { address: string; untilMs: number }> = {}
   // Only the addresses of member devices are kept, so that the row does not grow.
   for (const deviceKey of memberDevicesOf(group, sender.name)) {

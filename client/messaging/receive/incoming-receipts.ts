@@ -10,7 +10,7 @@ import { predecessorsOf } from '../membership/membership.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
-import { handleOwnDeviceInUse } from '../send/own-copies.js'
+import { makeOwnCopiesDueWithin } from '../send/own-copies.js'
 import {
   recordProfileConfirmed,
   resendProfileToOwnDevice,
@@ -67,7 +67,7 @@ async function mayArriveAsCopy(
 export async function handleTextState(
   deps: MessengerDeps,
   transaction: Transaction,
-  { group, conversation, sender, arrivedAtMs }: MessageContext,
+  { group, conversation, sender }: MessageContext,
   content: TextStateContent,
 ): Promise<void> {
   const { name } = sender
@@ -76,7 +76,7 @@ export async function handleTextState(
     if (state !== 'wanted') return
     // Another of our devices has become active, and asks for the copies that wait for it.
     await resendProfileToOwnDevice(deps, transaction, group)
-    return handleOwnDeviceInUse(deps, transaction, arrivedAtMs)
+    return makeOwnCopiesDueWithin(deps, transaction, 0)
   }
   if (state === 'wanted') {
     await handleResendRequest(deps, transaction, conversation.key, name, ids)

@@ -16,7 +16,7 @@ import type {
 } from '../content/sync-content.js'
 import { recordCompleteAnswer, reviewOwnLoss } from '../conversations/gap-notes.js'
 import { confirmLifetime } from '../conversations/unconfirmed-lifetime.js'
-import { recordReportedDepartures } from '../groups/departures.js'
+import { confirmDoubtedMembers, recordReportedDepartures } from '../groups/departures.js'
 import { hasKey } from '../membership/group-states.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
 import { hasPermission, isAdmin } from '../membership/permissions.js'
@@ -84,6 +84,7 @@ export async function handleGapAnswer(
     report,
     groupIds = [],
     departed = [],
+    awaited = [],
   }: GapAnswerContent & ContentExtensions,
   apply: ApplyContent,
 ): Promise<void> {
@@ -97,6 +98,7 @@ export async function handleGapAnswer(
     if (typeof content !== 'string' && isSetting(content)) await apply(bytes, {})
   }
   recordReportedDepartures(transaction, context.group, departed, context.arrivedAtMs)
+  confirmDoubtedMembers(deps, transaction, context.group.key, awaited)
   const before = streamsRowOf(transaction, key)
   for (const part of parts) {
     const isByAuthor = part.name === sender.name && equalBytes(part.device, sender.deviceKey)

@@ -42,7 +42,7 @@ import {
   withCurrentRowIfPresent,
 } from './outbox-rows.js'
 import { outgoingEnvelopeOf, queueRedundantCopy } from './outgoing-envelopes.js'
-import { copyDueAtOf, isWaitingCopy } from './own-copies.js'
+import { addressesInUse, copyDueAtOf, isWaitingCopy, makeOwnCopiesDueWithin } from './own-copies.js'
 import { recordUndeliverable } from './resend.js'
 import { dropSuspendedRecipient } from './suspended-recipients.js'
 import {
@@ -59,6 +59,7 @@ import {
  * conversation.
  */
 const rowQueuePrefix = 'row '
+const directCopyQueue = 'direct copies'
 
 export function outboxDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { timings } = deps
@@ -92,10 +93,33 @@ export function outboxDueTimes(deps: MessengerDeps): WorkQueue[] {
       return []
     return { queue: row.lane, dueAtMs }
   })
+  if (findDirectCopy(deps)) first.push({ queue: directCopyQueue, dueAtMs: 0 })
   return [...first, ...queues]
 }
 
+function findDirectCopy({ transactions }: MessengerDeps): OutboxRow | undefined {
+  return transactions.list('outbox').find((row) => row.needsDirectSend && isWaitingCopy(row))
+}
+
+/** Sends a copy to our devices in use. It still goes to the mailbox: after its delay, or at once if this fails. */
+async function sendNextDirectCopy(deps: MessengerDeps): Promise<void> {
+  const row = findDirectCopy(deps)
+  if (row === undefined) return
+  const results = await Promise.allSettled(
+    addressesInUse(deps, deps.transactions).map(async (address) =>
+      deps.mail.sendDirect(address, outgoingEnvelopeOf(deps.name, row)),
+    ),
+  )
+  if (deps.signal.aborted) return
+  await withCurrentRowIfPresent(deps, row, async (transaction, current) => {
+    transaction.put('outbox', { ...current, needsDirectSend: false })
+    if (results.some(({ status }) => status === 'rejected'))
+      await makeOwnCopiesDueWithin(deps, transaction, 0)
+  })
+}
+
 export async function processNextOutboxRow(deps: MessengerDeps, queue: string): Promise<void> {
+  if (queue === directCopyQueue) return sendNextDirectCopy(deps)
   const { transactions } = deps
   const row = queue.startsWith(rowQueuePrefix)
     ? transactions.find('outbox', queue.slice(rowQueuePrefix.length))

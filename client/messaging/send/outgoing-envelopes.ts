@@ -2,6 +2,7 @@
  * Seals an MLS message into envelopes and queues them. Each name gets one envelope, sealed for its devices in the
  * group.
  */
+
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { devicesMax, receiptKeyBytes } from '../../../proto/limits.js'
@@ -19,7 +20,7 @@ import { type MessengerDeps, queueTimeMs } from '../runtime/messenger-deps.js'
 import { randomBelow } from '../runtime/timings.js'
 import type { OutboxRow, StoredEnvelope } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { nextCopyDueAtMs, ownCopyQueueNameOf } from './own-copies.js'
+import { addressesInUse, nextCopyDueAtMs, ownCopyQueueNameOf } from './own-copies.js'
 
 /**
  * Nodes accept any 33 bytes as a device key. A key that is not on the curve is replaced by one whose secret is discarded, so that
@@ -153,6 +154,7 @@ export async function sealAndQueueEnvelopes(
       ...(wantsLongRetention && { wantsLongRetention }),
       ...((outgoing.needsSpare || (isInvitation && hasSeveralDevices)) && { needsSpare: true }),
       ...(timesAgain > 0 && { timesAgain }),
+      ...(isCopy && addressesInUse(deps, transaction).length > 0 && { needsDirectSend: true }),
       stage: 'waiting',
       attempts: 0,
       dueAtMs: isCopy ? nextCopyDueAtMs(deps, transaction) : dueAtMs,

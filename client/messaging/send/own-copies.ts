@@ -1,11 +1,13 @@
 /**
  * Delays the copies of our messages for our other devices. A copy sent together with the recipient's envelope would
  * show nodes who writes to whom. So copies are delayed like receipts, and all waiting copies are sent together. A
- * device that the user is looking at asks for them, and gets them within seconds for as long as it is in use.
+ * device that the user is looking at asks for them. While it is in use, each new copy also goes straight to its mixnet
+ * address, which no node sees.
  */
+import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { flushReadReceipts } from '../conversations/read-receipts.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
-import { attendedMs, longestDelayMs, randomBelow, randomDelayMs } from '../runtime/timings.js'
+import { longestDelayMs, randomBelow, randomDelayMs } from '../runtime/timings.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
@@ -29,23 +31,16 @@ export function nextCopyDueAtMs(deps: MessengerDeps, reading: RowReader): number
   const { clock, timings, random } = deps
   const before = waitingCopies(reading).map((row) => copyDueAtOf(deps, row))
   if (before.length > 0) return Math.min(...before)
-  const { attendedAtMs = 0 } = reading.find('contacts', deps.name) ?? {}
-  const isAttended = Math.abs(deps.timeMs() - attendedAtMs) < attendedMs
-  const averageMs = isAttended
-    ? Math.min(timings.soonReceiptDelayMs, timings.receiptDelayMs)
-    : timings.receiptDelayMs
-  return clock.nowMs() + randomDelayMs(averageMs, random)
+  return clock.nowMs() + randomDelayMs(timings.receiptDelayMs, random)
 }
 
-/** Records that another of our devices was in use at this time, and sends it the waiting copies. */
-export function handleOwnDeviceInUse(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  atMs: number,
-): Promise<void> {
-  const own = transaction.find('contacts', deps.name)
-  if (own) transaction.put('contacts', { ...own, attendedAtMs: atMs })
-  return makeOwnCopiesDueWithin(deps, transaction, 0)
+/** Returns the mixnet addresses of our other devices that are in use. */
+export function addressesInUse(deps: MessengerDeps, reading: RowReader): string[] {
+  const { addresses = {}, devices = [] } = reading.find('contacts', deps.name) ?? {}
+  return devices.flatMap((key) => {
+    const announced = addresses[bytesToHex(key)]
+    return announced && announced.untilMs > deps.timeMs() ? announced.address : []
+  })
 }
 
 /** Sends the waiting copies of a conversation now, because our other devices are about to show a reply to them. */

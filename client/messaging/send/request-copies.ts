@@ -3,27 +3,52 @@
  * elsewhere.
  */
 
+import type { TextStateContent } from '../content/content.js'
 import { hasKey, loadMlsState } from '../membership/group-states.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { requestCopyGroupsSearchedMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { attendedMs } from '../runtime/timings.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { streamsRowOf, supportingDevicesOf } from '../streams/streams.js'
 import { encryptAndQueueContent } from './outgoing-messages.js'
 import { groupsForOwnDevices, otherOwnDevices } from './sync-own-devices.js'
 
-/** Asks our other devices to send their waiting copies at once. Older clients do not delay copies. */
+export const copyRequest: TextStateContent = { kind: 'text-state', state: 'wanted', ids: [] }
+
+/** Asks our other devices to send their waiting copies at once, and tells them where to send the next ones. */
 export async function requestCopiesFromOwnDevices(
   deps: MessengerDeps,
   transaction: Transaction,
 ): Promise<void> {
   const group = await findSharedGroup(deps, transaction)
   if (group === undefined) return
-  const content = { kind: 'text-state', state: 'wanted', ids: [] } as const
-  await encryptAndQueueContent(deps, transaction, group, content, {
-    names: [deps.name],
-    isExpendable: true,
-  })
+  const { address } = deps.mail
+  const expiresAtMs = Math.floor(deps.timeMs()) + attendedMs
+  // A program that ends soon would not receive anything at its address.
+  const isReachable = address !== '' && deps.timings.loginPatienceMs === 0
+  const direct = isReachable
+    ? supportingDevicesOf(streamsRowOf(transaction, group.conversation), deps.name)
+    : []
+  const others = otherOwnDevices(deps, transaction).filter((key) => !hasKey(direct, key))
+  for (const [devices, content] of [
+    [direct, { kind: 'direct-address', address, expiresAtMs }],
+    [others, copyRequest],
+  ] as const) {
+    if (devices.length === 0) continue
+    await encryptAndQueueContent(
+      deps,
+      transaction,
+      transaction.find('groups', group.key) ?? group,
+      content,
+      {
+        names: [deps.name],
+        devices,
+        isExpendable: true,
+      },
+    )
+  }
 }
 
 /** Returns a group that contains other devices of ours, all of which support the request, if there is one. */

@@ -292,6 +292,7 @@ async function sendAnswer(
         hasMore,
         groupIds,
         departed,
+        awaited: (hasRoom && group.awaited?.slice(0, answerDepartedMax - departed.length)) || [],
         report: reportFor(deps, row, reader.name),
       },
     ],

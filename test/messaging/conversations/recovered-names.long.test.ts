@@ -122,6 +122,69 @@ for (const source of ['a Welcome', 'the sequencer'] as const) {
   })
 }
 
+/** Returns a group in which carol has been without a device for weeks, which bob has missed. */
+async function recoveredDuringAbsence(t: Test, hasAdmins: boolean) {
+  const place = createWorld(5035)
+  const { clock } = place
+  place.office.keepCommitLog()
+  const alice = await openUser(place, 'alice')
+  const bob = await openUser(place, 'bob')
+  const carol = await openUser(place, 'carol')
+  t.teardown(() => closeAll([alice, bob]))
+  const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins })
+  await clock.pass(hourMs)
+  for (const { messenger } of [bob, carol]) await messenger.acceptRequest(key)
+  await carol.messenger.sendGroup(key, 'Hello')
+  await clock.pass(hourMs)
+  await bob.messenger.close()
+  const fresh = await recover(t, place, carol)
+  await alice.messenger.checkContact('carol')
+  await clock.pass(dayMs)
+  // The admin makes a further commit.
+  const dave = await openUser(place, 'dave')
+  await dave.messenger.close()
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(dayMs)
+  const isBackOnceBobAccepts = async () => {
+    await bob.messenger.checkContact('carol')
+    await bob.messenger.accept('carol')
+    await clock.pass(3 * dayMs)
+    return fresh.messenger.conversation(key) !== undefined
+  }
+  return { clock, alice, bob, key, isBackOnceBobAccepts }
+}
+
+for (const hasAdmins of [true, false]) {
+  const kind = hasAdmins ? 'with admins' : 'without admins'
+  t.test(`a member who was away adds a recovered name to a group ${kind}`, async (t) => {
+    const { clock, alice, bob, isBackOnceBobAccepts } = await recoveredDuringAbsence(t, hasAdmins)
+    await clock.pass(15 * dayMs)
+    await bob.open()
+    await clock.pass(3 * hourMs)
+    await alice.messenger.close()
+    t.ok(await isBackOnceBobAccepts())
+  })
+
+  t.test(`a member who was away adds no removed name to a group ${kind}`, async (t) => {
+    const { clock, alice, bob, key, isBackOnceBobAccepts } = await recoveredDuringAbsence(
+      t,
+      hasAdmins,
+    )
+    await alice.messenger.remove(key, 'carol')
+    await clock.pass(15 * dayMs)
+    await bob.open()
+    t.notOk(await isBackOnceBobAccepts())
+  })
+}
+
+t.test('the log alone tells a member who was away that a recovered name has stayed', async (t) => {
+  const { clock, alice, bob, isBackOnceBobAccepts } = await recoveredDuringAbsence(t, true)
+  await alice.messenger.close()
+  await clock.pass(15 * dayMs)
+  await bob.open()
+  t.ok(await isBackOnceBobAccepts())
+})
+
 t.test('a name that is removed after it has recovered stays out', async (t) => {
   const { place, clock, alice, bob, carol, key } = await walks(t, 5015)
   const fresh = await recover(t, place, carol)

@@ -5,7 +5,7 @@ import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
 import { hasKey, loadMlsState, saveMlsStateAndRow } from '../../membership/group-states.js'
-import { founderOf } from '../../membership/membership.js'
+import { founderOf, possibleMembersWithoutDevice } from '../../membership/membership.js'
 import { giveUpChange } from '../../membership/pending-changes.js'
 import { isCommitAllowed } from '../../membership/permissions.js'
 import {
@@ -112,6 +112,7 @@ export async function createPendingCommit(
     ...(added.length > 0 && { add: added.map((one) => one.package) }),
     ...(remove.length > 0 && { remove: removed, unlisted }),
     claim,
+    awaited: possibleMembersWithoutDevice(row),
     founder: founderOf(transaction, row),
     createdAtMs: creationTimes.find(transaction, key)?.atMs,
     madeAtMs: Math.floor(deps.timeMs()),

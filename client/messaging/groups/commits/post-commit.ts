@@ -5,9 +5,13 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import { loadMlsState, saveMlsStateAndRow } from '../../membership/group-states.js'
-import { founderOf } from '../../membership/membership.js'
-import { isOnlyLeafUpdatePending, pendingChangesOf } from '../../membership/pending-changes.js'
+import { loadMlsState, memberNamesOf, saveMlsStateAndRow } from '../../membership/group-states.js'
+import { founderOf, possibleMembersWithoutDevice } from '../../membership/membership.js'
+import {
+  isOnlyLeafUpdatePending,
+  pendingChangesOf,
+  queueGroupChange,
+} from '../../membership/pending-changes.js'
 import { decodeGroup, describeGroup, wipeGroupSecrets } from '../../mls/group.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { commitTriesMax } from '../../runtime/limits.js'
@@ -158,6 +162,17 @@ async function applyOwnCommit(
       : isChangeFulfilled(change, after, pending.added)
     if (isDone) transaction.remove('pendingChanges', change.key)
   }
+  // The commit may still list a name without a device that the user has removed since.
+  const kept = [
+    ...memberNamesOf(before),
+    ...memberNamesOf(after),
+    ...possibleMembersWithoutDevice(after),
+  ]
+  if (
+    after.roles?.admins.includes(deps.name) &&
+    after.roles.seniority.some((name) => !kept.includes(name))
+  )
+    queueGroupChange(deps, transaction, after.key, { want: 'refresh', name: deps.name })
   await queueCommitAndWelcome(deps, transaction, before, pending)
   await runStepsAfterCommit(deps, transaction, {
     before,

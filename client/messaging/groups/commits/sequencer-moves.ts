@@ -2,6 +2,7 @@
  * Moves a group whose sequencer is gone to one of our home nodes. The MLS group continues, so the conversation keeps its key,
  * members, roles and join link. `../../mls/sequencer-move.ts` explains how rival moves end.
  */
+
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { encodeContent } from '../../content/content.js'
 import {
@@ -11,7 +12,7 @@ import {
   saveGroupAfterMessage,
   saveMlsStateAndRow,
 } from '../../membership/group-states.js'
-import { recipientNamesWithOwn } from '../../membership/membership.js'
+import { possibleMembersWithoutDevice, recipientNamesWithOwn } from '../../membership/membership.js'
 import { hasRoomForChange, queueGroupChange } from '../../membership/pending-changes.js'
 import { hasPermission, isAdmin, isCommitAllowed } from '../../membership/permissions.js'
 import { createPendingMlsCommit } from '../../mls/committing.js'
@@ -67,6 +68,7 @@ export async function moveSequencer(
   const { commit, current, next } = await createPendingMlsCommit(engine, state, {
     claim,
     sequencer,
+    awaited: possibleMembersWithoutDevice(row),
     madeAtMs: Math.floor(deps.timeMs()),
   })
   const sealed = await sealForSequencer(deps, transaction, row, current, commit)

@@ -49,6 +49,7 @@ import type { Transaction } from '../../store/transactions.js'
 import { updatesPartitionOf } from '../../store/update-rows.js'
 import { dropPendingChangesAndCommits } from '../commits/commit-order.js'
 import { canMove } from '../commits/sequencer-moves.js'
+import { confirmDoubtedMembers, doubtMembers } from '../departures.js'
 import { groupsLeftSince } from '../leave-notes.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
@@ -75,12 +76,8 @@ export function startResync(
   logReads.remove(transaction, group)
   const known = transaction.find('groups', group)
   if (known && cause.isAfterAbsence) doubtLifetime(transaction, known)
-  if (known?.awaited !== undefined) {
-    // Members without a device are no longer awaited, because we may have missed the announcement of their removal.
-    const { awaited, ...current } = known
-    for (const name of awaited) dropPendingAdditions(transaction, group, name)
-    transaction.put('groups', current)
-  }
+  for (const name of known?.awaited ?? []) dropPendingAdditions(transaction, group, name)
+  doubtMembers(transaction, group, known?.awaited)
   const dueAtMs = deps.clock.nowMs()
   const row = { key: group, sinceMs, asked: [], isForgotten: false, attempts: 0, dueAtMs }
   transaction.put('resyncs', { ...row, ...cause })
@@ -157,6 +154,7 @@ export function postponeResync(deps: MessengerDeps, transaction: Transaction, ke
 /** Ends the resync of a group whose state is current, and resumes its pending changes. */
 export function finishResync(deps: MessengerDeps, transaction: Transaction, key: string): void {
   if (needsMemberHelp(transaction, key)) recordFalseAlarm(deps, transaction, key)
+  if (resyncStateOf(transaction, key) === 'confirmed') confirmDoubtedMembers(deps, transaction, key)
   transaction.remove('resyncs', key)
   unansweredAbsences.remove(transaction, key)
   const nowMs = deps.clock.nowMs()

@@ -22,8 +22,6 @@ export interface ContactRow extends Row {
   readonly devicesSinceMs?: number
   /** The earliest time at which each later device may have been listed, by its key (hex). */
   readonly earliestListingMs?: Readonly<Record<string, number>>
-  /** For our own name, when another of our devices last said that it is in use, by the nodes' clocks. */
-  readonly attendedAtMs?: number
   /**
    * When devices were recently removed from the registration, by device key in hex (`../../membership/removed-senders.ts`).
    */

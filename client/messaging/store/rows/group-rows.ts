@@ -51,6 +51,8 @@ export interface GroupRow extends Row {
   readonly removals?: readonly AnnouncedRemoval[]
   /** The members that temporarily have no device in the group (`../../groups/departures.ts`). */
   readonly awaited?: readonly string[]
+  /** The names that would be `awaited`, except that this device may have missed their removal. */
+  readonly doubted?: readonly string[]
   /** Whether another member has sent a message in the group. */
   readonly isConfirmed: boolean
   /**

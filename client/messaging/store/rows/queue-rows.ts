@@ -41,6 +41,8 @@ export interface OutboxRow extends Row, StoredEnvelope, AwaitsRecipient {
   readonly invitedAtMs?: number
   /** Whether the envelope may be lost, because nothing waits for it. */
   readonly isExpendable: boolean
+  /** True for a copy that has yet to be sent directly to our devices in use (`../../send/own-copies.ts`). */
+  readonly needsDirectSend?: boolean
   /** See `OutgoingEnvelope.allowsOldLookup`. */
   readonly allowsOldLookup?: boolean
   readonly group: string

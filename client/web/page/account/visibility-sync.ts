@@ -3,8 +3,8 @@
  * can wait until the user looks at another. So a page that becomes visible asks the other devices for their copies, and
  * a page that is hidden flushes its own, because the browser may soon suspend it.
  *
- * The other devices then send their copies without delay for a quarter of an hour, which shows nodes more about who
- * writes to whom. So the page asks again only while the user touches it, and never on a timer.
+ * The other devices then send their copies directly for a quarter of an hour, which shows the gateway when the user
+ * writes. So the page asks again only while the user touches it, and never on a timer.
  */
 import type { Account } from './account.js'
 
