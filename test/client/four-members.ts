@@ -24,8 +24,12 @@ import { fastRetransmission } from './rig.js'
  * second after it has started, and a name that is registered before then gets fewer home nodes.
  */
 export function untilAllKnowEachOther(nodes: readonly RunningNode[]): Promise<void> {
+  // A node that has just stopped or moved may still be listed, at an address that is not among these.
+  const isCurrent = (address: unknown) => nodes.some((node) => node.address === address)
   const servingPeers = (node: RunningNode) =>
-    node.status().peers.filter(({ state, mixnetAddress }) => state === 'serving' && mixnetAddress)
+    node
+      .status()
+      .peers.filter(({ state, mixnetAddress }) => state === 'serving' && isCurrent(mixnetAddress))
   return until(
     () => nodes.every((node) => servingPeers(node).length === nodes.length - 1),
     'all nodes know each other',

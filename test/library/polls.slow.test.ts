@@ -157,7 +157,9 @@ t.test('a vote is cast although a member is down and the computer sleeps repeate
     return own?.state === 'waiting' ? own.leavesAtMs : undefined
   }
   const atFirstMs = await leavesAtMs()
-  await start(2)
+  await untilAllKnowEachOther([...nodes.slice(0, 2), await start(2)])
+  // After the jumps below, the nodes have no fresh addresses from which ann could learn where to count.
+  await ann.rookery.client?.nodes()
   // The restarted member has a new address, which the client learns from the others. Once that member has signed, the
   // ballot is rescheduled. Advance in small steps: the timers of nodes do not jump, so they would soon have no fresh
   // addresses to offer.
@@ -453,4 +455,12 @@ t.test('retrying a failed creation a day later opens the same poll', async (t) =
     code: 'refused',
     details: { refusal: { code: 'too-many-polls' } },
   })
+})
+
+t.test('a member that has moved is asked at its new address in the same call', async (t) => {
+  const { nodes, start, enter } = await votersWorld(t, { nodeShareMs: 15_000 })
+  const ann = await enter('ann')
+  await Promise.all([nodes[2]?.close(), nodes[3]?.close()])
+  await untilAllKnowEachOther([...nodes.slice(0, 2), await start(2), await start(3)])
+  matches(t, await ann.rookery.polls.create(question, choices, forAll), { question })
 })

@@ -43,7 +43,12 @@ export async function askMembersInParallel<Answer>(
   })
   if (isUnknown)
     await discoverMemberAddresses(federation, federation.quickRequestDeadline(deadline))
-  const asking = members.map(async (member): Promise<MemberOutcome<Answer>> => {
+  const addressOf = (member: number): string | undefined => {
+    const key = manifest.members[member]?.nodeKey
+    return key && federation.addressOf(key)
+  }
+  const askedAt = members.map(addressOf)
+  const askMember = async (member: number): Promise<MemberOutcome<Answer>> => {
     const entry = manifest.members[member]
     if (entry === undefined) throw new RangeError(`There is no member ${member}`)
     try {
@@ -60,13 +65,12 @@ export async function askMembersInParallel<Answer>(
       if (!(error instanceof ClientError) || isAbortedOrClosed(error)) throw error
       return { member, error }
     }
-  })
-  const outcomes = await Promise.all(asking)
+  }
+  const outcomes = await Promise.all(members.map(askMember))
   const isSilent = outcomes.some(({ error }) => error?.code === 'timeout')
   const helper = outcomes.find(({ answer }) => answer !== undefined)
-  const helperKey = helper && manifest.members[helper.member]?.nodeKey
-  const address = helperKey && federation.addressOf(helperKey)
-  // An unresponsive member may have moved. Fetch the addresses from a member that responded, for the next attempt.
+  const address = helper && addressOf(helper.member)
+  // An unresponsive member may have moved. Fetch the addresses from a member that responded, and ask again.
   if (isSilent && address !== undefined) {
     await learnPresencesFromNode(
       federation,
@@ -75,7 +79,13 @@ export async function askMembersInParallel<Answer>(
       () => false,
     )
   }
-  return outcomes
+  return Promise.all(
+    outcomes.map((outcome, i) =>
+      outcome.error?.code === 'timeout' && addressOf(outcome.member) !== askedAt[i]
+        ? askMember(outcome.member)
+        : outcome,
+    ),
+  )
 }
 
 /** Asks a member about a poll. If the member missed the poll's file, sends it the file and asks again. */

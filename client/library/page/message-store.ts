@@ -24,12 +24,7 @@ import {
 } from './database.js'
 import { type BlindedPartitionId, keyRangeOfPositions, readLastRows } from './partitions.js'
 import { isQuotaExceeded } from './storage-quota.js'
-import {
-  type ChangedRows,
-  clearIndex,
-  invalidateTextBlocks,
-  readIndexedTexts,
-} from './text-index.js'
+import { type ChangedRows, clearIndex, invalidateTextBlocks } from './text-index.js'
 import type { PageVault } from './vault.js'
 
 interface PreparedChange {
@@ -153,13 +148,17 @@ export function createPageMessageStore(
       const rows = await readLastRows(database, partitionOf(table, shelf), 0, before, count)
       return decryptRows(table, rows.slice(0, count))
     },
-    texts(conversation, before) {
+    async texts(conversation, before) {
       const parts = {
         database,
         vault,
         opened: (rows: readonly MessageRow[]) => decryptRows('history', rows),
       }
-      return readIndexedTexts(parts, partitionOf('history', conversation), before)
+      return (await import('./read-text-index.js')).readIndexedTexts(
+        parts,
+        partitionOf('history', conversation),
+        before,
+      )
     },
     async commit(changes) {
       const all = changes.map(encryptRowChange)

@@ -23,6 +23,7 @@ export async function chat(
     t.strictSame(await accessibilityFaults(user.page), [], `everybody can use: ${where}`)
 
   await t.test('two users register names and chat', async (t) => {
+    await alice.page.getByLabel('Name', { exact: true }).waitFor()
     await isUsable(alice, 'the choice of a name')
     await alice.fill('Name', 'carol')
     await alice.see('carol is taken.')
