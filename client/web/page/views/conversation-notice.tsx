@@ -8,10 +8,12 @@ import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { navigateToConversation } from '../route.js'
 import type { Dialog } from './dialogs.js'
-import { keyChangeText } from './format-text.js'
-import { ErrorAlert } from './problem.js'
+import { lazyComponent } from './lazy-component.js'
 import { contactLookupFromChats } from './use-look-alike-warnings.js'
-import { useAsyncTaskState } from './use-task.js'
+
+const DecisionNotice = lazyComponent(
+  async () => (await import('./decision-notice.js')).DecisionNotice,
+)
 
 interface NoticeProps {
   readonly session: AccountSession
@@ -21,9 +23,8 @@ interface NoticeProps {
 }
 
 export function ConversationNotice({ session, conversation, facts, onDialog }: NoticeProps) {
-  const { request, changed, talk, blocked, notes } = translations.value
-  const { account, chats } = session
-  const task = useAsyncTaskState()
+  const { request, talk } = translations.value
+  const { chats } = session
   const isGroup = !conversation.startsWith('@')
   const members = facts?.members ?? [conversation.slice(1)]
   /** The person who started the conversation, or added the user to the group. */
@@ -31,73 +32,6 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
   const memberWithChangedKey = members.find(
     (name) => chats.contacts.value.get(name)?.state === 'changed',
   )
-  const runAndRefresh = (work: () => Promise<unknown>) =>
-    task.run(async () => {
-      await work()
-      await chats.refresh(conversation)
-    })
-  const accept = async () => {
-    const rookery = await account.waitForSendableRookery()
-    if (isGroup) await rookery.groups.accept(conversation)
-    else await rookery.acceptRequest(conversation)
-  }
-  const dismiss = async () => {
-    const rookery = await account.waitForSendableRookery()
-    if (isGroup) await rookery.groups.dismiss(conversation)
-    else await rookery.contacts.dismiss(conversation.slice(1))
-    navigateToConversation(undefined)
-  }
-  const block = async () => {
-    await account.change((rookery) => rookery.contacts.block(initiator))
-    navigateToConversation(undefined)
-  }
-  if (!isGroup && chats.contacts.value.get(initiator)?.isBlocked) {
-    return (
-      <section class="notice">
-        <p>{blocked.text(initiator)}</p>
-        <button
-          type="button"
-          disabled={task.isRunning}
-          onClick={() =>
-            task.run(async () => account.change((rookery) => rookery.contacts.unblock(initiator)))
-          }
-        >
-          {blocked.unblock}
-        </button>
-        <ErrorAlert text={task.problem} />
-      </section>
-    )
-  }
-  if (memberWithChangedKey !== undefined) {
-    const reason = chats.contacts.value.get(memberWithChangedKey)?.keyChange
-    return (
-      <section class="notice warning" role="alert">
-        <p>
-          {reason === undefined
-            ? changed.text(memberWithChangedKey)
-            : `${keyChangeText(notes.keyChanged(memberWithChangedKey), reason)} ${changed.before}`}
-        </p>
-        <button
-          type="button"
-          onClick={() => onDialog({ kind: 'person', name: memberWithChangedKey })}
-        >
-          {changed.compare}
-        </button>
-        <button
-          type="button"
-          disabled={task.isRunning}
-          onClick={() =>
-            runAndRefresh(async () =>
-              account.change((rookery) => rookery.contacts.accept(memberWithChangedKey)),
-            )
-          }
-        >
-          {changed.accept}
-        </button>
-        <ErrorAlert text={task.problem} />
-      </section>
-    )
-  }
   const [similarContact] = isGroup
     ? []
     : findLookAlikeContacts(contactLookupFromChats(chats), initiator)
@@ -109,40 +43,21 @@ export function ConversationNotice({ session, conversation, facts, onDialog }: N
       </button>
     </>
   )
-  if (facts?.standing === 'request') {
+  const isBlocked = !isGroup && chats.contacts.value.get(initiator)?.isBlocked === true
+  if (isBlocked || memberWithChangedKey !== undefined || facts?.standing === 'request')
     return (
-      <section class="notice request">
-        <p>{isGroup ? request.group(initiator) : request.text(initiator)}</p>
-        {lookAlikeWarning}
-        <button
-          type="button"
-          class="primary"
-          disabled={task.isRunning}
-          onClick={() => runAndRefresh(accept)}
-        >
-          {request.accept}
-        </button>
-        <button type="button" disabled={task.isRunning} onClick={() => runAndRefresh(dismiss)}>
-          {request.dismiss}
-        </button>
-        <button type="button" disabled={task.isRunning} onClick={() => runAndRefresh(block)}>
-          {request.block}
-        </button>
-        {!isGroup && (
-          <button type="button" onClick={() => onDialog({ kind: 'abuse-report', name: initiator })}>
-            {request.report}
-          </button>
-        )}
-        <dl>
-          <dt>{request.dismiss}</dt>
-          <dd>{isGroup ? request.declineText : request.dismissText(initiator)}</dd>
-          <dt>{request.block}</dt>
-          <dd>{isGroup ? request.blockInviterText(initiator) : request.blockText(initiator)}</dd>
-        </dl>
-        <ErrorAlert text={task.problem} />
-      </section>
+      <DecisionNotice
+        {...{
+          session,
+          conversation,
+          onDialog,
+          initiator,
+          isBlocked,
+          memberWithChangedKey,
+          lookAlikeWarning,
+        }}
+      />
     )
-  }
   if (facts?.successor !== undefined) {
     const { successor } = facts
     return (
