@@ -12,6 +12,7 @@ import type { EditedText, Message } from '../events.js'
 import { absentSinceMs } from '../membership/own-absence.js'
 import { historyPageMax } from '../runtime/limits.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import { reorderingMs } from '../runtime/timings.js'
 import { lastEdit } from '../store/message-versions.js'
 import type {
   Delivery,
@@ -140,27 +141,29 @@ async function positionAfterSeenMessages(
 }
 
 /**
- * Returns a position before the messages that the same author has written later. If the author's clock is ahead, those are
- * sorted by their arrival, which can precede the date of a message that they have overtaken.
+ * Returns the first row up to a position that the same author has written later, if any. If the author's clock is ahead, such
+ * rows are sorted by their arrival, which can precede the date of a message that they have overtaken.
  */
-async function positionBeforeLaterMessages(
+async function findOvertakingRow(
   transaction: Transaction,
-  { conversation, sender, sentAtMs }: NewMessage,
+  { conversation, sender, sentAtMs, arrivedAtMs }: NewMessage,
   byTimes: number,
-): Promise<number> {
-  let place = byTimes
-  for (let before = byTimes + 1, count = 0; count < neighboursMax; count++) {
-    const [row] = await transaction.readHistoryPage(conversation, before, 1)
-    if (
-      row === undefined ||
-      row.sentAtMs <= sentAtMs ||
-      row.sentAtMs > row.arrivedAtMs + clockAheadMsMax
-    )
-      break
-    before = row.place ?? 0
-    if (row.sender === sender) place = positionBefore(before, row.sentAtMs - sentAtMs)
+): Promise<HistoryRow | undefined> {
+  // Only for a late message is it worth reading past the earlier rows of other authors.
+  const isPrompt = arrivedAtMs >= sentAtMs && arrivedAtMs < sentAtMs + reorderingMs
+  let found: HistoryRow | undefined
+  for (let before = byTimes + 1, rows = 1; rows < neighboursMax; rows *= 2) {
+    const page = await transaction.readHistoryPage(conversation, before, rows)
+    for (const row of page) {
+      const isLater = row.sentAtMs > sentAtMs && row.sentAtMs <= row.arrivedAtMs + clockAheadMsMax
+      const isByAuthor = row.sender === sender
+      if (isLater && isByAuthor) found = row
+      if (!isLater && (isPrompt || (isByAuthor && row.kind === 'text'))) return found
+      before = row.place ?? 0
+    }
+    if (page.length < rows || before < (sentAtMs - clockAheadMsMax) * 1_000) break
   }
-  return place
+  return found
 }
 
 /** Steps back by one position for each millisecond, which leaves room for every message that was written in between. */
@@ -234,9 +237,11 @@ export async function addMessageToHistory(
       row.sentAtMs < sentAtMs + welcomeTransitMsMax) ||
     isEarlier(row) ||
     ((row.place ?? 0) >= (nowMs + 1) * 1_000 && !isLaterOfAuthor(row))
-  const wanted = isWrittenHere
-    ? byTimes
-    : await positionBeforeLaterMessages(transaction, input, byTimes)
+  const overtaking = isWrittenHere
+    ? undefined
+    : await findOvertakingRow(transaction, input, byTimes)
+  const ceiling = overtaking?.place ?? Infinity
+  const wanted = overtaking ? positionBefore(ceiling, overtaking.sentAtMs - sentAtMs) : byTimes
   const key = messageKeyOf(conversation, sender, id)
   const { reactions } = isWrittenHere ? {} : await consumeEarlyUpdates(transaction, key)
   const row: HistoryRow = {
@@ -246,7 +251,7 @@ export async function addMessageToHistory(
       transaction,
       conversation,
       { byTimes: wanted, future },
-      wasSeenByAuthor,
+      (row) => (row.place ?? 0) < ceiling && wasSeenByAuthor(row),
     ),
     kind: 'text',
     direction: sender === deps.name ? 'out' : 'in',

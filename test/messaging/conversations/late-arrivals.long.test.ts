@@ -171,3 +171,24 @@ t.test("a backdated message does not reorder another author's old ones", async (
   await asAlice(bob, textOf(1, startMs))
   t.strictSame(await bob.texts(key), ['1', '2', '9'])
 })
+
+for (const step of [5, 7, 11, 17, 22]) {
+  t.test(
+    `authors keep their order if only some messages precede their dates (${step})`,
+    async (t) => {
+      const { clock, alice, bob, phone, key } = await createSettledGroup(12)
+      const authors = [await takeOver(alice, key), await takeOver(phone, key)]
+      const startMs = clock.nowMs() + 5 * minute
+      const numbers = Array.from({ length: 23 }, (_, i) => i)
+      for (const number of numbers.map((i) => ((i + 1) * step) % 23)) {
+        await authors[number % 2]?.(bob, textOf(number, startMs + number))
+        await clock.pass(minute)
+      }
+      const shown = (await bob.texts(key)).map(Number)
+      for (const author of [0, 1]) {
+        const isByAuthor = (number: number) => number % 2 === author
+        t.strictSame(shown.filter(isByAuthor), numbers.filter(isByAuthor))
+      }
+    },
+  )
+}
