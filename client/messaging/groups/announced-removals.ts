@@ -7,17 +7,13 @@
 
 import { describeReason } from '../../../proto/reasons.js'
 import { addSystemMessage } from '../conversations/history.js'
-import {
-  loadMlsState,
-  memberDevicesOf,
-  memberNamesOf,
-  stopAwaiting,
-} from '../membership/group-states.js'
+import { loadMlsState, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import {
   hasUncommittedRemoval,
   latestSuccessorKeyOf,
   possibleMembersWithoutDevice,
   recipientNamesWithOwn,
+  stopAwaiting,
 } from '../membership/membership.js'
 import {
   dropPendingAdditions,

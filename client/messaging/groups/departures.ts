@@ -10,8 +10,8 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { addSystemMessage } from '../conversations/history.js'
-import { hasKey, memberDevicesOf, memberNamesOf, stopAwaiting } from '../membership/group-states.js'
-import { possibleMembersWithoutDevice } from '../membership/membership.js'
+import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
+import { possibleMembersWithoutDevice, stopAwaiting } from '../membership/membership.js'
 import {
   dropPendingChanges,
   isRemovalQueued,

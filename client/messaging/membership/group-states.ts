@@ -18,7 +18,6 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { possibleMembersWithoutDevice } from './membership.js'
 
 /**
  * Caches the decoded group of the last message, with the bytes that were stored for it. Receipts for a message arrive
@@ -270,16 +269,4 @@ export function requireGroupConversation(transaction: Transaction, key: string):
       'You cannot add people to a one-to-one conversation. Create a group instead.',
     )
   return row
-}
-
-/** Ends the membership of a name that has no device in the group, because it has left or was removed. */
-export function stopAwaiting(transaction: Transaction, key: string, name: string): void {
-  const group = transaction.find('groups', key)
-  const without = (names: readonly string[] = []): string[] => names.filter((one) => one !== name)
-  if (group && possibleMembersWithoutDevice(group).includes(name))
-    transaction.put('groups', {
-      ...group,
-      awaited: without(group.awaited),
-      doubted: without(group.doubted),
-    })
 }

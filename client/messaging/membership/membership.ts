@@ -7,7 +7,7 @@ import { hasMoved } from '../mls/sequencer-move.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
-import type { RowReader } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
 
 /** Whether a member has announced the removal of `name`, and no commit has made it yet. */
@@ -69,4 +69,16 @@ export function predecessorsOf(reading: RowReader, key: string): ConversationRow
     .filter(
       (row) => row.continuedIn && row.key !== key && latestSuccessorKeyOf(reading, row.key) === key,
     )
+}
+
+/** Ends the membership of a name that has no device in the group, because it has left or was removed. */
+export function stopAwaiting(transaction: Transaction, key: string, name: string): void {
+  const group = transaction.find('groups', key)
+  const without = (names: readonly string[] = []): string[] => names.filter((one) => one !== name)
+  if (group && possibleMembersWithoutDevice(group).includes(name))
+    transaction.put('groups', {
+      ...group,
+      awaited: without(group.awaited),
+      doubted: without(group.doubted),
+    })
 }

@@ -1,11 +1,13 @@
 /** Handles the notes that members send about themselves or the group, after their authority has been checked. */
+
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { MessageContext } from '../account/message-context.js'
 import type { GroupNoteContent, HistoryNoteContent } from '../content/content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { correctRemovalNote } from '../groups/leave-notes.js'
-import { memberDevicesOf, stopAwaiting } from '../membership/group-states.js'
+import { memberDevicesOf } from '../membership/group-states.js'
+import { stopAwaiting } from '../membership/membership.js'
 import {
   dropPendingAdditions,
   ownTurnIndex,

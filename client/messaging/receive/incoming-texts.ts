@@ -207,11 +207,15 @@ async function putNewText(
   } = transaction.find('conversations', conversation.key) ?? {}
   // A message can be read after an announcement that arrived later, at another home node.
   const known = arrivedAtMs >= lifetimeSinceMs ? current : undefined
+  // A late message may have been written before the setting. The time limit keeps a member from backdating messages for good.
+  const isFromBefore =
+    sentAtMs < (current?.setAtMs ?? 0) && arrivedAtMs < lifetimeSinceMs + deps.timings.outboxMs
   // Until an admin has told us the lifetime, each member's messages get the lifetime that they state.
   const isBelieved =
     isLifetimeUnconfirmed ||
     isBackAfterAbsence(deps, transaction) ||
     known !== current ||
+    isFromBefore ||
     context.senderRights.includes('timer')
   const stated = isBelieved ? content.lifetime : known
   const lifetime = stated ?? applicableLifetime(known, sentAtMs)

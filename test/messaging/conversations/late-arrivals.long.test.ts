@@ -192,3 +192,20 @@ for (const step of [5, 7, 11, 17, 22]) {
     },
   )
 }
+
+t.test('a timer that only admins may set spares a message that it has overtaken', async (t) => {
+  const { clock, alice, bob, phone, key } = await createSettledGroup(13)
+  await alice.messenger.changeRoles(key, { restrict: ['timer'] })
+  await clock.pass(hour)
+  const send = await takeOver(phone, key)
+  const beforeMs = clock.nowMs() - minute
+  await alice.messenger.setLifetime(key, day)
+  await clock.pass(hour)
+  await send(bob, textOf(1, beforeMs))
+  await send(bob, textOf(2, clock.nowMs()))
+  await clock.pass(15 * day)
+  await send(bob, textOf(3, beforeMs))
+  await bob.messenger.noteShown((await bob.messenger.history(key)).map((one) => one.key))
+  await clock.pass(2 * day)
+  t.strictSame(await bob.texts(key), ['1'])
+})
