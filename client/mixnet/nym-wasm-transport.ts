@@ -9,6 +9,7 @@ import { decodeIdentity } from './identity-content.js'
 import { SdkTransport } from './sdk-transport.js'
 import type { SdkTransportOptions } from './sdk-transport-options.js'
 import type { IdentityStore, ServerTransport, TransportEvents } from './transport.js'
+import type { StartThreads } from './worker-messages.js'
 
 export interface NymWasmTransportOptions extends SdkTransportOptions {
   /** Keeps the address across restarts. Without a store, each opening creates a new address. */
@@ -37,11 +38,19 @@ export async function openNymWasmTransport(
   } = options
   const identity = await identityStore?.load()
   if (identity !== undefined) decodeIdentity(identity)
+  const startThreads: StartThreads = (start, { onMessage, onEnd }) =>
+    startNodeThreads(start, {
+      onEnd,
+      onMessage: (message) =>
+        message.kind === 'renewed'
+          ? events.onReplyBlocksRenewed?.(message.senderTag, message.endMs)
+          : onMessage(message),
+    })
   const platform = {
     // A fixed id is enough, because each thread has its own IndexedDB.
     clientId: 'rookery',
     wish: { preferred, suggested, mayMove },
-    startThreads: startNodeThreads,
+    startThreads,
     identity: { stored: identity, save: async (bytes: Uint8Array) => identityStore?.save(bytes) },
   }
   return connectBufferingEarlyFrames(events, (held) => new SdkTransport(options, platform, held))

@@ -11,7 +11,11 @@ const wasmFile = createRequire(import.meta.url).resolve(
   '@nymproject/nym-client-wasm-node/nym_client_wasm_bg.wasm',
 )
 
-await runStreamWorker(start, {
+const run = start.isUser
+  ? runStreamWorker
+  : (await import('./reply-block-renewal.js')).runRenewingStreamWorker
+
+await run(start, {
   indexedDB,
   compileSdk: async () => new WebAssembly.Module(await readFile(wasmFile)),
   pacer: pacerPort ?? (await import('./node-socket.js')).openNodeSocket,

@@ -138,6 +138,12 @@ export const sdkStartTimeoutMsMax = 60_000
 /** The maximum lifetime of a reply block (Nym's `maximum_reply_key_age`). */
 export const replyBlockMsMax = 24 * 3_600_000
 
+/**
+ * The most senders whose reply blocks a node renews. The client asks them all at once, including those who have left,
+ * and sends no other reply meanwhile.
+ */
+export const renewedSendersMax = 4_096
+
 /** The maximum number of restarts of a crashed client within `sdkRestartWindowMs`. After that, the transport fails. */
 export const sdkRestartsMax = 5
 export const sdkRestartWindowMs = 60_000

@@ -43,6 +43,11 @@ export interface TransportEvents {
    * repeatedly, by the transports that know this.
    */
   onListing?(isListed: boolean): void
+  /**
+   * Called when a sender has supplied reply blocks without a message, by the transports that renew them. They last
+   * until `endMs`, in milliseconds since 1970.
+   */
+  onReplyBlocksRenewed?(senderTag: SenderTag, endMs: number): void
   /** Aborts the opening of the transport, which then rejects with `closed`. */
   readonly signal?: AbortSignal
 }
@@ -100,7 +105,7 @@ export interface ServerTransport extends ClientTransport {
    */
   reply(senderTag: SenderTag, bytes: Uint8Array): Promise<void>
   /**
-   * The latest time at which reply blocks that arrive now expire because the mixes rotate their keys, in milliseconds
+   * The time at which reply blocks that arrive now expire unless the transport renews them, in milliseconds
    * since 1970. Undefined if the transport cannot know it; then assume a day after their arrival.
    */
   readonly replyBlocksEndMs?: number | undefined

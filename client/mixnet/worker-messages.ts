@@ -5,6 +5,7 @@ import type { GatewayMove } from './gateway-outage.js'
 import type { DirectoryHistory, KeyRotations } from './network-directory.js'
 import type { LaneJob } from './stream/lane.js'
 import type { PoissonSendRate } from './traffic-modes.js'
+import type { SenderTag } from './transport.js'
 
 /** Defines the messages between an SDK transport and its worker thread. */
 
@@ -105,6 +106,8 @@ export type FromWorker =
       download: DirectoryDownload | undefined
       rotations: KeyRotations | undefined
     }
+  /** A sender has supplied reply blocks that last until `endMs`. Only a node's worker sends this. */
+  | { readonly kind: 'renewed'; senderTag: SenderTag; endMs: number }
   | { readonly kind: 'panicked'; place: string }
   /** A WASM instance has trapped in a way that does not end the thread by itself. */
   | { readonly kind: 'crashed'; problem: string }

@@ -16,7 +16,8 @@ import { type SavedAddresses, writeAddresses } from './saved-addresses.js'
 /** The sources of a presence's content, except for the mixnet address and its loop probes, which differ per address. */
 export type PresenceContent = Omit<OwnPresenceDeps, 'mixnetAddress' | 'loopProbes'>
 
-export interface CreateAddressesDeps extends Pick<RequestLoopDeps, 'takeAnswer'> {
+export interface CreateAddressesDeps
+  extends Pick<RequestLoopDeps, 'takeAnswer' | 'onReplyBlocksRenewed'> {
   readonly paths: DataPaths
   /** The saved addresses, as read from the data directory. */
   readonly kept: SavedAddresses
@@ -57,6 +58,7 @@ export function createMixnetAddresses(deps: CreateAddressesDeps): MixnetAddresse
         log,
         routes,
         takeAnswer,
+        onReplyBlocksRenewed: deps.onReplyBlocksRenewed,
         presence: createAddressPresence(address, presenceContent),
         tagPrefix: address.tagPrefix,
         onFailed: (fault) => addresses.handleTransportFailure(address, fault),

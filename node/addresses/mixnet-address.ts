@@ -129,7 +129,7 @@ export class MixnetAddress {
   async #connectTransport(options: TransportOpenOptions): Promise<void> {
     if (this.#transport !== undefined) return
     const events: TransportEvents = {
-      onFrame: (frame) => this.requestLoop.events.onFrame(frame),
+      ...this.requestLoop.events,
       onState: (state, reason) => {
         // A suspended mixnet client reports `closed`. Ignore that, so that the last reason for the outage stays visible
         // until a new client opens.

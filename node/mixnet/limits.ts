@@ -58,7 +58,7 @@ export const backlogProbeTimeoutMs = 30_000
 export const stopNoticesMax = 300
 
 /**
- * How long after a change of the mix keys a session still gets pushes through its old reply blocks. Mixes accept the
- * old keys for another hour, and a device that is online brings new blocks within a minute.
+ * How long after the expiry of its reply blocks a session still gets pushes. Mixes still accept the old keys then, and
+ * a device that is online brings new blocks within a minute.
  */
 export const oldReplyBlocksGraceMs = 120_000

@@ -4,6 +4,9 @@
  * A nymCHAT client acknowledges nothing and never logs out, and a transport accepts replies even for a tag whose client
  * is gone. So a pushed message stays in its mailbox until another frame arrives from the same tag. A client that
  * returns under another tag gets the message again.
+ *
+ * When the reply blocks may have expired, a message is pushed anyway, since the transport may have renewed them without
+ * saying so. The next frame does not confirm such a push, but causes another.
  */
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
@@ -59,9 +62,20 @@ export class NymchatDelivery {
       route.pushed = route.pushed.filter((one) => !isArrived(one))
       const ids = arrived.map(({ messageId }) => messageId)
       await this.#acknowledgeInMailbox(route, ids)
+      if (!isBack) continue
       // Messages that arrived while the reply blocks were expired are still waiting, and nymCHAT's clients never fetch.
-      if (isBack) await this.pushWaitingMessages(route.name)
+      route.isRepeatDue = true
+      await this.pushWaitingMessages(route.name)
     }
+  }
+
+  /** Records that a client has supplied reply blocks that last until `endMs`. This confirms no message. */
+  recordRenewal(senderTag: SenderTag, endMs: number): void {
+    const { timers, settings } = this.#deps
+    const routes = this.#routes.routesOfSenderTag(senderTag)
+    // Blocks that follow a push may only replace those that it has used. A renewal may yet discard them, and fail.
+    if (routes.some(({ lastPushMs }) => timers.now() - lastPushMs < settings.confirmMs)) return
+    for (const route of routes) route.reachableUntilMs = Math.max(route.reachableUntilMs, endMs)
   }
 
   /** Routes a name's messages to a sender tag from now on. It does not deliver anything yet. */
@@ -98,8 +112,10 @@ export class NymchatDelivery {
   ): Promise<boolean> {
     const route = this.#routeIfOwnerUnchanged(name)
     const key = bytesToHex(messageId)
-    if (route === undefined) return false
+    const nowMs = this.#deps.timers.now()
+    if (route === undefined || nowMs >= route.reachableUntilMs) return false
     if (this.#pushedDirectly.get(key)) return true
+    route.lastPushMs = nowMs
     const isAccepted = await this.#deps.push(route.senderTag, content)
     if (isAccepted) this.#pushedDirectly.set(key, true)
     return isAccepted
@@ -118,7 +134,7 @@ export class NymchatDelivery {
 
   /** Returns the route to a name, as long as the name still has the owner that set the route. */
   #routeIfOwnerUnchanged(name: string): NymchatRoute | undefined {
-    const route = this.#routes.usableRouteTo(name, this.#deps.timers.now())
+    const route = this.#routes.routeTo(name)
     if (route === undefined) return undefined
     const holder = this.#deps.holderOf(name)
     if (holder !== undefined && equalBytes(holder.ownerKey, route.ownerKey)) return route
@@ -152,6 +168,11 @@ export class NymchatDelivery {
     while (!this.#isStopped) {
       const route = this.#routeIfOwnerUnchanged(name)
       if (route === undefined || !this.#isThisNodeHomeNodeOf(name)) return
+      if (route.isRepeatDue) {
+        route.place = route.uncertainFrom ?? route.place
+        route.uncertainFrom = undefined
+        route.isRepeatDue = false
+      }
       const { place } = route
       const found = await mailbox.waiting(name, route.ownerKey, place, settings.fetchBytesMax)
       for (const message of found.messages) {
@@ -177,9 +198,13 @@ export class NymchatDelivery {
     if (isStoredMessage(envelope)) {
       const content = verifiedContentOf(this.#deps, route.name, message)
       if (content === undefined) await this.#acknowledgeInMailbox(route, [messageId])
-      else if (await push(route.senderTag, content)) {
-        route.pushed.push({ messageId, atMs: timers.now() })
-      } else return false
+      else {
+        route.lastPushMs = timers.now()
+        const hasValidBlocks = route.lastPushMs < route.reachableUntilMs
+        if (!hasValidBlocks) route.uncertainFrom ??= route.place
+        if (!(await push(route.senderTag, content))) return false
+        if (hasValidBlocks) route.pushed.push({ messageId, atMs: timers.now() })
+      }
     }
     route.place = place
     return true

@@ -18,11 +18,16 @@ export interface NymchatRoute {
   readonly name: string
   readonly ownerKey: Uint8Array
   readonly senderTag: SenderTag
-  /** The time at which the newest reply blocks expire. */
+  /** The time until which the transport is known to have valid reply blocks. */
   reachableUntilMs: number
+  lastPushMs: number
+  /** The value of `place` before the first push that came after `reachableUntilMs`, and so may have been lost. */
+  uncertainFrom: number | undefined
+  /** Whether the client has sent a frame since such a push, so that it can be repeated. */
+  isRepeatDue: boolean
   /** The position in the mailbox up to which every message was pushed, or is not a nymCHAT message. */
   place: number
-  /** The messages that were handed to the transport, but are not yet known to have arrived. */
+  /** The messages that were pushed through valid reply blocks, but are not yet known to have arrived. */
   pushed: PushedMessage[]
 }
 
@@ -48,6 +53,9 @@ export class NymchatRoutes {
       ownerKey,
       senderTag,
       reachableUntilMs,
+      lastPushMs: Number.NEGATIVE_INFINITY,
+      uncertainFrom: undefined,
+      isRepeatDue: false,
       place: 0,
       pushed: [],
     }
@@ -61,28 +69,28 @@ export class NymchatRoutes {
     return route
   }
 
-  /**
-   * Returns the route to a name. Undefined also while its reply blocks are expired; the client's next frame brings new
-   * ones.
-   */
-  usableRouteTo(name: string, nowMs: number): NymchatRoute | undefined {
-    const route = this.#byName.get(name)
-    return route !== undefined && nowMs < route.reachableUntilMs ? route : undefined
+  routeTo(name: string): NymchatRoute | undefined {
+    return this.#byName.get(name)
+  }
+
+  routesOfSenderTag(senderTag: SenderTag): NymchatRoute[] {
+    return (this.#byTag.get(senderTag) ?? []).flatMap((name) => {
+      const route = this.#byName.get(name)
+      return route?.senderTag === senderTag ? route : []
+    })
   }
 
   /**
    * Records a frame from a sender tag, which brings new reply blocks.
-   * @returns The routes to that tag. `isBack` is true for those whose reply blocks had expired.
+   * @returns The routes to that tag. `isBack` is true for those whose reply blocks had expired since the last frame.
    */
   refreshRoutesOfSenderTag(
     senderTag: SenderTag,
     nowMs: number,
   ): { readonly route: NymchatRoute; readonly isBack: boolean }[] {
-    return (this.#byTag.get(senderTag) ?? []).flatMap((name) => {
-      const route = this.#byName.get(name)
-      if (route?.senderTag !== senderTag) return []
-      const isBack = nowMs >= route.reachableUntilMs
-      route.reachableUntilMs = this.#replyBlocksEndMs(nowMs)
+    return this.routesOfSenderTag(senderTag).map((route) => {
+      const isBack = nowMs >= route.reachableUntilMs || route.uncertainFrom !== undefined
+      route.reachableUntilMs = Math.max(route.reachableUntilMs, this.#replyBlocksEndMs(nowMs))
       return { route, isBack }
     })
   }

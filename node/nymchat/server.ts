@@ -39,6 +39,8 @@ export interface NymchatServer {
   handle(frame: Uint8Array, senderTag: SenderTag | undefined): Promise<void>
   /** Delivers a name's waiting messages. Call this whenever a message was stored in its mailbox, from any source. */
   arrived(name: string): Promise<void>
+  /** Records that the transport has renewed a sender's reply blocks, which now last until `endMs`. */
+  recordRenewal(senderTag: SenderTag, endMs: number): void
   /** Forgets the sender tag that reaches a name. */
   deleteRouteTo(name: string): void
   /** Stops the server: further frames are dropped, and newly stored messages are not delivered. */
@@ -105,6 +107,7 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
       }
     },
     arrived: (name) => runAndReportFaults(() => delivery.pushWaitingMessages(name)),
+    recordRenewal: (senderTag, endMs) => delivery.recordRenewal(senderTag, endMs),
     deleteRouteTo: (name) => delivery.deleteRouteTo(name),
     stopTaking() {
       stopping = true

@@ -90,6 +90,7 @@ export function buildRequestHandling(
     steadyMs: messages.date,
     log: loggers.mixnet,
     takeAnswer: (response) => quality.takeAnswer(response),
+    onReplyBlocksRenewed: messaging.nymchat.recordRenewal,
     onCurrent(address) {
       lifecycle.mixnetAddress = address
     },

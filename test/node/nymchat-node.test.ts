@@ -149,25 +149,65 @@ t.test('delivers messages for an offline user after login, and then deletes them
   t.strictSame(bob.messages(), [], 'and nothing comes twice')
 })
 
-t.test(
-  'delivers messages that arrived after the reply blocks expired on the next request, without a login',
-  async (t) => {
-    const clock = testClock()
-    const keys = { replyBlocksEndMs: clock() + 600_000 }
-    const one = await town(t, { clock, network: createMemoryNetwork(keys) })
-    const [alice, bob] = [await one.user('alice'), await one.user('bob')]
-    clock.advance(600_000)
-    keys.replyBlocksEndMs += 86_400_000
-    const send = (text: string) =>
-      alice.ask(one.server, alice.sending('bob', bob.signer.publicKey, text))
-    t.equal(await send('one'), 'success')
-    t.equal(await send('two'), 'success')
-    t.strictSame(bob.messages(), [])
-    await bob.query(one.server, 'alice')
-    await until(() => bob.messages().length === 2, 'both follow')
-    t.strictSame(bob.texts({ alice: alice.signer.publicKey }), ['alice: one', 'alice: two'])
-  },
-)
+/** Sets up Bob, whose reply blocks expire in ten minutes, and Alice, who writes to him. */
+async function beforeKeyChange(t: CleanUp) {
+  const clock = testClock()
+  const keys = { replyBlocksEndMs: clock() + 600_000 }
+  const nextEndMs = keys.replyBlocksEndMs + 43_200_000
+  const network = createMemoryNetwork(keys)
+  let renewLastSender = () => {}
+  const openCarrier: TestNodeOptions['openCarrier'] = (events) =>
+    network.open({
+      ...events,
+      onFrame(frame) {
+        const { senderTag } = frame
+        if (senderTag) renewLastSender = () => events.onReplyBlocksRenewed(senderTag, nextEndMs)
+        events.onFrame(frame)
+      },
+    })
+  const one = await town(t, { clock, network, openCarrier })
+  const [alice, bob] = [await one.user('alice'), await one.user('bob')]
+  return {
+    renew: renewLastSender,
+    changeKeys() {
+      clock.advance(600_000)
+      keys.replyBlocksEndMs = nextEndMs
+    },
+    send: (text: string) => alice.ask(one.server, alice.sending('bob', bob.signer.publicKey, text)),
+    texts: () => bob.texts({ alice: alice.signer.publicKey }).join().replaceAll('alice: ', ''),
+    /** Lets Bob send a request, and returns the number of messages that still wait for him. */
+    async request() {
+      clock.advance(confirmedMs)
+      await bob.query(one.server, 'alice')
+      return one.waiting
+    },
+  }
+}
+
+t.test('pushes after the reply blocks have expired, and again on the next request', async (t) => {
+  const { renew, changeKeys, send, texts, request } = await beforeKeyChange(t)
+  await send('one')
+  // This follows a push, so it proves no renewal.
+  renew()
+  changeKeys()
+  t.equal(await send('two'), 'success')
+  t.equal(await send('three'), 'success')
+  await until(() => texts() === 'one,two,three', 'all are pushed')
+  t.equal(await request(), 2, 'only the first counts as delivered')
+  t.equal(await request(), 0)
+  t.equal(texts(), 'one,two,three,two,three')
+})
+
+t.test('pushes only once through renewed reply blocks', async (t) => {
+  const { renew, changeKeys, send, texts, request } = await beforeKeyChange(t)
+  renew()
+  await request()
+  changeKeys()
+  await send('one')
+  await until(() => texts() === 'one', 'it is pushed')
+  t.equal(await request(), 0)
+  t.equal(texts(), 'one')
+})
 
 t.test(
   'with names by invitation, a new user gets an explanation and existing users are unaffected',

@@ -40,6 +40,9 @@ export interface WorkerPlatform {
   readonly pacer: MessagePort | ((url: string) => PlainSocket)
   readonly tell: (message: FromWorker) => void
   readonly listen: (listener: (message: ToWorker) => void) => void
+  /** Returns the `fetch` for the SDK's clients, in place of the directory's own. */
+  readonly fetchFrom?: (directory: NetworkDirectory) => typeof fetch
+  readonly onIncoming?: (plaintext: Uint8Array) => void
 }
 
 const trafficReportIntervalMs = 5_000
@@ -112,7 +115,7 @@ async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Pr
     sdk: {
       module,
       indexedDB,
-      fetch: directory.fetch,
+      fetch: platform.fetchFrom?.(directory) ?? directory.fetch,
       options: {
         clientId: start.clientId,
         nymApiUrl: start.apiUrls[0] ?? '',
@@ -126,6 +129,7 @@ async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Pr
       onPanic: (place) => tell({ kind: 'panicked', place }),
     },
     pacer: platform.pacer,
+    onIncoming: platform.onIncoming,
     gateway: {
       gatewayUrl: createGatewayUrlResolver(directory, gateway, start),
       async saveGatewayKey(key) {

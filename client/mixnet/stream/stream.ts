@@ -41,6 +41,8 @@ export interface StreamDeps {
   /** How long the gateway may stay silent while a packet is unanswered. */
   readonly silenceMs: number
   readonly onForwarding: ForwardingWatchDeps['onVerdict']
+  /** Called with each packet and ack from the gateway, before a client gets it. */
+  readonly onIncoming?: ((plaintext: Uint8Array) => void) | undefined
   readonly onMessage: (lane: number, bytes: Uint8Array, senderTag: string | undefined) => void
   readonly onDone: (lane: number, id: number, refusal?: unknown) => void
 }
@@ -377,6 +379,7 @@ export class PacedMixnetStream {
    * @param plaintext Undefined while the key is not known yet.
    */
   #routeIncomingFrame(frame: Uint8Array, plaintext: Uint8Array | undefined): void {
+    if (plaintext) this.#deps.onIncoming?.(plaintext)
     const isAck = plaintext?.length === ackBytes
     const route = plaintext && this.#routes.takeMatchingRoute(plaintext)
     const isDummy =
