@@ -1,9 +1,12 @@
-import { spawn } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { createServer as createHttpServer } from 'node:http'
 import { createServer } from 'node:net'
 import t, { type Test } from 'tap'
+import { startLocalnet } from '../../tools/localnet/index.js'
 import { containing, matches } from '../support/matches.js'
+import { until } from '../support/until.js'
 import { repositoryFile } from '../support/vectors.js'
 
 const program = repositoryFile('dist/tools/cluster/main.js').pathname
@@ -168,3 +171,57 @@ t.test('mixnet-fault injects faults into a running mixnet', async (t) => {
   t.equal(nobody.code, 3)
   matches(t, nobody.stderr, containing(`No mixnet answers at ${apiUrl}`))
 })
+
+t.test(
+  'mixnet-fault sleep',
+  { skip: process.platform === 'win32' && 'needs SIGSTOP' },
+  async (t) => {
+    const client = spawn(process.execPath, ['-e', 'process.stdin.pipe(process.stdout)'])
+    t.teardown(() => client.kill('SIGKILL'))
+    const pid = String(client.pid)
+    const echo = () => {
+      client.stdin.write('awake?')
+      return once(client.stdout, 'data')
+    }
+    const startMixnet = async (epochSeconds: number) => {
+      const network = await startLocalnet({ epochSeconds, rotationEpochs: 10_000 })
+      t.teardown(() => network.close())
+      return network.apiUrl
+    }
+
+    await t.test('wakes the process when the old keys have expired', async (t) => {
+      const api = await startMixnet(1)
+      const rotation = async () => (await fetch(`${api}/v1/epoch/key-rotation-info`)).json()
+      const before = (await rotation()).progress.current_key_rotation_id
+      const { stdout } = await run('mixnet-fault', 'sleep', pid, '--api', api, '--json')
+      t.strictSame(JSON.parse(stdout), { fault: 'sleep', pid: client.pid, seconds: 1 })
+      const { progress, current_absolute_epoch_id: epoch } = await rotation()
+      t.equal(progress.current_key_rotation_id, before + 1)
+      t.ok(epoch > progress.current_rotation_starting_epoch)
+      await t.resolves(echo())
+      t.equal((await run('mixnet-fault', 'sleep', 'nobody', '--api', api)).code, 2)
+    })
+
+    await t.test('suspends the process, and wakes it at Ctrl-C', async (t) => {
+      const fault = spawn(process.execPath, [
+        program,
+        'mixnet-fault',
+        'sleep',
+        pid,
+        '--api',
+        await startMixnet(3_600),
+      ])
+      t.teardown(() => fault.kill('SIGKILL'))
+      await until(() => isSuspended(pid))
+      fault.kill('SIGINT')
+      t.strictSame(await once(fault, 'exit'), [1, null])
+      await t.resolves(echo())
+    })
+  },
+)
+
+function isSuspended(pid: string): boolean {
+  if (process.platform === 'linux')
+    return /^State:\s+T/m.test(readFileSync(`/proc/${pid}/status`, 'utf8'))
+  return execFileSync('ps', ['-o', 'state=', '-p', pid], { encoding: 'utf8' }).startsWith('T')
+}

@@ -3,6 +3,7 @@ import { type ExitCode, exitCodes } from './cluster-error.js'
 import { printToStderr, printToStdout, runAndSetExitCode } from './command-output.js'
 import { type FaultJson, injectMixnetFault } from './mixnet-faults.js'
 import { jsonOption } from './shared-options.js'
+import { sleepThroughKeyChange } from './sleep-fault.js'
 
 const options = {
   api: {
@@ -23,6 +24,7 @@ const positionals = {
   on: { choices: ['on', 'off'], describe: 'off to undo it (default: on)' },
   aheadSeconds: { type: 'number', describe: 'Seconds ahead; a negative number sets it behind' },
   port: { type: 'number', describe: 'New port (default: any free one)' },
+  pid: { type: 'number', describe: 'Process id of a client on this machine' },
   kbits: { type: 'number', describe: 'Speed in kbit/s; 0 for no limit' },
   part: { type: 'number', describe: 'Fraction of packets, 0 to below 1: 0.05 is 5 %' },
   performance: { type: 'number', describe: 'From 0 to 1; clients need 0.5' },
@@ -34,6 +36,8 @@ interface FaultCommandDefinition {
   /** The subcommand with its arguments, in the syntax of yargs. */
   readonly command: string
   readonly describe: string
+  /** Injects a fault that takes more than a request to the mixnet. */
+  readonly inject?: typeof injectMixnetFault
   /** Formats the mixnet's response as one sentence that says what happened. */
   tell(result: FaultJson): string
 }
@@ -125,6 +129,13 @@ const faults: readonly FaultCommandDefinition[] = [
     tell: () => 'The next key rotation has begun.',
   },
   {
+    command: 'sleep <pid>',
+    describe:
+      'Create new keys, and suspend a client for one epoch, until the old ones have expired',
+    inject: sleepThroughKeyChange,
+    tell: ({ pid }) => `Process ${pid} is awake, and the keys that it knew have expired.`,
+  },
+  {
     command: 'keep-epochs',
     describe: 'Keep counting epochs, even if the discovery nodes report others',
     tell: () => 'The mixnet counts epochs by itself.',
@@ -174,6 +185,7 @@ export const mixnetFaultCommand: CommandModule = {
 function faultCommand({
   command,
   describe,
+  inject = injectMixnetFault,
   tell,
 }: FaultCommandDefinition): CommandModule<object, FaultArguments> {
   const [fault = '', ...names] = command.replaceAll(/[<>[\]]/g, '').split(' ')
@@ -194,7 +206,7 @@ function faultCommand({
         const parameters = Object.fromEntries(
           given.map(([name, value]) => [name, onOffToBoolean(value)]),
         )
-        const result = await injectMixnetFault(args.api, { fault, ...parameters })
+        const result = await inject(args.api, { fault, ...parameters })
         if (args.json) printToStdout(JSON.stringify(result))
         else printToStderr(tell(result))
         return exitCodes.done satisfies ExitCode
