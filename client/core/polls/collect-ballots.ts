@@ -3,7 +3,9 @@
  * ballots. A list is left out if one of its ballots cannot be obtained or is invalid. See docs/protocol/polls.md,
  * "Counting".
  */
+
 import { bytesToHex, compareBytes, equalBytes } from '../../../proto/basics/bytes.js'
+import { retryDelayMs } from '../../../proto/basics/exponential-delay.js'
 import { ballotIdsReadMax, ballotsReadMax } from '../../../proto/limits.js'
 import { type Manifest, manifestAtEpoch } from '../../../proto/members/manifest.js'
 import { type Ballot, ballotId } from '../../../proto/polls/ballot.js'
@@ -163,6 +165,9 @@ async function fetchBallotList(
 
 type ReadBallots = Extract<PollRequestBody, { kind: 'read-ballots' }>
 
+/** The pauses after `busy`, unless the member asks for a longer one. */
+const busyDelays = { firstMs: 250, longestMs: 30_000 }
+
 /**
  * Sends a request, and retries while the member responds `busy`. Members give priority to messages, so that can last a
  * while.
@@ -173,13 +178,14 @@ async function askWhileBusy(
   request: ReadBallots,
   deadline: Deadline,
 ): Promise<MatchedResponse<ReadBallots>> {
-  for (;;) {
+  for (let refusals = 0; ; refusals++) {
     try {
       return await federation.ask(address, request, narrowDeadline(deadline, ballotPageMsMax))
     } catch (error) {
       const { refusal } = error instanceof ClientError ? error.details : {}
       if (refusal?.code !== 'busy' || refusal.retryAfterMs >= remainingMs(deadline)) throw error
-      await sleep(refusal.retryAfterMs, deadline)
+      const pauseMs = Math.min(retryDelayMs(refusals, busyDelays), remainingMs(deadline) / 2)
+      await sleep(Math.max(refusal.retryAfterMs, pauseMs), deadline)
     }
   }
 }

@@ -2,6 +2,7 @@
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { dayMs, formatDayAsIsoDate, utcDayNumberOf } from '../../../proto/basics/days.js'
+import { retryDelayMs } from '../../../proto/basics/exponential-delay.js'
 import { passDaysMax, pollFileBytesMax, questionLengthMax } from '../../../proto/limits.js'
 import { type Manifest, manifestAtEpoch } from '../../../proto/members/manifest.js'
 import { formatPass } from '../../../proto/polls/pass.js'
@@ -31,8 +32,8 @@ import {
 import { formatServiceFile, readServiceFile } from './service-file.js'
 
 const ageDaysDefault = 7
-/** The pause between two rounds of requests. */
-const pauseMs = 2_000
+/** The pauses between rounds of requests. */
+const retryDelays = { firstMs: 2_000, longestMs: 60_000 }
 /** The size of one member's key in a poll file. `otherBytesMax` is the most that the rest of the file takes. */
 const keyBytes = 201
 const otherBytesMax = 1_500
@@ -173,7 +174,7 @@ async function collectTicketSignatures(
   }
   // Discard earlier refusals, which may no longer apply: the name may be old enough by now.
   let draw: TicketRequest = { ...row.draw, refusals: [] }
-  for (;;) {
+  for (let round = 0; ; round++) {
     draw = await advanceTicketRequest(
       context,
       manifest,
@@ -183,11 +184,12 @@ async function collectTicketSignatures(
     await rows.commit([{ table: 'passes', put: { ...row, draw } }])
     if (isTicketSigned(draw, manifest)) return draw
     if (isTicketRefused(draw, passes, manifest)) throw ticketRefusedError(draw)
-    if (remainingMs(deadline) <= pauseMs) {
+    if (remainingMs(deadline) <= retryDelays.firstMs) {
       const errorMessage = `Only ${draw.answers.length} of ${manifest.members.length} members signed your pass, and ${manifest.quorum} are needed. Try again later.`
       throw new ClientError('no-quorum', errorMessage)
     }
-    await sleep(pauseMs, deadline)
+    // A pause leaves time for another round.
+    await sleep(Math.min(retryDelayMs(round, retryDelays), remainingMs(deadline) / 2), deadline)
   }
 }
 
