@@ -1,5 +1,5 @@
 /** Runs the checks that need no Nym client, and selects the gateway for them. */
-import { bestGateway } from '../mixnet/gateway-choice.js'
+import { bestGateway, pickReliableGateway } from '../mixnet/gateway-choice.js'
 import type { PlainSocket } from '../mixnet/gateway-websocket.js'
 import type { ListedGateway } from '../mixnet/network-directory.js'
 import { gatewayResponseTimeoutMs } from '../mixnet/settings.js'
@@ -67,10 +67,9 @@ function selectGateway(
   if (gateways.length === 0) return 'no-gateway'
   const key = preferredGateway === bestGateway ? identity.gateway : preferredGateway
   if (key !== undefined) return gateways.find((one) => one.identity === key) ?? 'gateway-unlisted'
-  const usable = gateways.filter(({ tlsUrl }) => !forceTls || tlsUrl !== undefined)
-  const highest = Math.max(...usable.map(({ performance }) => performance))
-  const best = usable.filter(({ performance }) => performance === highest)
-  return best[Math.floor(Math.random() * best.length)] ?? 'no-wss'
+  return (
+    pickReliableGateway(gateways, { tls: forceTls, registered: undefined, tried: [] }) ?? 'no-wss'
+  )
 }
 
 function roleOf({ identity: key }: ListedGateway, options: AccessOptions): string {

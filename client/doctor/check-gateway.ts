@@ -1,10 +1,12 @@
 /** Registers a temporary identity at a gateway, logs in with it, and claims free bandwidth. See docs/protocol/nym.md. */
+
 import { buildAuthenticationFrame } from '../mixnet/gateway-authentication.js'
+import { usablePerformance } from '../mixnet/gateway-choice.js'
 import { createGatewayHandshake } from '../mixnet/gateway-registration.js'
 import type { ListedGateway } from '../mixnet/network-directory.js'
 import { type Finding, type OnFinding, startTimer } from './findings.js'
 import { type GatewayDialogue, GatewayFault } from './gateway-dialogue.js'
-import { gatewayPerformanceMin, uploadBytes, uploadMsMax } from './limits.js'
+import { uploadBytes, uploadMsMax } from './limits.js'
 
 export interface GatewayCheckOptions {
   readonly gateway: ListedGateway
@@ -45,7 +47,7 @@ export async function checkGateway(
         detail: describe([url]),
       }
       onFinding(
-        gateway.performance < gatewayPerformanceMin
+        gateway.performance < usablePerformance
           ? { ...login, status: 'warning', code: 'gateway-unreliable' }
           : login,
       )

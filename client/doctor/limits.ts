@@ -13,8 +13,5 @@ export const answerShareOfTimeout = 1 / 3
 export const uploadBytes = 32_000
 export const uploadMsMax = 950
 
-/** Nym's own clients avoid gateways with a lower performance. */
-export const gatewayPerformanceMin = 0.5
-
 /** The number of mirrors that are pinged. A federation can have any number of them. */
 export const mirrorsMax = 16

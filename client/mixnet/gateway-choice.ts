@@ -41,7 +41,7 @@ export class SilentGatewayError extends CarrierError {
  */
 const reliablePerformance = 0.95
 /** A client that may move does not start at a gateway with a lower performance, unless the user has chosen it. */
-const usablePerformance = 0.5
+export const usablePerformance = 0.5
 /** The number of attempts at its own gateway after which a client that may move chooses another. */
 export const ownGatewayAttempts = 2
 
@@ -135,7 +135,7 @@ function chooseGatewayOrWaitReason(
     (key) => key !== registered && !tried.includes(key ?? ''),
   )
   const any = (offered: { readonly tls: boolean }) =>
-    pickReliableGateway(directory, { ...offered, registered, tried })
+    pickReliableGateway(directory.gateways(), { ...offered, registered, tried })
   const another = named.map(usable).find((one) => one !== undefined)
   const other = another ?? (isBest ? any({ tls: true }) : undefined) ?? any({ tls })
   if (own !== undefined && another === undefined && attempt < ownGatewayAttempts) {
@@ -176,12 +176,12 @@ export function hasOtherGateway(
   registered: string,
   tls: boolean,
 ): boolean {
-  return pickReliableGateway(directory, { tls, registered, tried: [] }) !== undefined
+  return pickReliableGateway(directory.gateways(), { tls, registered, tried: [] }) !== undefined
 }
 
 /** Picks one of the reliable gateways at random, so that clients do not all gather at the best one. */
-function pickReliableGateway(
-  directory: NetworkDirectory,
+export function pickReliableGateway(
+  gateways: readonly ListedGateway[],
   {
     tls,
     registered,
@@ -192,9 +192,9 @@ function pickReliableGateway(
     readonly tried: readonly string[]
   },
 ): ListedGateway | undefined {
-  const offered = directory
-    .gateways()
-    .filter(({ identity, tlsUrl }) => identity !== registered && (!tls || tlsUrl !== undefined))
+  const offered = gateways.filter(
+    ({ identity, tlsUrl }) => identity !== registered && (!tls || tlsUrl !== undefined),
+  )
   // An untried gateway has the position -1. If there is none, the one that failed longest ago comes next.
   const earliest = Math.min(...offered.map(({ identity }) => tried.lastIndexOf(identity)))
   const fitting = offered.filter(({ identity }) => tried.lastIndexOf(identity) === earliest)
