@@ -62,6 +62,11 @@ export interface GatewayHooks {
    * the key is known.
    */
   onPush(frame: Uint8Array, plaintext: Uint8Array | undefined): void
+  /**
+   * Called for each stored message that the gateway delivers during the Nym client's registration, which it would
+   * crash. Pass it to `receiveBinary` of the logged-in socket once the client runs.
+   */
+  onEarlyPush(data: ArrayBuffer): void
   onReceived(bytes: number): void
 }
 
@@ -254,7 +259,7 @@ export class GatewayWebSocket {
   #handleGatewayFrame(data: string | ArrayBuffer): void {
     this.#answers.recordFrame()
     this.#hooks.onReceived(typeof data === 'string' ? data.length : data.byteLength)
-    if (typeof data !== 'string') this.#receiveBinary(data)
+    if (typeof data !== 'string') this.receiveBinary(data)
     else if (!this.#isLoggedIn) this.#receiveAtStart(data)
     else if (this.#isUp) this.#receiveText(data)
     else this.#receiveAnswerToLogin(data)
@@ -304,9 +309,11 @@ export class GatewayWebSocket {
    * Handles a binary frame. One that does not decrypt would stop the Nym client's listener, so we drop the connection
    * instead.
    */
-  #receiveBinary(data: ArrayBuffer): void {
-    // A gateway may have stored messages since our earlier time there. They would crash the client's registration.
-    if (this.#isRegistering) return
+  receiveBinary(data: ArrayBuffer): void {
+    if (this.#isRegistering) {
+      this.#hooks.onEarlyPush(data)
+      return
+    }
     const frame = new Uint8Array(data)
     const plaintext = this.#gatewayKey && decryptFrame(frame, this.#gatewayKey)
     if (this.#gatewayKey !== undefined && plaintext === undefined) this.#abandonSocket(this.#socket)

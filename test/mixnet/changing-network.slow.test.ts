@@ -134,6 +134,12 @@ t.test(
     const third = await openAt(0)
     t.equal(third.carrier.address, first.carrier.address)
     t.strictSame(third.inbox.reasons, [], 'no attempt has failed')
+    await t.resolves(
+      third.inbox.frame(
+        ({ bytes }) => sameBytes(bytes, utf8('for the former address')),
+        'the stored message',
+      ),
+    )
   },
 )
 

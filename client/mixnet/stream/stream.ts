@@ -7,6 +7,7 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { reencryptFrame } from '../gateway-authentication.js'
 import { type GatewayHooks, GatewayWebSocket, type PlainSocket } from '../gateway-websocket.js'
 import { type DatabaseContent, encryptionSecretKeyOf, identityKeysOf } from '../identity-content.js'
+import { earlyFramesMax } from '../settings.js'
 import type { PoissonSendRate } from '../traffic-modes.js'
 import type { TransportTraffic } from '../transport.js'
 import { mainLane } from '../worker-messages.js'
@@ -64,6 +65,7 @@ export class PacedMixnetStream {
   readonly #routes = new FrameRouter()
   readonly #running = new Map<number, RunningClient>()
   readonly #lanes = new Map<number, Lane>()
+  readonly #earlyPushes: ArrayBuffer[] = []
   readonly #forwarding: ForwardingWatch
   /** The job that sends a probe. Its message begins like a dummy, so the main lane ignores it. */
   #probe: LaneJob | undefined
@@ -120,6 +122,7 @@ export class PacedMixnetStream {
     prefix = prefixOf(identity)
     lane.start(client)
     this.#setLinkUp(this.#connection?.isUp ?? false)
+    for (const data of this.#earlyPushes.splice(0)) this.#connection?.receiveBinary(data)
     const address = client.selfAddress()
     this.#probe = {
       kind: 'send',
@@ -221,6 +224,9 @@ export class PacedMixnetStream {
       },
       onPacket: (packet) => lane.enqueuePacket(packet),
       onPush: (frame, plaintext) => this.#routeIncomingFrame(frame, plaintext),
+      onEarlyPush: (data) => {
+        if (this.#earlyPushes.length < earlyFramesMax) this.#earlyPushes.push(data)
+      },
       onReceived: (bytes) => {
         this.#receivedBytes += bytes
       },
