@@ -62,11 +62,12 @@ export class CertificationUnknown extends Error {
  * - 1,000 ratchet steps: that many messages of one sender and epoch may be lost for good, as in an expired mailbox,
  *   before the next one becomes unreadable. A member that lies about its generation costs us about 150 ms.
  */
-export function keyRetentionLimitsFor(members: number) {
+export function keyRetentionLimitsFor(members: number, keptKeysMin = 0) {
   return {
     retainKeysForEpochs: 5,
     retainKeysForGenerations: Math.max(
       keptMessageKeysMin,
+      keptKeysMin,
       Math.floor(keptMessageKeysMax / members),
     ),
     maximumForwardRatchetSteps: 1_000,

@@ -155,14 +155,17 @@ export function encryptApplicationMessage(
  *
  * Only the results `application` and `commit` change the group, and spend the value that was passed in. The caller must
  * save the new group and the message in one transaction.
+ * @param mayLackMessagesOf Whether earlier messages of a member may still come, so that more of its skipped keys are kept.
  * @throws any error of `isCertified`. The group is then unchanged.
  */
 export function decryptAndVerifyMessage(
   engine: DeviceMlsEngine,
   group: MlsGroupHandle,
   bytes: Uint8Array,
+  mayLackMessagesOf: (sender: Member) => boolean = () => true,
 ): Promise<ReceiveResult> {
-  const run = (state: ClientState) => decodeAndDecryptMessage(engine, state, bytes)
+  const run = (state: ClientState) =>
+    decodeAndDecryptMessage(engine, state, bytes, mayLackMessagesOf)
   return runAndMarkGroupSpent(group, run, (received) => !('group' in received))
 }
 
@@ -170,6 +173,7 @@ async function decodeAndDecryptMessage(
   engine: DeviceMlsEngine,
   state: ClientState,
   bytes: Uint8Array,
+  mayLackMessagesOf: (sender: Member) => boolean,
 ): Promise<ReceiveResult> {
   const message = decodeMessage(bytes)
   if (message?.wireformat !== 'mls_private_message')
@@ -188,12 +192,17 @@ async function decodeAndDecryptMessage(
     return { kind: 'old-epoch', reason: `Of epoch ${epoch}, now is ${currentEpoch}.` }
   }
   try {
-    const sender = await unverifiedSenderOf(engine, state, privateMessage)
-    if (sender === 'own') return { kind: 'own' }
-    if ('kind' in sender) return sender
+    const claimed = await unverifiedSenderOf(engine, state, privateMessage)
+    if (claimed === 'own') return { kind: 'own' }
+    if ('kind' in claimed) return claimed
+    const { sender, skippedKeys } = claimed
+    // This message may reveal a gap, so the keys that it skips are always kept.
+    const keptKeysMin = mayLackMessagesOf(sender)
+      ? keyRetentionLimitsFor(2).retainKeysForGenerations
+      : skippedKeys
     return isCommit
       ? await receiveCommit(engine, state, privateMessage, sender.leafIndex)
-      : await decryptApplicationMessage(engine, state, privateMessage, sender)
+      : await decryptApplicationMessage(engine, state, privateMessage, sender, keptKeysMin)
   } catch (error) {
     if (error instanceof CertificationUnknown) throw error.cause
     return undecryptableResult(error instanceof Error ? error.message : String(error))
@@ -216,7 +225,7 @@ async function unverifiedSenderOf(
   engine: DeviceMlsEngine,
   state: ClientState,
   message: PrivateMessage,
-): Promise<Member | 'own' | ReplayedMessage> {
+): Promise<{ sender: Member; skippedKeys: number } | 'own' | ReplayedMessage> {
   const isCurrent = message.epoch === state.groupContext.epoch
   const past = state.historicalReceiverData.get(message.epoch)
   const secret = isCurrent ? state.keySchedule.senderDataSecret : past?.senderDataSecret
@@ -234,7 +243,7 @@ async function unverifiedSenderOf(
   if (ratchet === undefined) throw new Error('Its sender has no keys.')
   const isGone =
     data.generation < ratchet.generation && ratchet.unusedGenerations[data.generation] === undefined
-  if (!isGone) return sender
+  if (!isGone) return { sender, skippedKeys: data.generation - ratchet.generation }
   const skipped = Object.keys(ratchet.unusedGenerations).map(Number)
   const isFull = skipped.length >= keyRetentionLimitsFor(countLeaves(tree)).retainKeysForGenerations
   const mayBeNew = isFull && data.generation < Math.min(...skipped)
@@ -246,11 +255,12 @@ async function decryptApplicationMessage(
   state: GroupState,
   message: PrivateMessage,
   sender: Member,
+  keptKeysMin: number,
 ): Promise<ReceiveResult> {
   const past = state.historicalReceiverData.get(message.epoch)
   const tree = message.epoch === state.groupContext.epoch ? state.ratchetTree : past?.ratchetTree
   const audience = tree === undefined ? [] : membersOf(tree)
-  const keyRetentionConfig = keyRetentionLimitsFor(audience.length)
+  const keyRetentionConfig = keyRetentionLimitsFor(audience.length, keptKeysMin)
   const clientConfig = { ...state.clientConfig, keyRetentionConfig }
   const keeping = { ...state, clientConfig }
   const result = await processPrivateMessage(keeping, message, emptyPskIndex, engine.suite)

@@ -1,6 +1,7 @@
 /** Tests contents that arrive late or out of order, or that are read after their author's device has gone. */
 import t from 'tap'
 import type { Content } from '../../../client/messaging/content/content.js'
+import type { ReceivedEnvelope } from '../../../client/messaging/mail/mail.js'
 import {
   countGapNotes,
   createSettledGroup,
@@ -11,7 +12,7 @@ import {
   whileLosing,
 } from './gaps.js'
 import { takeOver } from './hostile.js'
-import { Device, openUser, register } from './people.js'
+import { Device, openDevices, openUser, register } from './people.js'
 
 const idOf = (number: number) => new Uint8Array(16).fill(number)
 const textOf = (number: number, sentAtMs: number): Content => ({
@@ -208,4 +209,23 @@ t.test('a timer that only admins may set spares a message that it has overtaken'
   await bob.messenger.noteShown((await bob.messenger.history(key)).map((one) => one.key))
   await clock.pass(2 * day)
   t.strictSame(await bob.texts(key), ['1'])
+})
+
+t.test('a message stays readable after its author has used hundreds of keys', async (t) => {
+  const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(14)
+  const others = await openDevices(world, 'dave', 8)
+  for (const one of [phone, laptop, ...others]) await one.messenger.close()
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(hour)
+  const send = await takeOver(alice, key)
+  const take = world.office.direct.get(bob.address)
+  const held: ReceivedEnvelope[] = []
+  world.office.direct.set(bob.address, async (arrived) => void held.push(arrived))
+  for (let number = 1; number <= 200; number++) {
+    const position = { number, tag: number, previousTag: number - 1, first: 1 }
+    await send(bob, { ...textOf(number, clock.nowMs()), position })
+  }
+  for (const number of [190, 200, 1]) await take?.(held[number - 1] as ReceivedEnvelope)
+  await clock.pass(minute)
+  t.strictSame(await bob.texts(key), ['1', '190', '200'])
 })

@@ -5,6 +5,7 @@
  * The MLS state holds only the last five epochs, because it is saved with every message. Each older epoch has its own
  * row in `states`, and a record that says since when.
  */
+
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { loadMlsState } from '../../membership/group-states.js'
 import type { MlsGroupHandle } from '../../mls/group.js'
@@ -15,6 +16,8 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { retainedEpochMarginMs, retainedEpochMsMax } from '../../runtime/timings.js'
 import { retainedEpochs } from '../../store/group-records.js'
 import type { Transaction } from '../../store/transactions.js'
+import { hasGap } from '../../streams/gaps.js'
+import { streamOf, streamsRowOf } from '../../streams/streams.js'
 
 const keyOf = (group: string, epoch: number | string): string => `${group}/retained-epoch/${epoch}`
 
@@ -46,7 +49,13 @@ export async function decryptInAnyEpoch(
   message: Uint8Array,
 ): Promise<ReceiveResult> {
   const state = await loadMlsState(deps, transaction, group)
-  const result = await decryptAndVerifyMessage(deps.engine, state, message)
+  const streams = streamsRowOf(
+    transaction,
+    transaction.find('groups', group)?.conversation ?? group,
+  )
+  const result = await decryptAndVerifyMessage(deps.engine, state, message, (sender) =>
+    hasGap(streamOf(streams, sender)),
+  )
   if (result.kind !== 'old-epoch') return result
   const row = await transaction.get('states', keyOf(group, epoch))
   if (row === undefined) return result
