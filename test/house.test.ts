@@ -24,6 +24,9 @@ const portable = ['@noble/', '@scure/base', 'protobufjs/minimal.js']
 /** The differences between operating systems. Each folder that runs only in Node.js may import them. */
 const system = 'client/platform/system/'
 
+/** Nym's packet formats, which nodes and the local mixnet share. */
+const nymWire = 'client/mixnet/wire/'
+
 /** The folders that cli, tui and rpc all import. A test below narrows them down to the library's entry points. */
 const belowCommands = ['proto/', 'client/library/', 'client/platform/files/', system]
 
@@ -46,7 +49,8 @@ const house: readonly Room[] = [
     packages: ['yargs', 'fastest-levenshtein'],
   },
   { folder: 'cluster/rules/', rooms: ['proto/'], packages: [] },
-  { folder: 'client/mixnet/', rooms: ['proto/', system] },
+  { folder: nymWire, rooms: [], packages: ['node:', '@noble/', 'hash-wasm'] },
+  { folder: 'client/mixnet/', rooms: ['proto/', nymWire, system] },
   {
     folder: 'client/core/',
     rooms: ['proto/', 'client/mixnet/'],
@@ -109,7 +113,7 @@ const house: readonly Room[] = [
   },
   {
     folder: 'tools/localnet/',
-    rooms: ['proto/nym-api/', system],
+    rooms: ['proto/nym-api/', nymWire, system],
     packages: ['node:', '@noble/', '@scure/base', 'ws', 'hash-wasm'],
   },
   { folder: 'proto/nym-api/', rooms: [], packages: ['@scure/base'] },
@@ -119,7 +123,7 @@ const house: readonly Room[] = [
     folder: 'node/',
     rooms: [
       ...['proto/', 'proto/nym-api/', 'cluster/', 'cluster/rules/'],
-      ...['client/mixnet/', 'client/doctor/', 'client/platform/sqlite/', system],
+      ...['client/mixnet/', nymWire, 'client/doctor/', 'client/platform/sqlite/', system],
       ...['client/platform/files/', 'client/platform/native/', 'client/platform/command-line/'],
     ],
   },
@@ -130,6 +134,7 @@ const house: readonly Room[] = [
       ...['client/messaging/', 'client/store/', 'client/nymchat/', 'client/library/', 'node/'],
       ...['client/platform/sqlite/', 'client/platform/files/', 'client/platform/command-line/'],
       ...['client/platform/native/', 'tools/localnet/', 'client/cli/', 'client/rpc/', system],
+      nymWire,
     ],
   },
 ]

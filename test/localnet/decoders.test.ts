@@ -1,25 +1,28 @@
 import fc from 'fast-check'
 import t from 'tap'
+import { splitFinalMessage } from '../../client/mixnet/wire/final-message.js'
+import { decodeMixPacket, MixPacketError } from '../../client/mixnet/wire/mix-packet.js'
+import { decodeNodeAddress, NodeAddressError } from '../../client/mixnet/wire/node-address.js'
+import { parseAndDecryptFrame, SealError } from '../../client/mixnet/wire/sealed-frame.js'
+import { SphinxError } from '../../client/mixnet/wire/sphinx/errors.js'
+import { processHop, removePayloadPadding } from '../../client/mixnet/wire/sphinx/hop.js'
+import {
+  generateEncryptionKeyPair,
+  importPrivateKey,
+} from '../../client/mixnet/wire/sphinx/keys.js'
+import { parseSurb } from '../../client/mixnet/wire/sphinx/surb.js'
 import { resolveAdvertisedAddress } from '../../tools/localnet/api/advertised-address.js'
 import { createCounters } from '../../tools/localnet/network/counters.js'
 import { createMixNode } from '../../tools/localnet/network/mix-node.js'
 import { Router } from '../../tools/localnet/network/router.js'
 import { seededRandom } from '../../tools/localnet/network/seeded-random.js'
 import { defaultLimits } from '../../tools/localnet/options.js'
-import { splitFinalMessage } from '../../tools/localnet/protocol/final-message.js'
-import { decodeMixPacket, MixPacketError } from '../../tools/localnet/protocol/mix-packet.js'
-import { decodeNodeAddress, NodeAddressError } from '../../tools/localnet/protocol/node-address.js'
 import { RequestError } from '../../tools/localnet/protocol/request-fields.js'
 import {
   parseClientRequest,
   parseHandshakeMessage,
 } from '../../tools/localnet/protocol/requests.js'
-import { parseAndDecryptFrame, SealError } from '../../tools/localnet/protocol/sealed-frame.js'
 import { verifyBytes } from '../../tools/localnet/protocol/signing-keys.js'
-import { SphinxError } from '../../tools/localnet/sphinx/errors.js'
-import { processHop, removePayloadPadding } from '../../tools/localnet/sphinx/hop.js'
-import { generateEncryptionKeyPair, importPrivateKey } from '../../tools/localnet/sphinx/keys.js'
-import { parseSurb } from '../../tools/localnet/sphinx/surb.js'
 import { decodeState } from '../../tools/localnet/store/network-state.js'
 import { loadVectors } from '../support/vectors.js'
 

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { Agent, get, type IncomingMessage } from 'node:http'
 import t from 'tap'
-import { seal, sealFrame, unseal } from '../../tools/localnet/protocol/sealed-frame.js'
+import { seal, sealFrame, unseal } from '../../client/mixnet/wire/sealed-frame.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import {

@@ -5,7 +5,7 @@ import { connect, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import t, { type Test } from 'tap'
-import { packetBytes } from '../../tools/localnet/sphinx/constants.js'
+import { packetBytes } from '../../client/mixnet/wire/sphinx/constants.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import {

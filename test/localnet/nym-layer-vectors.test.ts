@@ -1,6 +1,6 @@
 import t, { type Test } from 'tap'
-import { splitFinalMessage } from '../../tools/localnet/protocol/final-message.js'
-import { decodeMixPacket, encodeMixPacket } from '../../tools/localnet/protocol/mix-packet.js'
+import { splitFinalMessage } from '../../client/mixnet/wire/final-message.js'
+import { decodeMixPacket, encodeMixPacket } from '../../client/mixnet/wire/mix-packet.js'
 import {
   decodeNodeAddress,
   encodedAddressBytes,
@@ -8,12 +8,12 @@ import {
   encodePaddedAddress,
   NodeAddressError,
   parseNodeAddress,
-} from '../../tools/localnet/protocol/node-address.js'
+} from '../../client/mixnet/wire/node-address.js'
+import { packetBytes } from '../../client/mixnet/wire/sphinx/constants.js'
+import { processHop, removePayloadPadding } from '../../client/mixnet/wire/sphinx/hop.js'
+import { encryptionKeyPair } from '../../client/mixnet/wire/sphinx/keys.js'
+import { buildPacketFromSurb, encodeSurb, parseSurb } from '../../client/mixnet/wire/sphinx/surb.js'
 import { signingKeyPair } from '../../tools/localnet/protocol/signing-keys.js'
-import { packetBytes } from '../../tools/localnet/sphinx/constants.js'
-import { processHop, removePayloadPadding } from '../../tools/localnet/sphinx/hop.js'
-import { encryptionKeyPair } from '../../tools/localnet/sphinx/keys.js'
-import { buildPacketFromSurb, encodeSurb, parseSurb } from '../../tools/localnet/sphinx/surb.js'
 import { loadVectors } from '../support/vectors.js'
 
 interface NodeVector {

@@ -1,5 +1,17 @@
 import { base58 } from '@scure/base'
 import t from 'tap'
+import { decodeMixPacket } from '../../client/mixnet/wire/mix-packet.js'
+import {
+  parseAndDecryptFrame,
+  SealError,
+  sealFrame,
+} from '../../client/mixnet/wire/sealed-frame.js'
+import {
+  deriveSecretsAndVerifyMac,
+  removeEncryptionLayer,
+  removePayloadPadding,
+} from '../../client/mixnet/wire/sphinx/hop.js'
+import { encryptionKeyPair } from '../../client/mixnet/wire/sphinx/keys.js'
 import { type ListedNode, nymApiDocuments } from '../../proto/nym-api/documents.js'
 import {
   hasValidSignature,
@@ -9,21 +21,9 @@ import {
   answerHandshake,
   verifyFinalHandshakeMessage,
 } from '../../tools/localnet/protocol/handshake.js'
-import { decodeMixPacket } from '../../tools/localnet/protocol/mix-packet.js'
 import { parseClientRequest } from '../../tools/localnet/protocol/requests.js'
 import * as responses from '../../tools/localnet/protocol/responses.js'
-import {
-  parseAndDecryptFrame,
-  SealError,
-  sealFrame,
-} from '../../tools/localnet/protocol/sealed-frame.js'
 import { signingKeyPair } from '../../tools/localnet/protocol/signing-keys.js'
-import {
-  deriveSecretsAndVerifyMac,
-  removeEncryptionLayer,
-  removePayloadPadding,
-} from '../../tools/localnet/sphinx/hop.js'
-import { encryptionKeyPair } from '../../tools/localnet/sphinx/keys.js'
 import { loadVectors } from '../support/vectors.js'
 
 /** The test vectors, all of which were recorded from the real SDK. */

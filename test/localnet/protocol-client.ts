@@ -4,26 +4,23 @@ import { blake3 } from '@noble/hashes/blake3.js'
 import { hkdf } from '@noble/hashes/hkdf.js'
 import { base58 } from '@scure/base'
 import WebSocket from 'ws'
-import type { Localnet } from '../../tools/localnet/index.js'
-import { encodeMixPacket } from '../../tools/localnet/protocol/mix-packet.js'
-import {
-  encodePaddedAddress,
-  parseNodeAddress,
-} from '../../tools/localnet/protocol/node-address.js'
+import { encodeMixPacket } from '../../client/mixnet/wire/mix-packet.js'
+import { encodePaddedAddress, parseNodeAddress } from '../../client/mixnet/wire/node-address.js'
 import {
   parseAndDecryptFrame,
   seal,
   sealFrame,
   unseal,
-} from '../../tools/localnet/protocol/sealed-frame.js'
+} from '../../client/mixnet/wire/sealed-frame.js'
+import { buildPacket, finalPaddingBytes } from '../../client/mixnet/wire/sphinx/build.js'
+import { packetBytes } from '../../client/mixnet/wire/sphinx/constants.js'
+import { generateEncryptionKeyPair, sharedSecret } from '../../client/mixnet/wire/sphinx/keys.js'
+import type { Localnet } from '../../tools/localnet/index.js'
 import {
   generateSigningKeyPair,
   type SigningKeyPair,
   signBytes,
 } from '../../tools/localnet/protocol/signing-keys.js'
-import { buildPacket, finalPaddingBytes } from '../../tools/localnet/sphinx/build.js'
-import { packetBytes } from '../../tools/localnet/sphinx/constants.js'
-import { generateEncryptionKeyPair, sharedSecret } from '../../tools/localnet/sphinx/keys.js'
 
 /**
  * A hand-written client of the gateway protocol, so that tests can also do what no SDK does. It implements the client

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { base58 } from '@scure/base'
 import t, { type Test } from 'tap'
+import { encryptionKeyPair } from '../../client/mixnet/wire/sphinx/keys.js'
 import { askToStop, withParentOption } from '../../tools/cluster/child-program.js'
 import {
   type Localnet,
@@ -15,7 +16,6 @@ import {
   StorageError,
   startLocalnet,
 } from '../../tools/localnet/index.js'
-import { encryptionKeyPair } from '../../tools/localnet/sphinx/keys.js'
 import { containing, matches } from '../support/matches.js'
 import { hasMode } from '../support/systems.js'
 import { until } from '../support/until.js'

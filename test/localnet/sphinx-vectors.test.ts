@@ -4,8 +4,8 @@ import {
   buildPacket,
   type HeaderInputs,
   padAndEncryptPayload,
-} from '../../tools/localnet/sphinx/build.js'
-import { SphinxError, type SphinxErrorKind } from '../../tools/localnet/sphinx/errors.js'
+} from '../../client/mixnet/wire/sphinx/build.js'
+import { SphinxError, type SphinxErrorKind } from '../../client/mixnet/wire/sphinx/errors.js'
 import {
   deriveSecretsAndVerifyMac,
   type FinalHop,
@@ -13,25 +13,25 @@ import {
   processHop,
   removeEncryptionLayer,
   removePayloadPadding,
-} from '../../tools/localnet/sphinx/hop.js'
+} from '../../client/mixnet/wire/sphinx/hop.js'
 import {
   agreesWithPortable,
   keyedHash,
   portableKeyedHash,
-} from '../../tools/localnet/sphinx/keyed-hash.js'
+} from '../../client/mixnet/wire/sphinx/keyed-hash.js'
 import {
   importPrivateKey,
   multiplyBasePoint,
   sharedSecret,
-} from '../../tools/localnet/sphinx/keys.js'
-import { lionessDecrypt, lionessEncrypt } from '../../tools/localnet/sphinx/lioness.js'
-import { payloadKey, payloadKeyForm } from '../../tools/localnet/sphinx/secrets.js'
+} from '../../client/mixnet/wire/sphinx/keys.js'
+import { lionessDecrypt, lionessEncrypt } from '../../client/mixnet/wire/sphinx/lioness.js'
+import { payloadKey, payloadKeyForm } from '../../client/mixnet/wire/sphinx/secrets.js'
 import {
   buildPacketFromSurb,
   buildSurb,
   encodeSurb,
   parseSurb,
-} from '../../tools/localnet/sphinx/surb.js'
+} from '../../client/mixnet/wire/sphinx/surb.js'
 import { loadVectors } from '../support/vectors.js'
 
 interface HopVector {

@@ -1,13 +1,13 @@
 /** Benchmarks one Sphinx hop against the minimum work that any implementation on node:crypto must do. */
 import { diffieHellman, randomBytes } from 'node:crypto'
-import { buildPacket, finalPaddingBytes } from '../localnet/sphinx/build.js'
-import { headerBytes, packetBytes } from '../localnet/sphinx/constants.js'
-import { processHop } from '../localnet/sphinx/hop.js'
+import { buildPacket, finalPaddingBytes } from '../../client/mixnet/wire/sphinx/build.js'
+import { headerBytes, packetBytes } from '../../client/mixnet/wire/sphinx/constants.js'
+import { processHop } from '../../client/mixnet/wire/sphinx/hop.js'
 import {
   generateEncryptionKeyPair,
   importPrivateKey,
   importPublicKey,
-} from '../localnet/sphinx/keys.js'
+} from '../../client/mixnet/wire/sphinx/keys.js'
 import { createResultRow, type Row, timeInterleavedMicroseconds } from './measure.js'
 
 export async function benchSphinx(): Promise<Row[]> {

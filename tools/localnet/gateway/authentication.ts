@@ -1,10 +1,10 @@
+import { nonceBytes } from '../../../client/mixnet/wire/sealed-frame.js'
 import {
   type AuthenticationRequest,
   hasValidSignature,
   isSealedWith,
 } from '../protocol/authentication-request.js'
 import { authenticated, gatewayProtocol } from '../protocol/responses.js'
-import { nonceBytes } from '../protocol/sealed-frame.js'
 import type { Connection } from './connection.js'
 import type { RegisteredClient } from './gateway-store.js'
 import { pushQueuedMessages } from './queued-messages.js'

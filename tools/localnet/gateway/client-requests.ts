@@ -1,6 +1,6 @@
+import { SealError, unseal } from '../../../client/mixnet/wire/sealed-frame.js'
 import type { ClientRequest } from '../protocol/requests.js'
 import * as responses from '../protocol/responses.js'
-import { SealError, unseal } from '../protocol/sealed-frame.js'
 import type { ActiveClient } from './active-clients.js'
 import type { SessionDeps } from './session-deps.js'
 

@@ -1,4 +1,4 @@
-import { pushedMessageKind, sealFrame } from '../protocol/sealed-frame.js'
+import { pushedMessageKind, sealFrame } from '../../../client/mixnet/wire/sealed-frame.js'
 import type { ActiveClient } from './active-clients.js'
 import { authenticationRefusedError } from './refusal.js'
 import type { SessionDeps } from './session-deps.js'

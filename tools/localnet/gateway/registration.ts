@@ -1,3 +1,4 @@
+import { generateEncryptionKeyPair } from '../../../client/mixnet/wire/sphinx/keys.js'
 import {
   answerHandshake,
   HandshakeError,
@@ -6,7 +7,6 @@ import {
 } from '../protocol/handshake.js'
 import { parseHandshakeMessage } from '../protocol/requests.js'
 import * as responses from '../protocol/responses.js'
-import { generateEncryptionKeyPair } from '../sphinx/keys.js'
 import type { LoginResult } from './authentication.js'
 import type { Connection } from './connection.js'
 import { pushQueuedMessages } from './queued-messages.js'

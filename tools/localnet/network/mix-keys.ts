@@ -1,6 +1,9 @@
 import { hkdfSync, type KeyObject } from 'node:crypto'
+import {
+  type EncryptionKeyPair,
+  encryptionKeyPair,
+} from '../../../client/mixnet/wire/sphinx/keys.js'
 import type { NymEpoch } from '../../../proto/nym-api/epochs.js'
-import { type EncryptionKeyPair, encryptionKeyPair } from '../sphinx/keys.js'
 import type { EpochSchedule } from './epochs.js'
 
 interface ActiveKeys {

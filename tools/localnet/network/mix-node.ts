@@ -1,13 +1,13 @@
 import type { KeyObject } from 'node:crypto'
-import { decodeNodeAddress } from '../protocol/node-address.js'
-import { SphinxError } from '../sphinx/errors.js'
+import { decodeNodeAddress } from '../../../client/mixnet/wire/node-address.js'
+import { SphinxError } from '../../../client/mixnet/wire/sphinx/errors.js'
 import {
   deriveSecretsAndVerifyMac,
   type FinalHop,
   type Hop,
   type OpenedPacket,
   removeEncryptionLayer,
-} from '../sphinx/hop.js'
+} from '../../../client/mixnet/wire/sphinx/hop.js'
 import type { NodeCounters } from './counters.js'
 import { createReplayFilter } from './replay-filter.js'
 import type { PacketInTransit, PacketReceiver, Router } from './router.js'

@@ -1,3 +1,4 @@
+import { seal } from '../../../client/mixnet/wire/sealed-frame.js'
 import {
   decodeBase64Field,
   RequestError,
@@ -6,7 +7,6 @@ import {
   readUint8Field,
   requireFields,
 } from './request-fields.js'
-import { seal } from './sealed-frame.js'
 import { verifyBytes } from './signing-keys.js'
 
 /** The request with which a registered client authenticates. See docs/protocol/nym.md, "Authentication". */

@@ -1,8 +1,14 @@
 import { randomBytes } from 'node:crypto'
 import { blake3 } from '@noble/hashes/blake3.js'
 import { hkdf } from '@noble/hashes/hkdf.js'
-import { type EncryptionKeyPair, sharedSecret } from '../sphinx/keys.js'
-import { nonceBytes, SealError, seal, tagBytes, unseal } from './sealed-frame.js'
+import {
+  nonceBytes,
+  SealError,
+  seal,
+  tagBytes,
+  unseal,
+} from '../../../client/mixnet/wire/sealed-frame.js'
+import { type EncryptionKeyPair, sharedSecret } from '../../../client/mixnet/wire/sphinx/keys.js'
 import { type SigningKeyPair, signBytes, verifyBytes } from './signing-keys.js'
 
 /**

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { nonceBytes, seal } from './sealed-frame.js'
+import { nonceBytes, seal } from '../../../client/mixnet/wire/sealed-frame.js'
 
 /**
  * The text frames that a gateway sends, with fields in the same order as at real gateways. See docs/protocol/nym.md,

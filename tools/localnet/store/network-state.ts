@@ -1,14 +1,14 @@
+import {
+  type EncryptionKeyPair,
+  encryptionKeyPair,
+  generateEncryptionKeyPair,
+} from '../../../client/mixnet/wire/sphinx/keys.js'
 import type { EpochOrigin } from '../../../proto/nym-api/epochs.js'
 import {
   generateSigningKeyPair,
   type SigningKeyPair,
   signingKeyPair,
 } from '../protocol/signing-keys.js'
-import {
-  type EncryptionKeyPair,
-  encryptionKeyPair,
-  generateEncryptionKeyPair,
-} from '../sphinx/keys.js'
 
 /** A node's identity and ports, which persist across restarts. */
 export interface NodeState {

@@ -1,10 +1,10 @@
-import { packetSizes } from '../sphinx/constants.js'
 import {
   decodeNodeAddress,
   encodedAddressBytes,
   encodeNodeAddress,
   type NodeAddress,
 } from './node-address.js'
+import { packetSizes } from './sphinx/constants.js'
 
 /**
  * The decrypted content of a client's binary frame: a packet for its gateway to send. See docs/protocol/nym.md,

@@ -1,5 +1,5 @@
-import { packetBytes } from '../sphinx/constants.js'
 import { decodeNodeAddress, type NodeAddress } from './node-address.js'
+import { packetBytes } from './sphinx/constants.js'
 
 /** The payload that a gateway finds at a packet's final hop. See docs/protocol/nym.md, "What a data packet carries". */
 export interface FinalMessage {
