@@ -5,6 +5,8 @@ export interface SkimmedNode {
   readonly node_id: number
   readonly ed25519_identity_pubkey: string
   readonly ip_addresses: readonly string[]
+  readonly mix_port: number
+  readonly x25519_sphinx_pubkey: string
   readonly entry: {
     readonly hostname: string | null
     readonly ws_port: number
@@ -25,7 +27,9 @@ export interface NymApiDocuments {
     readonly current_epoch_start: string
     readonly epoch_duration: { readonly secs: number; readonly nanos: number }
   }
-  readonly rewarded: { readonly epoch_id: number }
+  readonly rewarded: { readonly epoch_id: number } & {
+    readonly [layer in `layer${1 | 2 | 3}`]?: readonly number[]
+  }
   readonly mixes: NodeList
   readonly gateways: NodeList
 }

@@ -34,6 +34,10 @@ export interface PlainSocket {
 
 /** The dependencies and callbacks of a GatewayWebSocket. */
 export interface GatewayHooks {
+  /** Whether there is no Nym client, so that the socket performs the first login as it does all later ones. */
+  readonly logsInItself?: boolean
+  /** Replaces the decryption in JavaScript with a faster one. */
+  readonly decryptFrame?: typeof decryptFrame | undefined
   /** Returns the gateway's current URL, given the number of failed connections since the last successful one. */
   gatewayUrl(failures: number): string
   openSocket(url: string): PlainSocket
@@ -96,7 +100,7 @@ export class GatewayWebSocket {
   readonly #listeners = new Map<string, { listener: Listener; once: boolean }[]>()
   #socket: PlainSocket
   /** True once the Nym client has logged in. From then on, disconnections are hidden from it. */
-  #isLoggedIn = false
+  #isLoggedIn: boolean
   /** True if the Nym client has opened this socket to register. */
   #isRegistering = false
   /** True while the current connection is logged in. */
@@ -130,6 +134,7 @@ export class GatewayWebSocket {
     this.#answers = new PendingAnswers(silenceMs, () => this.#abandonSocket(this.#socket))
     this.url = url
     this.#hooks = hooks
+    this.#isLoggedIn = hooks.logsInItself === true
     this.#socket = this.#openSocket()
   }
 
@@ -315,7 +320,8 @@ export class GatewayWebSocket {
       return
     }
     const frame = new Uint8Array(data)
-    const plaintext = this.#gatewayKey && decryptFrame(frame, this.#gatewayKey)
+    const plaintext =
+      this.#gatewayKey && (this.#hooks.decryptFrame ?? decryptFrame)(frame, this.#gatewayKey)
     if (this.#gatewayKey !== undefined && plaintext === undefined) this.#abandonSocket(this.#socket)
     else this.#hooks.onPush(frame, plaintext)
   }

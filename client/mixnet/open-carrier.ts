@@ -203,7 +203,8 @@ export function checkCarrierConfiguration(
   checkPreferredGateway(options.preferredGateway)
 }
 
-function wasmTransportOptionsOf(
+/** Returns the options of the SDK transport for a configuration, with the defaults of its kind. */
+export function wasmTransportOptionsOf(
   configuration: Exclude<CarrierConfiguration, { kind: 'nym-client' }>,
   identityStore: IdentityStore | undefined,
 ): NymWasmTransportOptions {

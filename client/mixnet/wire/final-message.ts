@@ -9,7 +9,7 @@ export interface FinalMessage {
   readonly ack?: { readonly firstHop: NodeAddress; readonly packet: Buffer }
 }
 
-const ackAddressBytes = 19
+export const ackAddressBytes = 19
 
 /**
  * Splits a final payload into the message and its ack.

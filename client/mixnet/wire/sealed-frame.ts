@@ -1,4 +1,10 @@
-import { randomBytes } from 'node:crypto'
+import {
+  type CipherGCMTypes,
+  createCipheriv,
+  createDecipheriv,
+  getCiphers,
+  randomBytes,
+} from 'node:crypto'
 import { gcmsiv } from '@noble/ciphers/aes.js'
 
 /**
@@ -8,6 +14,11 @@ import { gcmsiv } from '@noble/ciphers/aes.js'
 export const nonceBytes = 12
 export const tagBytes = 16
 const headBytes = 2 + nonceBytes
+
+/** Newer versions of Node.js have this cipher, with the interface of GCM. It is much faster than JavaScript. */
+const nativeCipher = getCiphers().find((name) => name === 'aes-256-gcm-siv') as
+  | CipherGCMTypes
+  | undefined
 
 /** The kind of frame in which a gateway pushes a message from the mixnet to a client. */
 export const pushedMessageKind = 1
@@ -22,7 +33,11 @@ export class SealError extends Error {
  * @returns the ciphertext followed by the tag
  */
 export function seal(key: Uint8Array, nonce: Uint8Array, plaintext: Uint8Array): Uint8Array {
-  return gcmsiv(key, nonce).encrypt(plaintext)
+  // OpenSSL computes the tag while it processes data, so empty texts are left to JavaScript.
+  if (nativeCipher === undefined || plaintext.length === 0)
+    return gcmsiv(key, nonce).encrypt(plaintext)
+  const cipher = createCipheriv(nativeCipher, key, nonce)
+  return Buffer.concat([cipher.update(plaintext), cipher.final(), cipher.getAuthTag()])
 }
 
 /**
@@ -34,6 +49,14 @@ export function unseal(key: Uint8Array, nonce: Uint8Array, sealed: Uint8Array): 
     throw new SealError('the provided nonce (or legacy IV) did not have the expected length')
   }
   try {
+    if (nativeCipher !== undefined && sealed.length > tagBytes) {
+      const cipher = createDecipheriv(nativeCipher, key, nonce).setAuthTag(
+        sealed.subarray(-tagBytes),
+      )
+      const plaintext = cipher.update(sealed.subarray(0, -tagBytes))
+      cipher.final()
+      return plaintext
+    }
     const plaintext = gcmsiv(key, nonce).decrypt(sealed)
     return Buffer.from(plaintext.buffer, plaintext.byteOffset, plaintext.byteLength)
   } catch {
@@ -63,6 +86,15 @@ export function parseAndDecryptFrame(key: Uint8Array, frame: Buffer): OpenedFram
   const content = frame.subarray(headBytes)
   const plaintext = flag === 1 ? unseal(key, frame.subarray(2, headBytes), content) : content
   return { kind, plaintext }
+}
+
+/** Returns the plaintext of a frame from a gateway, or undefined if it is not sealed with this key. */
+export function tryDecryptFrame(frame: Uint8Array, key: Uint8Array): Buffer | undefined {
+  try {
+    return unseal(key, frame.subarray(2, headBytes), frame.subarray(headBytes))
+  } catch {
+    return undefined
+  }
 }
 
 export function sealFrame(key: Uint8Array, kind: number, plaintext: Uint8Array): Buffer {

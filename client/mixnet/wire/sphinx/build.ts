@@ -1,3 +1,4 @@
+import type { KeyObject } from 'node:crypto'
 import {
   destinationBytes,
   finalBlockBytes,
@@ -75,9 +76,10 @@ export function buildHeader(inputs: HeaderInputs): BuiltHeader {
   assertLength('identifier', inputs.identifier, identifierBytes)
   assertLength('final padding', inputs.finalPadding, finalPaddingBytes(hops))
   const form = payloadKeyForm(inputs.version)
-  const secrets = deriveHopSecrets(inputs)
+  const initialKey = importPrivateKey(inputs.initialSecret)
+  const secrets = deriveHopSecrets(inputs.route, initialKey)
   const { routing, mac } = encapsulateRouting(inputs, secrets)
-  const alpha = multiplyBasePoint(importPrivateKey(inputs.initialSecret))
+  const alpha = multiplyBasePoint(initialKey)
   return {
     header: Buffer.concat([alpha, mac, routing]),
     payloadKeyMaterial: secrets.map(({ payloadKeyMaterial }) =>
@@ -138,15 +140,15 @@ function encryptPayload(padded: Buffer, keys: readonly Uint8Array[]): Buffer {
  * Derives the secrets of each hop. The shared secret of a hop is its public key multiplied by the sender's key, then by
  * the blinding factor of every earlier hop. Each multiplication is clamped, as always in X25519.
  */
-function deriveHopSecrets(inputs: HeaderInputs): HopSecrets[] {
-  const scalars = [importPrivateKey(inputs.initialSecret)]
+function deriveHopSecrets(route: readonly RouteNode[], initialKey: KeyObject): HopSecrets[] {
+  const scalars = [initialKey]
   const secrets: HopSecrets[] = []
-  for (const node of inputs.route) {
+  for (const node of route) {
     let shared: Uint8Array = node.publicKey
     for (const scalar of scalars) shared = sharedSecret(scalar, shared)
     const expanded = expandSecret(shared)
     secrets.push(expanded)
-    scalars.push(importPrivateKey(expanded.blindingFactor))
+    if (secrets.length < route.length) scalars.push(importPrivateKey(expanded.blindingFactor))
   }
   return secrets
 }

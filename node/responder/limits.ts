@@ -1,0 +1,62 @@
+/** The limits of the responder. Strangers decide what it receives, so everything that it keeps is bounded. */
+
+export interface ReplyBlockLimits {
+  readonly blocksPerSenderMax: number
+  readonly bytesMax: number
+}
+
+export const replyBlockLimits: ReplyBlockLimits = {
+  // Twice what one message may bring, so that the blocks for several file chunks fit.
+  blocksPerSenderMax: 400,
+  // Sessions get three quarters of this, which is ten blocks each for about 9,000 of them.
+  bytesMax: 64 * 2 ** 20,
+}
+
+export interface ReassemblyLimits {
+  /** The memory for incomplete messages. */
+  readonly bytesMax: number
+  /** The number of complete fragment sets whose ids are remembered, to drop their retransmissions. */
+  readonly idsMax: number
+}
+
+/** At 1,000 messages a second, an id is remembered for more than a minute. */
+export const requestReassemblyLimits: ReassemblyLimits = { bytesMax: 32 * 2 ** 20, idsMax: 131_072 }
+/** A node receives replies only to its probes of other members. */
+export const replyReassemblyLimits: ReassemblyLimits = { bytesMax: 2 * 2 ** 20, idsMax: 4_096 }
+
+/** The most fragment sets of an incoming message. Four hold 1.6 MB, three times the largest message of a client. */
+export const linkedSetsMax = 4
+/** An incomplete set is dropped after this time without a fragment. A sender may be offline in between. */
+export const incompleteSetMsMax = 3_600_000
+
+/** The most packets that wait for the gateway or for a prepared ack. Further messages are refused. */
+export const readyPacketsMax = 4_096
+/** The most packets that wait for their acks. Beyond that, the oldest are not retransmitted. */
+export const unackedPacketsMax = 8_192
+/** The most packets that wait for reply blocks, in total and for one sender. The largest message has 327. */
+export const blockedPacketsMax = 8_192
+export const blockedPacketsPerSenderMax = 1_024
+
+// The next three are the values of Nym's clients.
+
+/** The time after which an undelivered packet is dropped. */
+export const packetLifetimeMs = 300_000
+/** The number of reply blocks that one request asks for. */
+export const blocksPerRequest = { min: 10, max: 50 }
+/** The time after which a request for reply blocks counts as lost. */
+export const blockRequestTimeoutMs = 10_000
+
+/** An idle sender with a route is asked for more blocks below this number, which leaves some to repeat the request. */
+export const lastingBlocksMin = 5
+/** The most such requests in one sweep of the table, so that a key rotation causes no flood. */
+export const refreshesPerSweepMax = 256
+
+/** The most recipients, and unused reply blocks, that are remembered for the node's own requests. */
+export const ownRecipientsMax = 1_024
+export const ownReplyKeysMax = 8_192
+
+/** The number of acks that are prepared ahead, and the number that a thread builds at a time. */
+export const preparedAcksMax = 256
+export const acksPerBatch = 32
+/** Two threads build acks faster than the main thread can use them. */
+export const ackThreadsMax = 2
