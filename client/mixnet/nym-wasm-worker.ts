@@ -3,8 +3,10 @@ import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { parentPort, workerData } from 'node:worker_threads'
 import 'fake-indexeddb/auto'
+import { watchSdkMemory } from './sdk-memory.js'
 import { runStreamWorker } from './stream/stream-worker.js'
-import type { WorkerStart } from './worker-messages.js'
+import { tryDecryptFrame } from './wire/sealed-frame.js'
+import type { FromWorker, WorkerStart } from './worker-messages.js'
 
 const { start, pacerPort } = workerData as { start: WorkerStart; pacerPort?: MessagePort }
 const wasmFile = createRequire(import.meta.url).resolve(
@@ -19,6 +21,12 @@ await run(start, {
   indexedDB,
   compileSdk: async () => new WebAssembly.Module(await readFile(wasmFile)),
   pacer: pacerPort ?? (await import('./node-socket.js')).openNodeSocket,
+  decryptFrame: tryDecryptFrame,
+  onMemory: start.isUser
+    ? undefined
+    : watchSdkMemory((reason) =>
+        parentPort?.postMessage({ kind: 'useless', reason } satisfies FromWorker),
+      ),
   tell: (message) => parentPort?.postMessage(message),
   listen: (listener) => parentPort?.on('message', listener),
 })

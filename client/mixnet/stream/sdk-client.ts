@@ -11,6 +11,8 @@ export interface SdkEnvironment {
   readonly indexedDB: IDBFactory
   readonly fetch: typeof fetch
   readonly options: SdkOptions
+  /** Called with the WASM memory of each new client. */
+  readonly onMemory?: ((memory: WebAssembly.Memory) => void) | undefined
   /**
    * Called with the location in the SDK's source at which a client has panicked. The text of a panic could contain
    * anything, so it is dropped.
@@ -36,7 +38,7 @@ const senderTagOffset = 4
 const senderTagBytes = 16
 
 export async function startSdkClient(
-  { module, indexedDB, fetch, options, onPanic }: SdkEnvironment,
+  { module, indexedDB, fetch, options, onMemory, onPanic }: SdkEnvironment,
   { clock, openSocket, onMessage, onRandom, stopped }: SdkClientDeps,
 ): Promise<NymClient> {
   const silent = (): void => {}
@@ -57,6 +59,7 @@ export async function startSdkClient(
   }
   // The client checks for the `global` property to detect its environment.
   const { memory, start } = await instantiate(module, Object.assign(scope, { global: scope }))
+  onMemory?.(memory)
   return start((bytes, tag) => {
     const tagBytes =
       tag && new Uint8Array(memory.buffer, tag.__wbg_ptr + senderTagOffset, senderTagBytes)

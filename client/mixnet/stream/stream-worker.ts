@@ -11,7 +11,7 @@ import {
   pollForSuitableGateway,
 } from '../gateway-choice.js'
 import { createGatewayUrlResolver } from '../gateway-url.js'
-import type { PlainSocket } from '../gateway-websocket.js'
+import type { GatewayHooks, PlainSocket } from '../gateway-websocket.js'
 import {
   type DatabaseContent,
   decodeIdentity,
@@ -30,10 +30,13 @@ import { NetworkDirectory } from '../network-directory.js'
 import { gatewaySilenceMsMax, gatewaySilenceMsMin, localGatewaySilenceMs } from '../settings.js'
 import type { FromWorker, ToWorker, WorkerStart } from '../worker-messages.js'
 import { superviseLink, watchForWake } from './link-supervisor.js'
+import type { SdkEnvironment } from './sdk-client.js'
 import { PacedMixnetStream } from './stream.js'
 
 /** The parts that differ between Node.js and browsers. */
-export interface WorkerPlatform {
+export interface WorkerPlatform
+  extends Pick<GatewayHooks, 'decryptFrame'>,
+    Pick<SdkEnvironment, 'onMemory'> {
   readonly indexedDB: IDBFactory
   readonly compileSdk: () => Promise<WebAssembly.Module>
   /** The port to the pacer's thread or, without such a thread, the function that opens a websocket in this one. */
@@ -126,6 +129,7 @@ async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Pr
         // another.
         preferredGateway: ownGateway,
       },
+      onMemory: platform.onMemory,
       onPanic: (place) => tell({ kind: 'panicked', place }),
     },
     pacer: platform.pacer,
@@ -137,6 +141,7 @@ async function connectAndServe(start: WorkerStart, platform: WorkerPlatform): Pr
         await putRowsInExistingDatabase(indexedDB, content)
         tell({ kind: 'identity', identity: encodeIdentity(content) })
       },
+      decryptFrame: platform.decryptFrame,
       onLink,
       onSilence: () => tell({ kind: 'silence' }),
       onRefusal: (reason) => tell({ kind: 'refusal', reason }),

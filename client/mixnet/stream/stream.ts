@@ -33,7 +33,13 @@ export interface StreamDeps {
   readonly pacer: MessagePort | ((url: string) => PlainSocket)
   readonly gateway: Pick<
     GatewayHooks,
-    'gatewayUrl' | 'saveGatewayKey' | 'onLink' | 'onSilence' | 'onRefusal' | 'onUseless'
+    | 'gatewayUrl'
+    | 'decryptFrame'
+    | 'saveGatewayKey'
+    | 'onLink'
+    | 'onSilence'
+    | 'onRefusal'
+    | 'onUseless'
   >
   readonly loadIdentity: () => Promise<DatabaseContent>
   /** False for a node, which probes the mixnet and limits its backlog itself, and gives out no reply blocks. */
