@@ -7,6 +7,7 @@ import {
   type CarrierConfiguration,
   checkCarrierConfiguration,
 } from '../client/mixnet/open-carrier.js'
+import { CarrierError } from '../client/mixnet/transport.js'
 import { openOverlay } from '../cluster/overlay/open-overlay.js'
 import {
   callback,
@@ -24,6 +25,7 @@ import { type LogLevel, logLevels } from './log-levels.js'
 import { createLoggers } from './loggers.js'
 import { defaultPolicy } from './membership/default-policy.js'
 import { foundSingleMemberFederation } from './membership/new-data-directory.js'
+import { transportNames } from './mixnet/node-transport.js'
 import { usableSocketPath } from './operator/protocol.js'
 import { expectTcpMultiaddr } from './peers/multiaddrs.js'
 import { nodeOfMultiaddr } from './peers/peer-address.js'
@@ -47,6 +49,8 @@ export interface DiscoveryNodeOptions {
   readonly data: string
   /** The mixnet to connect to. The default is the public Nym network. */
   readonly mixnet?: CarrierConfiguration
+  /** The mixnet client, like `--transport`. The default is `sdk`. The responder sends no cover traffic. */
+  readonly transport?: 'sdk' | 'responder'
   /** The passphrase that encrypts the private keys in the data directory. */
   readonly passphrase?: string
   /**
@@ -89,6 +93,7 @@ const settingKinds = Object.entries(defaultSettings).map(([name, value]) => {
 const optionKinds = optionsOf({
   data: text,
   mixnet: object,
+  transport: oneOfValidator(transportNames),
   passphrase: text,
   founding: optionsOf({ admissionBits: count, quarantineMs: count }),
   listen: listValidator(text),
@@ -111,6 +116,8 @@ export async function openNode(given: DiscoveryNodeOptions): Promise<DiscoveryNo
   const { data: dataDirectory, mixnet = { kind: 'nym' }, founding, settings } = options ?? {}
   text.take(dataDirectory, "The option 'data' of openNode()")
   checkCarrierConfiguration(mixnet)
+  if (mixnet.kind === 'nym-client' && options.transport !== undefined)
+    throw new CarrierError('configuration', 'the option transport does not work with a nym-client')
   const overlay = {
     open: openOverlay,
     listen: options.listen?.map(expectTcpMultiaddr),
@@ -139,6 +146,7 @@ export async function openNode(given: DiscoveryNodeOptions): Promise<DiscoveryNo
     // As in the command, cover traffic is off by default: a node's address is public, so it would hide nothing.
     ...createMixnetAccess(
       mixnet.kind === 'nym-client' ? mixnet : { coverTraffic: false, ...mixnet },
+      options.transport,
     ),
     settings: { ...defaultSettings, ...settings },
     loggers: createLoggers(onLog ? logLevel : 'silent', {

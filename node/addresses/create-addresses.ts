@@ -9,7 +9,7 @@ import { createOwnPresence, type OwnPresence, type OwnPresenceDeps } from '../pe
 import type { FrameHandler } from '../requests/handle-frame.js'
 import type { NodeSettings } from '../settings.js'
 import type { ChooseGateway } from './connect-new-gateway.js'
-import type { MixnetAddress, OpenCarrier } from './mixnet-address.js'
+import type { MixnetAddress, MixnetAddressDeps, OpenCarrier } from './mixnet-address.js'
 import { MixnetAddresses } from './mixnet-addresses.js'
 import { type SavedAddresses, writeAddresses } from './saved-addresses.js'
 
@@ -25,6 +25,7 @@ export interface CreateAddressesDeps
   readonly chooseGateway: ChooseGateway | undefined
   readonly frameHandler: FrameHandler
   readonly routes: ReplyRoutes
+  readonly hasRoute: MixnetAddressDeps['hasRoute']
   readonly presenceContent: PresenceContent
   readonly settings: NodeSettings
   readonly timers: Timers

@@ -3,13 +3,13 @@
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileIdentityStore } from '../../client/mixnet/file-identity-store.js'
-import type {
-  IdentityStore,
-  SenderTag,
-  ServerTransport,
-  TransportEvents,
-} from '../../client/mixnet/transport.js'
+import type { IdentityStore, SenderTag, TransportEvents } from '../../client/mixnet/transport.js'
 import { gatewayPartOf } from '../../proto/invites/mixnet-address.js'
+import type {
+  NodeTransport,
+  NodeTransportEvents,
+  ResponderStatus,
+} from '../mixnet/node-transport.js'
 import type { RequestLoop } from '../mixnet/request-loop.js'
 import type { AddressDeparture, SavedAddress } from './saved-addresses.js'
 
@@ -23,15 +23,17 @@ export interface TransportOpenOptions {
 
 /** Opens a mixnet transport. A transport that manages its own identity may ignore `identity` and the options. */
 export type OpenCarrier = (
-  events: TransportEvents,
+  events: NodeTransportEvents,
   identity: IdentityStore,
   options: TransportOpenOptions,
-) => Promise<ServerTransport>
+) => Promise<NodeTransport>
 
 export interface MixnetAddressDeps {
   /** The data directory. */
   readonly directory: string
   readonly openCarrier: OpenCarrier
+  /** Whether the node pushes to a sender tag, which includes its `tagPrefix`. */
+  readonly hasRoute: (senderTag: SenderTag) => boolean
   /** Creates the request loop, which passes frames between this address's transport and the frame handler. */
   readonly createRequestLoop: (address: MixnetAddress) => RequestLoop
   /** A monotonic clock in milliseconds, unaffected by changes to the system time. */
@@ -52,7 +54,7 @@ export class MixnetAddress {
   readonly #deps: MixnetAddressDeps
   readonly #identityFile: string
   #address: string | undefined
-  #transport: ServerTransport | undefined
+  #transport: NodeTransport | undefined
   #opening: Promise<void> | undefined
   readonly #closing = new AbortController()
   #lastReachableMs: number
@@ -82,6 +84,11 @@ export class MixnetAddress {
 
   get gateway(): string | undefined {
     return this.#address && gatewayPartOf(this.#address)
+  }
+
+  /** Undefined unless this address is open, and was opened with the responder. */
+  get responder(): ResponderStatus | undefined {
+    return this.#transport?.responder
   }
 
   get isOpen(): boolean {
@@ -138,8 +145,10 @@ export class MixnetAddress {
       onListing: (isListed) => this.requestLoop.reachability.handleGatewayListing(isListed),
       signal: this.#closing.signal,
     }
+    const hasRoute = (tag: SenderTag): boolean =>
+      this.#deps.hasRoute(`${this.tagPrefix}${tag}` as SenderTag)
     const transport = await this.#deps.openCarrier(
-      events,
+      { ...events, hasRoute },
       fileIdentityStore(this.#identityFile),
       options,
     )

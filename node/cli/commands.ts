@@ -42,6 +42,7 @@ const mixnetOptions = [
 ] as const
 const startOptions = [
   ...mixnetOptions,
+  'transport',
   'loop-probe-seconds',
   'passphrase-file',
   'listen',

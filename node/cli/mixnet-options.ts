@@ -4,12 +4,15 @@ import { bestGateway, pollForSuitableGateway } from '../../client/mixnet/gateway
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
 import {
   type CarrierConfiguration,
+  checkCarrierConfiguration,
   isGatewayName,
   nymApiUrls,
   openCarrier,
+  wasmTransportOptionsOf,
 } from '../../client/mixnet/open-carrier.js'
 import { type ListenAddress, localServerUrl } from '../../client/platform/files/listen-address.js'
 import { quoteTruncated } from '../../proto/basics/truncate.js'
+import type { TransportName } from '../mixnet/node-transport.js'
 import type { NodeOptions } from '../start-node.js'
 import { parseListenAddress } from './http-options.js'
 import { gatewayPicksMax } from './limits.js'
@@ -21,15 +24,23 @@ const attemptsExhausted = Number.POSITIVE_INFINITY
 /** Returns the functions with which a node connects to the configured mixnet and chooses its gateways. */
 export function createMixnetAccess(
   configuration: CarrierConfiguration,
+  transport: TransportName = 'sdk',
 ): Pick<NodeOptions, 'openCarrier' | 'chooseGateway'> {
   if (configuration.kind === 'nym-client') {
     return { openCarrier: (events) => openCarrier(configuration, events) }
   }
   const { apiUrl = nymApiUrls, forceTls: tls = false } = configuration
   return {
-    openCarrier(events, identity, { gateway, connectTimeoutMs }) {
+    async openCarrier(events, identity, { gateway, connectTimeoutMs }) {
       const chosen = gateway === undefined ? {} : { preferredGateway: gateway }
-      return openCarrier({ ...configuration, connectTimeoutMs, ...chosen }, events, identity)
+      const complete = { ...configuration, connectTimeoutMs, ...chosen }
+      if (transport === 'sdk') return openCarrier(complete, events, identity)
+      checkCarrierConfiguration(complete)
+      const { openResponder } = await import('../responder/open-responder.js')
+      return openResponder(
+        { ...wasmTransportOptionsOf(complete, identity), identityStore: identity },
+        events,
+      )
     },
     async chooseGateway(requested, known, signal) {
       const directory = new NetworkDirectory({ apiUrls: [apiUrl].flat(), fetch })
@@ -91,7 +102,13 @@ export function parseTransportOptions(chosen: CliOptions): CarrierConfiguration 
       }
     }
     case 'nym-client': {
-      assertOptionsNotGiven(chosen, kind, ['mixnet-api', 'gateway', 'tls', 'mixnet-hop-delay-ms'])
+      assertOptionsNotGiven(chosen, kind, [
+        'mixnet-api',
+        'gateway',
+        'tls',
+        'transport',
+        'mixnet-hop-delay-ms',
+      ])
       const url = chosen.text('nym-client')
       return { kind, ...(url !== undefined && { url }) }
     }

@@ -22,6 +22,7 @@ import { dataPaths } from '../keys/data-directory.js'
 import { isKeyFileUnencrypted, KeyFileError, openKeyFile } from '../keys/key-file.js'
 import { logLevels } from '../log-levels.js'
 import { defaultPolicy } from '../membership/default-policy.js'
+import { transportNames } from '../mixnet/node-transport.js'
 import { addressKeepDaysMax, defaultListen, defaultSettings } from '../settings.js'
 import { configurationBytesMax } from './limits.js'
 
@@ -188,6 +189,12 @@ export const optionSpecs = {
   tls: {
     describe: 'Connect to the gateway only over TLS (wss)',
     value: flag,
+  },
+  transport: {
+    describe:
+      "Mixnet client: Nym's SDK, or the faster responder, which is tested on the local mixnet only",
+    value: { kind: 'choice', of: transportNames },
+    otherwise: 'sdk',
   },
   'mixnet-hop-delay-ms': {
     describe: 'Average delay at each mix node, for --mixnet local',

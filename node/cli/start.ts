@@ -43,7 +43,7 @@ export async function runNodeUntilStopped(
       settings: nodeSettingsFromOptions(cliOptions),
       loggers,
       clock: Date.now,
-      ...createMixnetAccess(configuration),
+      ...createMixnetAccess(configuration, cliOptions.get('transport')),
       overlay: parseOverlayOptions(cliOptions),
       http,
       nymApi: parseNymApiAddress(cliOptions),

@@ -3,6 +3,8 @@
  * to anyone who sees or stores them who is online, and who writes to whom. Counts of user activity are therefore
  * rounded, delayed, and spread evenly over ten minutes.
  */
+
+import type { ReplyBlockCounts, ResponderStatus } from '../mixnet/node-transport.js'
 import type { NodeStatus } from '../status/status.js'
 import { coarseStatsSampleIntervalMs, exactStatsDevicesMin } from './limits.js'
 import type { HttpDataSource } from './responses.js'
@@ -23,6 +25,9 @@ const counters = {
   expired: [({ messages }) => messages.outbox.expired, 10],
   rung: [({ rings }) => rings.rung, 10],
   notRung: [({ rings }) => rings.failed, 10],
+  usedBlocks: [({ responder }) => responder?.replyBlocks?.used ?? 0, 100],
+  expiredBlocks: [({ responder }) => responder?.replyBlocks?.expired ?? 0, 100],
+  evictedBlocks: [({ responder }) => responder?.replyBlocks?.evicted ?? 0, 100],
 } as const satisfies Readonly<Record<string, readonly [Read, number]>>
 type Counter = keyof typeof counters
 
@@ -106,6 +111,7 @@ function coarsenStatus(
   const { oldestMs } = outbox
   return {
     ...now,
+    ...(now.responder && { responder: coarsenResponder(now.responder, counterValue, gaugeValue) }),
     sessions: gaugeValue(({ sessions }) => sessions, 10),
     unanswered: counterValue('unanswered'),
     requests: {
@@ -144,6 +150,28 @@ function coarsenStatus(
         delivered: counterValue('delivered'),
         expired: counterValue('expired'),
       },
+    },
+  }
+}
+
+/** Returns the totals of the SURB table to publish. The counts of packets are for the operator socket only. */
+function coarsenResponder(
+  { replyBlocks, packets: _private, ...rest }: ResponderStatus,
+  counterValue: (of: Counter) => number,
+  gaugeValue: (read: Read, step: number) => number,
+): ResponderStatus {
+  if (replyBlocks === undefined) return rest
+  const total = (of: keyof ReplyBlockCounts, step: number): number =>
+    gaugeValue(({ responder }) => responder?.replyBlocks?.[of] ?? 0, step)
+  return {
+    replyBlocks: {
+      senders: total('senders', 100),
+      blocks: total('blocks', 1_000),
+      bytes: total('bytes', 1_000_000),
+      bytesMax: replyBlocks.bytesMax,
+      used: counterValue('usedBlocks'),
+      expired: counterValue('expiredBlocks'),
+      evicted: counterValue('evictedBlocks'),
     },
   }
 }

@@ -179,6 +179,35 @@ const metrics: Readonly<Record<string, MetricDefinition>> = {
     isUserActivity: true,
     measure: ({ sessions }) => sessions,
   },
+  rookery_responder_active: {
+    help: 'Whether the responder runs, or else the SDK has replaced it; missing with other transports',
+    measure: ({ responder }) => responder && Number(responder.fallbackReason === undefined),
+  },
+  rookery_reply_blocks: {
+    help: "Reply blocks in the responder's SURB table",
+    isUserActivity: true,
+    measure: ({ responder }) => responder?.replyBlocks?.blocks,
+  },
+  rookery_reply_block_senders: {
+    help: "Senders in the responder's SURB table",
+    isUserActivity: true,
+    measure: ({ responder }) => responder?.replyBlocks?.senders,
+  },
+  rookery_reply_block_bytes: {
+    help: "Estimated memory of the responder's SURB table",
+    isUserActivity: true,
+    measure: ({ responder }) => responder?.replyBlocks?.bytes,
+  },
+  rookery_reply_blocks_removed_total: {
+    help: "Reply blocks that have left the responder's SURB table, by reason",
+    label: 'reason',
+    isCounter: true,
+    isUserActivity: true,
+    measure: ({ responder }) => {
+      const table = responder?.replyBlocks
+      return table && { used: table.used, expired: table.expired, evicted: table.evicted }
+    },
+  },
   rookery_requests_total: {
     help: 'Requests by result',
     label: 'end',

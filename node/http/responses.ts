@@ -78,6 +78,7 @@ export function mixnetConnectionResponse({
     roundTripMs,
     probesSent,
     probesLost,
+    replyBlocks: status.responder?.replyBlocks,
   }
 }
 

@@ -96,6 +96,20 @@ export const MixnetWay = registerNamedObjectSchema('MixnetWay', 'Connection to t
   roundTripMs: orNull(count('Round trip of the last test message, in milliseconds')),
   probesSent: count('Test messages since the start'),
   probesLost: count('Lost test messages since the start'),
+  replyBlocks: Type.Optional(
+    Type.Object(
+      {
+        senders: count('Senders in the table'),
+        blocks: count('Unused reply blocks'),
+        bytes: count('Estimated memory'),
+        bytesMax: count('Limit of the memory'),
+        used: count('Blocks that were used'),
+        expired: count('Blocks that expired'),
+        evicted: count('Blocks that were dropped at a limit'),
+      },
+      { description: 'Totals of the SURB table; only while the responder runs' },
+    ),
+  ),
 })
 
 const PresentNode = Type.Object({

@@ -5,15 +5,10 @@ import type { SenderTag, ServerTransport, TransportEvents } from '../../client/m
 export const transportNames = ['sdk', 'responder'] as const
 export type TransportName = (typeof transportNames)[number]
 
-/** The node's sessions and nymCHAT routes, as a transport sees them. */
-export interface RouteHooks {
+export interface NodeTransportEvents extends TransportEvents {
   /** Whether the node pushes to this sender. Its blocks are then evicted last, and replaced before they expire. */
-  readonly hasRoute: (senderTag: SenderTag) => boolean
-  /** Called when a sender has supplied blocks without a frame, with the number of its blocks in the table. */
-  readonly onReplyBlocks: (senderTag: SenderTag, blocks: number) => void
+  hasRoute?(senderTag: SenderTag): boolean
 }
-
-export type NodeTransportEvents = TransportEvents & Partial<RouteHooks>
 
 export interface NodeTransport extends ServerTransport {
   readonly responder?: ResponderStatus

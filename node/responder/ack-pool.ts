@@ -31,7 +31,7 @@ export class AckPool {
   #batchesReceived = 0
 
   constructor({ onRefilled, onError }: AckPoolEvents) {
-    const threads = Math.max(1, Math.min(ackThreadsMax, availableParallelism() - 1))
+    const threads = Math.min(ackThreadsMax, availableParallelism())
     const onBatch = ({ generation, acks }: AckBatch): void => {
       this.#batchesReceived += 1
       if (generation === this.#generation) this.#acks.push(...acks)

@@ -34,8 +34,10 @@ import { SendQueue, type SendQueueDeps } from './send-queue.js'
 
 export interface EndpointDeps extends Omit<SendQueueDeps, 'table' | 'hasRoute'> {
   readonly privateKey: KeyObject
-  readonly events: Pick<NodeTransportEvents, 'onFrame' | 'hasRoute' | 'onReplyBlocks'>
+  readonly events: Pick<NodeTransportEvents, 'onFrame' | 'hasRoute' | 'onReplyBlocksRenewed'>
   readonly keyPhase: () => KeyPhase
+  /** Returns when blocks for the current keys expire, in milliseconds since 1970. */
+  readonly replyBlocksEndMs: () => number
   /** Builds a reply block that leads to this endpoint. */
   readonly buildReplyBlock: (replyKey: Uint8Array) => Buffer
 }
@@ -141,11 +143,14 @@ export class Endpoint {
   }
 
   #handleRepliable({ senderTag, blocks, parity, bytes }: RepliableMessage): void {
-    const { events, keyPhase, nowMs } = this.#deps
-    this.#table.add(senderTag, blocks, rotationOfBlocks(parity, keyPhase()), nowMs())
+    const { events, keyPhase, nowMs, replyBlocksEndMs } = this.#deps
+    const phase = keyPhase()
+    const rotation = rotationOfBlocks(parity, phase)
+    this.#table.add(senderTag, blocks, rotation, nowMs())
     this.queue.handleNewBlocks(senderTag, { wereRequested: bytes === undefined })
-    if (bytes === undefined) events.onReplyBlocks?.(senderTag, this.#table.count(senderTag))
-    else events.onFrame({ bytes: new Uint8Array(bytes), senderTag })
+    if (bytes !== undefined) events.onFrame({ bytes: new Uint8Array(bytes), senderTag })
+    else if (blocks.length > 0 && rotation >= phase.rotation)
+      events.onReplyBlocksRenewed?.(senderTag, replyBlocksEndMs())
   }
 
   #sendWithBlocks(address: string, bytes: Uint8Array | undefined, count: number): void {

@@ -108,6 +108,7 @@ export class Responder implements ServerTransport {
       ackTimeoutMs: ackTimeoutMsOf(buildNymConfigOverride(options, { isUser: false })),
       nowMs: () => performance.now(),
       keyPhase: () => this.#network.keyPhase,
+      replyBlocksEndMs: () => this.replyBlocksEndMs,
       buildReplyBlock: (replyKey) => this.#buildReplyBlock(replyKey),
       link: {
         canSend: () => this.#link?.hasRoom === true && this.#acks.size > 0,

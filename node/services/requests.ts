@@ -85,6 +85,7 @@ export function buildRequestHandling(
     onFault,
     paths: dataPaths(options.dataDirectory),
     kept: data.addresses,
+    hasRoute: (senderTag) => routes.hasSession(senderTag, timers.now()),
     openCarrier: options.openCarrier,
     chooseGateway: options.chooseGateway,
     steadyMs: messages.date,

@@ -19,6 +19,7 @@ import type { BackupRecord } from '../damage/records.js'
 import type { InvitationCodeStore, InvitationCounts } from '../invitations/invitations.js'
 import { type Federation, ownMemberEntry, votingKeyFault } from '../membership/federation.js'
 import type { MessageCounts, MessageService } from '../messages/message-service.js'
+import type { ResponderStatus } from '../mixnet/node-transport.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
 import type { SuccessionAudit } from '../names/succession-audit.js'
 import type { MixnetService, MixnetSummary } from '../nym-api/mixnet-service.js'
@@ -136,6 +137,8 @@ export interface NodeStatus {
   /** The reason why clients cannot reach this node, if known. Undefined while they can. */
   readonly mixnetReason: string | undefined
   readonly reachability: ReachabilityStatus
+  /** The totals of the SURB table and of the packets at the current address. Present only with the responder. */
+  readonly responder?: ResponderStatus
   /** The earlier mixnet addresses that this node still serves, oldest first. */
   readonly formerAddresses: readonly FormerAddressStatus[]
   /**
@@ -228,6 +231,7 @@ export interface StatusDeps extends OrderStatusDeps {
 export function collectNodeStatus(deps: StatusDeps): NodeStatus {
   const { federation, store, driver, life: lifecycle, late, addresses } = deps
   const { reachability } = addresses.current.requestLoop
+  const { responder } = addresses.current
   const driverStatus = driver.status
   const { settled, undecided, waiting, exposed, contradicted } = driverStatus
   const { epoch, members, quorum } = federation.current
@@ -305,6 +309,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
     mixnet: reachability.state,
     mixnetReason: reachability.reason,
     reachability: reachabilityStatus(deps),
+    ...(responder && { responder }),
     formerAddresses: formerAddressStatuses(addresses.former),
     ...(ownMixnet && { ownMixnet: { nodes: ownMixnet.nodes, failing: ownMixnet.failing } }),
     ...(federation.current.policy.isByInvitation && {
@@ -422,6 +427,7 @@ function collectWarnings(
     shelfPercentFull: deps.shelf.counts().percentFull,
     clockDoubt: messages.clockDoubt(),
     outOfReach: currentMixnetOutage(deps),
+    fallbackReason: deps.addresses.current.responder?.fallbackReason,
     droppingMs: Math.max(
       ...deps.addresses.all.map(({ requestLoop }) => requestLoop.backlog.droppingMs),
     ),

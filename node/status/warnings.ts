@@ -51,6 +51,8 @@ export interface WarningInput {
   readonly outOfReach: MixnetOutage | undefined
   /** How long the node has been dropping requests because replies are sent too slowly. */
   readonly droppingMs: number
+  /** The reason why the SDK has replaced the responder, if it has. */
+  readonly fallbackReason?: string | undefined
   /** The node's former addresses. Only those that it left automatically cause a warning. */
   readonly formerAddresses: readonly FormerAddressStatus[]
   /** The state of the federation's own mixnet. Undefined if there is none, or this node does not monitor it. */
@@ -66,6 +68,7 @@ export function buildWarnings(input: WarningInput): string[] {
   return [
     unreachableWarning(input),
     ...automaticMoveWarnings(input),
+    fallbackWarning(input),
     overloadWarning(input),
     conflictingCertificatesWarning(input),
     exposedMembersWarning(input),
@@ -126,6 +129,14 @@ function automaticMoveWarnings({ formerAddresses }: WarningInput): string[] {
       `${lostBecause}. Publish the new invite: rookery-node invite. The node keeps trying the old address until ${servedUntil}.`
     )
   })
+}
+
+function fallbackWarning({ fallbackReason }: WarningInput): string | undefined {
+  if (fallbackReason === undefined) return undefined
+  return (
+    `Nym's SDK has replaced the responder, because ${fallbackReason}. The node has the same address, but is slower. ` +
+    'Restart it to try the responder again. If this repeats while the mixnet works, use --transport sdk.'
+  )
 }
 
 function overloadWarning({ droppingMs }: WarningInput): string | undefined {

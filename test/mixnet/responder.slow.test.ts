@@ -2,11 +2,13 @@ import t from 'tap'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import type { ServerTransport, TransportEvents } from '../../client/mixnet/transport.js'
 import { openResponder } from '../../node/responder/open-responder.js'
+import { until } from '../support/until.js'
 import { clientCases, serverCases } from './conformance.js'
 import { answerEchoes } from './echo-peer.js'
 import { createInMemoryIdentityStore } from './in-memory-identity-store.js'
 import { Inbox } from './inbox.js'
 import { startTestNetwork } from './test-network.js'
+import { sendUntilReceived } from './transports.js'
 
 const messageBytesMax = 128 * 1024
 
@@ -32,3 +34,41 @@ t.test('the responder passes the conformance suite, with the SDK as its peer', a
     await t.test(name, () => run({ open, openAsker, openKept: open, messageBytesMax }))
   t.equal(identityStore.saves, 1, 'the SDK registered the identity once')
 })
+
+t.test(
+  'the responder outlasts the faults of its gateway, and a change of the mix keys',
+  async (t) => {
+    // Short epochs make the responder download the new keys soon.
+    const network = await startTestNetwork({ gateways: 1, epochSeconds: 3, rotationEpochs: 1_000 })
+    t.teardown(() => network.close())
+    const inbox = new Inbox()
+    const identityStore = createInMemoryIdentityStore()
+    const options = {
+      apiUrl: network.apiUrl,
+      coverTraffic: false,
+      averageHopDelayMs: 0,
+      identityStore,
+    }
+    const transport = await openResponder(options, inbox)
+    t.teardown(() => transport.close())
+    const faults = {
+      'the bandwidth ends': () => network.faults.endBandwidth(0),
+      'the gateway moves': () => network.faults.moveGateway(0),
+      'the gateway forgets its clients': () => network.faults.forgetClients(0),
+      'the keys change twice': () => {
+        network.faults.rotateKeys()
+        network.faults.rotateKeys()
+      },
+    }
+    for (const [name, inject] of Object.entries(faults)) {
+      await inject()
+      await sendUntilReceived(transport, transport.address, inbox, name)
+      await until(() => transport.responder?.packets?.pending === 0, `acks arrive after ${name}`)
+    }
+    t.ok(identityStore.saves >= 2, 'the new gateway key is saved')
+    network.faults.charge(0, true)
+    network.faults.endBandwidth(0)
+    await transport.send(transport.address, new Uint8Array(1), 0)
+    await inbox.reason(/paid|pay/)
+  },
+)

@@ -89,3 +89,32 @@ t.test(
     t.strictSame(facts.packets(), { sent: 20, received: 20 })
   },
 )
+
+t.test('the totals of the SURB table are published, and rounded with few users', async (t) => {
+  const base = (await startTestNode(t, { clock: testClock() })).status()
+  const replyBlocks = {
+    senders: 123,
+    blocks: 1_234,
+    bytes: 1_234_567,
+    bytesMax: 2 ** 26,
+    used: 321,
+    expired: 7,
+    evicted: 0,
+  }
+  const read = async (more: Partial<typeof base>): Promise<string[] | null> => {
+    const source = {
+      status: () => ({ ...base, ...more }),
+      health: () => ({ healthy: true }),
+      packets: () => ({ sent: 0, received: 0 }),
+    } as unknown as HttpDataSource
+    const text = await createPrometheusExporter(withCoarseStats(source, () => 0)).text()
+    return text.match(/(?<=^rookery_(responder|reply_block)\S+ )\d+/gm)
+  }
+  t.equal(await read({}), null)
+  t.equal((await read({ responder: { replyBlocks } }))?.join(), '1,1000,100,1000000,300,0,0')
+  t.equal(
+    (await read({ responder: { replyBlocks }, sessions: 1_000 }))?.join(),
+    '1,1234,123,1234567,321,7,0',
+  )
+  t.equal((await read({ responder: { fallbackReason: 'lost probes' } }))?.join(), '0')
+})

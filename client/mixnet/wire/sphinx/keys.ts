@@ -88,10 +88,9 @@ export function encryptionKeyPair(rawPrivateKey: Buffer): EncryptionKeyPair {
   return { privateKey, rawPrivateKey, rawPublicKey: multiplyBasePoint(privateKey) }
 }
 
-const basePoint = Buffer.concat([Buffer.from([9]), Buffer.alloc(31)])
-
+/** Returns the raw public key, which OpenSSL has computed when it imported the private one. */
 export function multiplyBasePoint(privateKey: KeyObject): Buffer {
-  return sharedSecret(privateKey, basePoint)
+  return Buffer.from(privateKey.export({ format: 'jwk' }).x ?? '', 'base64url')
 }
 
 function base64url(raw: Uint8Array): string {

@@ -10,6 +10,7 @@ export function CurrentFigures() {
   const all = figures.value
   const last = all.at(-1)
   const connection = mixnet.value
+  const replyBlocks = connection?.replyBlocks
   const now = status.value
   const perMinute = (rate: number | undefined) => rate && rate * 60
   return (
@@ -58,6 +59,19 @@ export function CurrentFigures() {
               : connection.state
           }
         />
+        {replyBlocks !== undefined && (
+          <>
+            <LabelledFigure name="Reply blocks" value={formatNumber(replyBlocks.blocks)} />
+            <LabelledFigure
+              name="Senders of reply blocks"
+              value={formatNumber(replyBlocks.senders)}
+            />
+            <LabelledFigure
+              name="Reply block space used"
+              value={`${formatNumber((100 * replyBlocks.bytes) / replyBlocks.bytesMax)} %`}
+            />
+          </>
+        )}
       </dl>
       {now?.checkpoint.note !== undefined && <p class="quiet">{now.checkpoint.note}</p>}
     </section>
