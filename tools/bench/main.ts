@@ -31,6 +31,7 @@ import { benchOutage } from './outage.js'
 import { benchPictures } from './pictures.js'
 import { benchOnPublicLikeMixnet, publicParts } from './public/index.js'
 import { benchRecovery } from './recovery.js'
+import { benchResponder } from './responder/index.js'
 import { benchConsensusRules } from './rules.js'
 import { benchNameServiceOverMixnet } from './service.js'
 import { benchSphinx } from './sphinx.js'
@@ -41,6 +42,7 @@ const sections = {
   rules: benchConsensusRules,
   sphinx: benchSphinx,
   carrier: benchTransport,
+  responder: benchResponder,
   node: benchNode,
   messages: benchMessages,
   nymchat: benchNymchat,
@@ -81,6 +83,11 @@ const options = await yargs(hideBin(process.argv))
     type: 'number',
     default: 10_000,
     describe: 'In recovery, the number of names; a million need 11 GB of disk',
+  })
+  .option('requests', {
+    type: 'number',
+    default: 100_000,
+    describe: 'In responder, the number of requests over which the memory is measured',
   })
   .option('part', {
     type: 'string',

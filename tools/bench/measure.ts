@@ -1,4 +1,6 @@
 /** Helpers that take benchmark figures and print them. */
+
+import { readFileSync } from 'node:fs'
 import { cpus, loadavg, totalmem } from 'node:os'
 import process from 'node:process'
 
@@ -177,4 +179,11 @@ function formatTargetBound(one: Row): string {
 function formatRoundedNumber(value: number): string {
   if (value >= 1000) return Math.round(value).toLocaleString('en-US')
   return value >= 100 ? value.toFixed(0) : value.toPrecision(3)
+}
+
+/** Reads the user and system time in the /proc folder of a process or thread, which Linux counts in hundredths of a second. */
+export function readProcessorMs(folder: string): number {
+  const stat = readFileSync(`${folder}/stat`, 'utf8')
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
+  return 10 * (Number(fields[11]) + Number(fields[12]))
 }

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { ensureFolderForPrivateFiles } from '../../client/platform/system/private-paths.js'
 import type { SiteServer } from '../../client/web/serve-site.js'
+import type { TransportName } from '../../node/mixnet/node-transport.js'
 import type { ExclusiveFileLock } from '../../node/store/lock.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { formatInvite, parseInvite } from '../../proto/invites/invite.js'
@@ -59,6 +60,8 @@ export interface ClusterOptions {
    * as in normal operation.
    */
   readonly recordsIn?: string | undefined
+  /** The `--transport` of the nodes. */
+  readonly transport?: TransportName | undefined
   /** If set, the last node cheats in polls: it runs tools/demo/dishonest-node.ts with these arguments. */
   readonly cheating?: readonly string[] | undefined
   /** Whether the first node has a dashboard. */
@@ -222,6 +225,7 @@ export class Cluster {
         ...['--mixnet', this.mixnetKind, '--mixnet-api', this.#apiUrlsFor(name).join()],
         ...['--serve-nym-api', String(this.ports.nymApi.get(name))],
         ...(likePublic ? [] : ['--mixnet-hop-delay-ms', String(meanDelayMs)]),
+        ...(this.#options.transport ? ['--transport', this.#options.transport] : []),
         ...['--listen', multiaddr, '--fault-injection'],
         ...(this.ports.dashboard === undefined || name !== dashboardNode
           ? []

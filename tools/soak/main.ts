@@ -2,6 +2,7 @@
 import process from 'node:process'
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
+import { transportNames } from '../../node/mixnet/node-transport.js'
 import { createInterruptSignal, interruptedExitCode } from '../cluster/interruption.js'
 import { createNarrator } from '../start/narrator.js'
 import { openWorkDirectory } from '../start/work-directory.js'
@@ -23,6 +24,12 @@ const options = await withRunOptions(
       requiresArg: true,
       default: 0,
       describe: 'Number of users who use the chat page, in Chromium',
+    })
+    .option('transport', {
+      choices: transportNames,
+      default: 'sdk' as const,
+      requiresArg: true,
+      describe: 'Mixnet client of the nodes',
     })
     .check(({ browsers, users }) => {
       // The first users create and change groups, so two users must run the library rather than the page.
@@ -60,6 +67,7 @@ async function runSoakCommand(): Promise<number> {
       directory: workDirectory.path,
       users,
       browsers,
+      transport: options.transport,
       messages,
       loss,
       seed,

@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import type { TransportName } from '../../node/mixnet/node-transport.js'
 import { Cluster } from '../cluster/cluster.js'
 import type { PersonEnvironment } from '../people/person.js'
 import { expectedTextsFor, makePlan, type SoakPlan } from './plan.js'
@@ -23,6 +24,7 @@ export interface SoakOptions {
   readonly tell: (line: string) => void
   /** A directory in which the nodes record everything that they receive. If undefined, nothing is recorded. */
   readonly recordsIn?: string
+  readonly transport?: TransportName
   /** Called after all messages have been exchanged, while the cluster is still running. */
   readonly beforeEnd?: (cluster: Cluster) => Promise<void>
   /**
@@ -85,6 +87,7 @@ export async function runSoakTest(options: SoakOptions): Promise<SoakResult> {
     loss: 1 - (1 - loss) ** (1 / links),
     seed,
     signal,
+    transport: options.transport,
     recordsIn: options.recordsIn,
     onEvent: (source, text) => tell(`${source}: ${text}`),
   })

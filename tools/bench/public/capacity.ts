@@ -4,7 +4,6 @@
  * core can handle.
  */
 import { execFile } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -14,7 +13,7 @@ import { replyBlocksKept } from '../../../proto/limits.js'
 import { encodeRequest } from '../../../proto/requests/requests.js'
 import { importFrom } from '../../release/installed-release.js'
 import { nextRequestId } from '../in-process-node.js'
-import type { Row } from '../measure.js'
+import { type Row, readProcessorMs } from '../measure.js'
 import {
   type BenchSetup,
   type CurrentAndRelease,
@@ -74,7 +73,11 @@ async function measureLookupCapacity(network: Network, version: InstalledBuild) 
     ),
   )
   await sleep(warmUpMs)
-  const sample = () => ({ answers, atMs: performance.now(), processorMs: processorMsOf(node.pid) })
+  const sample = () => ({
+    answers,
+    atMs: performance.now(),
+    processorMs: readProcessorMs(`/proc/${node.pid}`),
+  })
   const before = sample()
   await sleep(sampleMs)
   const after = sample()
@@ -113,11 +116,4 @@ async function startLookupLoop(
   ask(replyBlocksKept)
   for (let i = 1; i < openRequestsEach; i++) ask(2)
   return carrier
-}
-
-/** Reads the user and system time of a process, which Linux counts in hundredths of a second. */
-function processorMsOf(pid: number): number {
-  const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
-  return 10 * (Number(fields[11]) + Number(fields[12]))
 }

@@ -1,0 +1,40 @@
+/** Runs a node with one registered name, on the transport and the mixnet that its arguments name. */
+import process from 'node:process'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { connect } from '../../../client/core/connect.js'
+import { decodeIdentity, identityKeysOf } from '../../../client/mixnet/identity-content.js'
+import { openCarrier } from '../../../client/mixnet/open-carrier.js'
+import type { SenderTag } from '../../../client/mixnet/transport.js'
+import { createMixnetAccess } from '../../../node/cli/mixnet-options.js'
+import type { TransportName } from '../../../node/mixnet/node-transport.js'
+import { startInProcessNode } from '../in-process-node.js'
+import type { LoadTarget } from './load-gateway.js'
+
+const [transport, apiUrl = '', clientApiUrl = ''] = process.argv.slice(2)
+process.once('disconnect', () => process.exit())
+// The acks of the load gateway match no packet, so no packet may count as lost.
+const access = createMixnetAccess(
+  { kind: 'local', apiUrl, ackPatienceMs: 600_000 },
+  transport as TransportName,
+)
+let gatewayKey: Uint8Array = new Uint8Array()
+const { node, ask } = await startInProcessNode(async (events, identity, options) => {
+  const opened = await access.openCarrier(events, identity, options)
+  gatewayKey = identityKeysOf(
+    decodeIdentity((await identity.load()) ?? new Uint8Array()),
+  ).gatewayKey
+  return opened
+})
+const client = await connect({
+  invite: node.invite,
+  openCarrier: (events) => openCarrier({ kind: 'local', apiUrl: clientApiUrl }, events),
+})
+await client.register('alice')
+await client.close()
+const request = { kind: 'lookup', name: 'alice', more: [], withProofs: true } as const
+for (;;) {
+  const answer = await ask(request, 'bench' as SenderTag)
+  if (answer.kind === 'lookup' && answer.outcome === 'found' && answer.proof) break
+  await sleep(500)
+}
+process.send?.({ address: node.address, gatewayKey, request } satisfies LoadTarget)
