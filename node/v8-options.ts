@@ -1,3 +1,6 @@
+import process from 'node:process'
+import { setFlagsFromString } from 'node:v8'
+
 /**
  * The V8 options with which rookery-node runs. The first lines of main.ts and tools/bin/rookery-node.mjs repeat them,
  * and code that starts a node as a child process passes them.
@@ -11,3 +14,12 @@ export const v8Options = [
   '--min-semi-space-size=16',
   '--max-semi-space-size=16',
 ] as const
+
+/**
+ * Stops our options from overriding the `resourceLimits` of threads that start later, which costs a busy thread 50 MB.
+ * V8 reads these sizes when it creates a heap, so running threads keep theirs.
+ */
+export function resetYoungGenerationForNewThreads(): void {
+  if (v8Options.every((option) => process.execArgv.includes(option)))
+    setFlagsFromString('--min-semi-space-size=0 --max-semi-space-size=0')
+}

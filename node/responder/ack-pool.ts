@@ -2,6 +2,7 @@
 import { availableParallelism } from 'node:os'
 import { isDeepStrictEqual } from 'node:util'
 import { Worker } from 'node:worker_threads'
+import { resetYoungGenerationForNewThreads } from '../v8-options.js'
 import { acksPerBatch, ackThreadsMax, preparedAcksMax } from './limits.js'
 import type { PreparedAck } from './packets.js'
 import type { RoutePlan } from './topology.js'
@@ -39,6 +40,7 @@ export class AckPool {
       onRefilled()
     }
     // A small young generation frees OpenSSL's short-lived objects sooner.
+    resetYoungGenerationForNewThreads()
     const options = { execArgv: [], resourceLimits: { maxYoungGenerationSizeMb: 3 } }
     this.#workers = Array.from({ length: threads }, () =>
       new Worker(new URL('./ack-worker.js', import.meta.url), options)

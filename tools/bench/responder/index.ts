@@ -70,7 +70,7 @@ export async function benchResponder({ requests }: { readonly requests: number }
 async function startWarmNode(network: Localnet, transport: TransportName): Promise<SaturatedNode> {
   const gateway = await startLoadGateway(network)
   const program = new URL('./node-process.js', import.meta.url)
-  const child = fork(program, [transport, gateway.apiUrl, network.apiUrl], {
+  const child = fork(program, [transport, gateway.apiUrl], {
     serialization: 'advanced',
     execArgv: [...v8Options],
   })

@@ -3,14 +3,13 @@ import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connect } from '../../../client/core/connect.js'
 import { decodeIdentity, identityKeysOf } from '../../../client/mixnet/identity-content.js'
-import { openCarrier } from '../../../client/mixnet/open-carrier.js'
 import type { SenderTag } from '../../../client/mixnet/transport.js'
 import { createMixnetAccess } from '../../../node/cli/mixnet-options.js'
 import type { TransportName } from '../../../node/mixnet/node-transport.js'
 import { startInProcessNode } from '../in-process-node.js'
 import type { LoadTarget } from './load-gateway.js'
 
-const [transport, apiUrl = '', clientApiUrl = ''] = process.argv.slice(2)
+const [transport, apiUrl = ''] = process.argv.slice(2)
 process.once('disconnect', () => process.exit())
 // The acks of the load gateway match no packet, so no packet may count as lost.
 const access = createMixnetAccess(
@@ -25,15 +24,23 @@ const { node, ask } = await startInProcessNode(async (events, identity, options)
   ).gatewayKey
   return opened
 })
+const sender = 'bench' as SenderTag
+// This client calls the node directly, because an SDK of its own would add to the measured memory.
 const client = await connect({
   invite: node.invite,
-  openCarrier: (events) => openCarrier({ kind: 'local', apiUrl: clientApiUrl }, events),
+  openCarrier: async (events) => ({
+    address: node.address,
+    state: 'connected',
+    send: async (_address, request) =>
+      void node.handle(request, sender).then((bytes) => bytes && events.onFrame({ bytes })),
+    close: async () => {},
+  }),
 })
 await client.register('alice')
 await client.close()
 const request = { kind: 'lookup', name: 'alice', more: [], withProofs: true } as const
 for (;;) {
-  const answer = await ask(request, 'bench' as SenderTag)
+  const answer = await ask(request, sender)
   if (answer.kind === 'lookup' && answer.outcome === 'found' && answer.proof) break
   await sleep(500)
 }
