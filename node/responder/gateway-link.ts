@@ -104,6 +104,7 @@ export class GatewayLink {
       onSilence: withoutNymClient,
       onRefusal: withoutNymClient,
       onPacket: withoutNymClient,
+      onEarlyPush: withoutNymClient,
     })
   }
 }
