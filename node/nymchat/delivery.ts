@@ -83,6 +83,10 @@ export class NymchatDelivery {
     this.#routes.set(name, ownerKey, senderTag, this.#deps.timers.now())
   }
 
+  hasRoute(senderTag: SenderTag): boolean {
+    return this.#routes.routesOfSenderTag(senderTag).length > 0
+  }
+
   deleteRouteTo(name: string): void {
     this.#routes.deleteRouteTo(name)
   }

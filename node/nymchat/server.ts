@@ -41,6 +41,8 @@ export interface NymchatServer {
   arrived(name: string): Promise<void>
   /** Records that the transport has renewed a sender's reply blocks, which now last until `endMs`. */
   recordRenewal(senderTag: SenderTag, endMs: number): void
+  /** Whether the messages of any name are pushed to this sender tag. */
+  hasRoute(senderTag: SenderTag): boolean
   /** Forgets the sender tag that reaches a name. */
   deleteRouteTo(name: string): void
   /** Stops the server: further frames are dropped, and newly stored messages are not delivered. */
@@ -108,6 +110,7 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
     },
     arrived: (name) => runAndReportFaults(() => delivery.pushWaitingMessages(name)),
     recordRenewal: (senderTag, endMs) => delivery.recordRenewal(senderTag, endMs),
+    hasRoute: (senderTag) => delivery.hasRoute(senderTag),
     deleteRouteTo: (name) => delivery.deleteRouteTo(name),
     stopTaking() {
       stopping = true

@@ -85,7 +85,8 @@ export function buildRequestHandling(
     onFault,
     paths: dataPaths(options.dataDirectory),
     kept: data.addresses,
-    hasRoute: (senderTag) => routes.hasSession(senderTag, timers.now()),
+    hasRoute: (senderTag) =>
+      routes.hasSession(senderTag, timers.now()) || messaging.nymchat.hasRoute(senderTag),
     openCarrier: options.openCarrier,
     chooseGateway: options.chooseGateway,
     steadyMs: messages.date,
