@@ -19,6 +19,7 @@ import {
 import { historyPageMax, syncedUnreadMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
+import { randomDelayMs } from '../runtime/timings.js'
 import { addressesInUse, makeOwnCopiesDueWithin, nextCopyDueAtMs } from '../send/own-copies.js'
 import { otherOwnDevices, sendToOwnDevices } from '../send/sync-own-devices.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
@@ -45,7 +46,7 @@ export async function recordRead(deps: MessengerDeps, keys: readonly string[]): 
       // A read receipt concerns no other name, so a device in use can get it through the mailbox.
       const dueAtMs =
         addressesInUse(deps, transaction).length > 0
-          ? deps.clock.nowMs() + deps.timings.soonReceiptDelayMs
+          ? deps.clock.nowMs() + randomDelayMs(deps.timings.soonReceiptDelayMs, deps.random)
           : nextCopyDueAtMs(deps, transaction)
       scheduleReadReceipt(deps, transaction, row, dueAtMs)
     }

@@ -16,6 +16,7 @@ import {
   stopAwaiting,
 } from '../membership/membership.js'
 import {
+  commitEndOfMembership,
   dropPendingAdditions,
   giveUpChange,
   isRemovalQueued,
@@ -82,9 +83,7 @@ export async function recordAnnouncedRemoval(
       .find('pendingCommits', key)
       ?.added.some((one) => one.name === name)
     if (isBeingAdded) queueGroupChange(deps, transaction, key, { want: 'remove', name })
-    // An admin's commit ends the right of the other members to add that name again.
-    if (by === deps.name && group.roles?.seniority.includes(name))
-      queueGroupChange(deps, transaction, key, { want: 'refresh', name: by })
+    commitEndOfMembership(deps, transaction, key, name)
   } else {
     // A late announcement could hit a name that was removed and invited again since. Its sender repeats it in each new epoch.
     if (epoch !== group.epoch || memberDevicesOf(group, name).length === 0) return

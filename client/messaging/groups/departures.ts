@@ -13,6 +13,7 @@ import { addSystemMessage } from '../conversations/history.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import { possibleMembersWithoutDevice, stopAwaiting } from '../membership/membership.js'
 import {
+  commitEndOfMembership,
   dropPendingChanges,
   isRemovalQueued,
   joinedUnreplacedGroups,
@@ -112,6 +113,7 @@ export function handleNamesWithoutDevices(
     const isUnlisted = leaves.every(({ leafIndex }) => unlisted.includes(leafIndex))
     if (!isUnlisted || isRemovalAnnouncedOrQueued(transaction, before, name)) {
       dropDeviceAdditions(transaction, after.key, name)
+      commitEndOfMembership(deps, transaction, after.key, name)
       if (isDepartureAlreadyShown(transaction, before, name)) explained.push(name)
       // The next commit may invite the name again, before this device gets to its own removal of it.
       transaction.remove('pendingChanges', pendingChangeRowKey(after.key, { want: 'remove', name }))

@@ -58,7 +58,7 @@ export class CertificationUnknown extends Error {
  * - 1,024 generations with two devices, down to 64 with 32 or more: that many messages of one sender and epoch may
  *   arrive after a later one. A device that was offline fetches its home nodes in turn, and each may hold hundreds of
  *   messages older than those of the previous one. In groups, every receipt for another member also leaves an unused
- *   key.
+ *   key. `keptKeysMin` raises the limit for a sender whose earlier messages are missing, which costs up to 41 KB.
  * - 1,000 ratchet steps: that many messages of one sender and epoch may be lost for good, as in an expired mailbox,
  *   before the next one becomes unreadable. A member that lies about its generation costs us about 150 ms.
  */

@@ -64,6 +64,7 @@ import {
 } from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { attendedMs } from '../runtime/timings.js'
 import { repeatSuccessorAnnouncement } from '../send/announce-successor.js'
 import { scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
 import { copyRequest } from '../send/request-copies.js'
@@ -435,9 +436,10 @@ async function handleDirectAddress(
   context: MessageContext,
   { address, expiresAtMs }: Extract<Content, { kind: 'direct-address' }>,
 ): Promise<void> {
-  const { group, sender } = context
+  const { group, sender, arrivedAtMs } = context
+  const isOwn = sender.name === deps.name
   // Another of our devices announces its address when it is in use, which is also a request for the waiting copies.
-  if (sender.name === deps.name) await handleTextState(deps, transaction, context, copyRequest)
+  if (isOwn) await handleTextState(deps, transaction, context, copyRequest)
   const contact = transaction.find('contacts', sender.name)
   if (contact === undefined) return
   const addresses: Record<string, { address: string; untilMs: number }> = {}
@@ -448,6 +450,6 @@ async function handleDirectAddress(
   }
   const device = bytesToHex(sender.deviceKey)
   if (address === '') delete addresses[device]
-  else addresses[device] = { address, untilMs: expiresAtMs }
+  else addresses[device] = { address, untilMs: isOwn ? arrivedAtMs + attendedMs : expiresAtMs }
   transaction.put('contacts', { ...contact, addresses })
 }

@@ -9,6 +9,7 @@ import { correctRemovalNote } from '../groups/leave-notes.js'
 import { memberDevicesOf } from '../membership/group-states.js'
 import { stopAwaiting } from '../membership/membership.js'
 import {
+  commitEndOfMembership,
   dropPendingAdditions,
   ownTurnIndex,
   queueGroupChange,
@@ -72,6 +73,7 @@ export async function handleGroupNote(
   const delayMs = ownTurnIndex(group, '', gone) * deps.timings.turnMs
   dropPendingAdditions(transaction, group.key, sender.name)
   stopAwaiting(transaction, group.key, sender.name)
+  commitEndOfMembership(deps, transaction, group.key, sender.name)
   endRecovery(transaction, group.conversation, sender.name)
   queueGroupChange(deps, transaction, group.key, { want: 'remove', name: sender.name, delayMs })
 }

@@ -17,6 +17,7 @@ import type {
 import { recordCompleteAnswer, reviewOwnLoss } from '../conversations/gap-notes.js'
 import { confirmLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { confirmDoubtedMembers, recordReportedDepartures } from '../groups/departures.js'
+import { isStateCurrent } from '../groups/resync/resync-state.js'
 import { hasKey } from '../membership/group-states.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
 import { hasPermission, isAdmin } from '../membership/permissions.js'
@@ -98,7 +99,10 @@ export async function handleGapAnswer(
     if (typeof content !== 'string' && isSetting(content)) await apply(bytes, {})
   }
   recordReportedDepartures(transaction, context.group, departed, context.arrivedAtMs)
-  confirmDoubtedMembers(deps, transaction, context.group.key, awaited)
+  // The announcement of a removal may have followed an old answer, and expired.
+  const isRecent = deps.timeMs() - context.arrivedAtMs < deps.timings.awayMs
+  if (isRecent && (!context.group.roles || isStateCurrent(transaction, context.group.key)))
+    confirmDoubtedMembers(deps, transaction, context.group.key, awaited)
   const before = streamsRowOf(transaction, key)
   for (const part of parts) {
     const isByAuthor = part.name === sender.name && equalBytes(part.device, sender.deviceKey)

@@ -208,8 +208,9 @@ async function putNewText(
   // A message can be read after an announcement that arrived later, at another home node.
   const known = arrivedAtMs >= lifetimeSinceMs ? current : undefined
   // A late message may have been written before the setting. The time limit keeps a member from backdating messages for good.
+  const { setAtMs = 0 } = current ?? {}
   const isFromBefore =
-    sentAtMs < (current?.setAtMs ?? 0) && arrivedAtMs < lifetimeSinceMs + deps.timings.outboxMs
+    sentAtMs < setAtMs && arrivedAtMs < (lifetimeSinceMs || setAtMs) + deps.timings.outboxMs
   // Until an admin has told us the lifetime, each member's messages get the lifetime that they state.
   const isBelieved =
     isLifetimeUnconfirmed ||

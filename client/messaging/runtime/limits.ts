@@ -145,7 +145,7 @@ export const refusedWelcomesFollowedMax = 8
 export const cachedDeviceKeysMax = 4_096
 
 /**
- * The budget of skipped message keys for all members of a group together. Each kept key adds 40 bytes to every saved
+ * The budget of skipped message keys for all members of a group whose streams have no gap. Each kept key adds 40 bytes to every saved
  * state.
  */
 export const keptMessageKeysMax = 2_048

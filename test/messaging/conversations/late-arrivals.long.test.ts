@@ -202,13 +202,15 @@ t.test('a timer that only admins may set spares a message that it has overtaken'
   const beforeMs = clock.nowMs() - minute
   await alice.messenger.setLifetime(key, day)
   await clock.pass(hour)
+  await send(alice, textOf(1, beforeMs))
   await send(bob, textOf(1, beforeMs))
   await send(bob, textOf(2, clock.nowMs()))
   await clock.pass(15 * day)
   await send(bob, textOf(3, beforeMs))
-  await bob.messenger.noteShown((await bob.messenger.history(key)).map((one) => one.key))
+  for (const { messenger } of [alice, bob])
+    await messenger.noteShown((await messenger.history(key)).map((one) => one.key))
   await clock.pass(2 * day)
-  t.strictSame(await bob.texts(key), ['1'])
+  for (const one of [alice, bob]) t.strictSame(await one.texts(key), ['1'], one.name)
 })
 
 t.test('a message stays readable after its author has used hundreds of keys', async (t) => {

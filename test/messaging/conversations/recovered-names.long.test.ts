@@ -5,6 +5,7 @@ import type { RecipientInfo } from '../../../client/messaging/mail/mail.js'
 import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
 import { shouldWaitForUser } from '../../../client/messaging/send/unreachable-names.js'
 import type { DeliveryState } from '../../../client/messaging/store/rows/history-rows.js'
+import { takeOver } from './hostile.js'
 import { createWorld, Device, openUser, register, type World } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { closeAll, createGroupOfThree, notesOf } from './three-members.js'
@@ -176,6 +177,22 @@ for (const hasAdmins of [true, false]) {
     t.notOk(await isBackOnceBobAccepts())
   })
 }
+
+t.test('an old answer does not bring back a name that was removed since', async (t) => {
+  const { clock, alice, bob, key, isBackOnceBobAccepts } = await recoveredDuringAbsence(t, false)
+  const answeredAtMs = clock.nowMs()
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(15 * dayMs)
+  const send = await takeOver(alice, key)
+  await bob.open()
+  await clock.pass(60_000)
+  await send(
+    bob,
+    { kind: 'gap-answer', parts: [], snapshot: [], hasMore: false, awaited: ['carol'] },
+    answeredAtMs,
+  )
+  t.notOk(await isBackOnceBobAccepts())
+})
 
 t.test('the log alone tells a member who was away that a recovered name has stayed', async (t) => {
   const { clock, alice, bob, isBackOnceBobAccepts } = await recoveredDuringAbsence(t, true)

@@ -5,12 +5,12 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import { loadMlsState, memberNamesOf, saveMlsStateAndRow } from '../../membership/group-states.js'
-import { founderOf, possibleMembersWithoutDevice } from '../../membership/membership.js'
+import { loadMlsState, memberDevicesOf, saveMlsStateAndRow } from '../../membership/group-states.js'
+import { founderOf } from '../../membership/membership.js'
 import {
+  commitEndOfMembership,
   isOnlyLeafUpdatePending,
   pendingChangesOf,
-  queueGroupChange,
 } from '../../membership/pending-changes.js'
 import { decodeGroup, describeGroup, wipeGroupSecrets } from '../../mls/group.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
@@ -163,16 +163,9 @@ async function applyOwnCommit(
     if (isDone) transaction.remove('pendingChanges', change.key)
   }
   // The commit may still list a name without a device that the user has removed since.
-  const kept = [
-    ...memberNamesOf(before),
-    ...memberNamesOf(after),
-    ...possibleMembersWithoutDevice(after),
-  ]
-  if (
-    after.roles?.admins.includes(deps.name) &&
-    after.roles.seniority.some((name) => !kept.includes(name))
-  )
-    queueGroupChange(deps, transaction, after.key, { want: 'refresh', name: deps.name })
+  for (const name of after.roles?.seniority ?? [])
+    if (memberDevicesOf(before, name).length === 0)
+      commitEndOfMembership(deps, transaction, after.key, name)
   await queueCommitAndWelcome(deps, transaction, before, pending)
   await runStepsAfterCommit(deps, transaction, {
     before,
