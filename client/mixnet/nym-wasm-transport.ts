@@ -42,8 +42,8 @@ export async function openNymWasmTransport(
     startNodeThreads(start, {
       onEnd,
       onMessage: (message) =>
-        message.kind === 'renewed'
-          ? events.onReplyBlocksRenewed?.(message.senderTag, message.endMs)
+        message.kind === 'renewed' || message.kind === 'supplied'
+          ? events.onReplyBlocksRenewed?.(message.senderTag, message.endMs, message.count)
           : onMessage(message),
     })
   const platform = {

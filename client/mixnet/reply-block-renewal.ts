@@ -135,11 +135,13 @@ export function runRenewingStreamWorker(
       fetchFrom: (directory) => fetchWithShownMetadata(directory, schedule),
       onIncoming(plaintext) {
         const renewal = schedule.renewalInProgress(Date.now())
-        if (renewal === undefined || privateKey === undefined) return
-        const senderTag = supplierOfBlocks(plaintext, privateKey, renewal.rotationId)
-        if (senderTag === undefined) return
-        schedule.recordSender(senderTag)
-        platform.tell({ kind: 'renewed', senderTag, endMs: renewal.nextEndMs })
+        const supply = privateKey && supplyOfBlocks(plaintext, privateKey, renewal?.rotationId)
+        if (supply === undefined) return
+        if (renewal === undefined) platform.tell({ kind: 'supplied', ...supply, endMs: 0 })
+        else {
+          schedule.recordSender(supply.senderTag)
+          platform.tell({ kind: 'renewed', ...supply, endMs: renewal.nextEndMs })
+        }
       },
       tell(message) {
         if (message.kind === 'ready') privateKey = privateKeyOf(message.identity)
@@ -179,32 +181,43 @@ function privateKeyOf(identity: Uint8Array): KeyObject {
 
 /** The layout of a message's first fragment. See docs/protocol/nym.md, "What a data packet carries". */
 const keyBytes = 32
-const offsets = { number: 5, link: 6, type: 7, senderTag: 8, content: 24, rotation: 28, end: 29 }
+const offsets = {
+  number: 5,
+  link: 6,
+  type: 7,
+  senderTag: 8,
+  content: 24,
+  count: 25,
+  rotation: 28,
+  end: 29,
+}
 const contents = { unlabelledBlocks: 1, blocks: 4 }
 
 /**
- * Returns the sender, if a packet begins a message that consists only of reply blocks, and they are not labelled for
- * another rotation. The client stores such blocks without telling us.
+ * Returns the sender and the number of blocks, if a packet begins a message that consists only of reply blocks, and they
+ * are not labelled for another rotation than a given one. The client stores such blocks without telling us.
  */
-function supplierOfBlocks(
+function supplyOfBlocks(
   plaintext: Uint8Array,
   privateKey: KeyObject,
-  rotationId: number,
-): SenderTag | undefined {
+  rotationId: number | undefined,
+): { senderTag: SenderTag; count: number } | undefined {
   const head = decryptFragmentHead(plaintext, privateKey)
   if (head?.[offsets.number] !== 1 || head[offsets.link] !== 0 || head[offsets.type] !== 1)
     return undefined
   const content = head[offsets.content]
-  const otherRotation = 1 + (rotationId % 2)
+  const otherRotation = rotationId === undefined ? undefined : 1 + (rotationId % 2)
   const isSupply =
     content === contents.unlabelledBlocks ||
     (content === contents.blocks && head[offsets.rotation] !== otherRotation)
-  return isSupply
-    ? senderTagFromBytes(head.subarray(offsets.senderTag, offsets.content))
-    : undefined
+  if (!isSupply) return undefined
+  return {
+    senderTag: senderTagFromBytes(head.subarray(offsets.senderTag, offsets.content)),
+    count: head.readUIntBE(offsets.count, content === contents.blocks ? 2 : 4),
+  }
 }
 
-function decryptFragmentHead(plaintext: Uint8Array, privateKey: KeyObject): Uint8Array | undefined {
+function decryptFragmentHead(plaintext: Uint8Array, privateKey: KeyObject): Buffer | undefined {
   if (plaintext.length < keyBytes + offsets.end) return undefined
   try {
     const x = Buffer.from(plaintext.subarray(0, keyBytes)).toString('base64url')

@@ -45,9 +45,9 @@ export interface TransportEvents {
   onListing?(isListed: boolean): void
   /**
    * Called when a sender has supplied reply blocks without a message, by the transports that renew them. They last
-   * until `endMs`, in milliseconds since 1970.
+   * until `endMs`, in milliseconds since 1970. That is 0 for blocks that only replace used ones.
    */
-  onReplyBlocksRenewed?(senderTag: SenderTag, endMs: number): void
+  onReplyBlocksRenewed?(senderTag: SenderTag, endMs: number, count?: number): void
   /** Aborts the opening of the transport, which then rejects with `closed`. */
   readonly signal?: AbortSignal
 }

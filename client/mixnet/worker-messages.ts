@@ -107,7 +107,9 @@ export type FromWorker =
       rotations: KeyRotations | undefined
     }
   /** A sender has supplied reply blocks that last until `endMs`. Only a node's worker sends this. */
-  | { readonly kind: 'renewed'; senderTag: SenderTag; endMs: number }
+  | { readonly kind: 'renewed'; senderTag: SenderTag; endMs: number; count: number }
+  /** The same outside a renewal, when the sender's blocks have run out. */
+  | { readonly kind: 'supplied'; senderTag: SenderTag; endMs: 0; count: number }
   | { readonly kind: 'panicked'; place: string }
   /** A WASM instance has trapped in a way that does not end the thread by itself. */
   | { readonly kind: 'crashed'; problem: string }

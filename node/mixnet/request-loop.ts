@@ -41,7 +41,7 @@ export interface RequestLoopDeps {
   readonly routes: Pick<ReplyRoutes, 'spent'>
   /** Consumes a response to one of this node's own requests. Returns whether the bytes were such a response. */
   readonly takeAnswer: (response: Uint8Array) => boolean
-  readonly onReplyBlocksRenewed: (senderTag: SenderTag, endMs: number) => void
+  readonly onReplyBlocksRenewed: (senderTag: SenderTag, endMs: number, count?: number) => void
   /** Called with the reason when the transport has failed permanently. */
   readonly onFailed: (fault: Error) => void
 }
@@ -56,8 +56,8 @@ export class RequestLoop {
   /** The event handlers to open the transport with. Frames are buffered until `startAnswering` is called. */
   readonly events: TransportEvents = {
     onFrame: (frame) => this.#onFrame(frame),
-    onReplyBlocksRenewed: (tag, endMs) =>
-      this.#deps.onReplyBlocksRenewed(`${this.#deps.tagPrefix}${tag}` as SenderTag, endMs),
+    onReplyBlocksRenewed: (tag, endMs, count) =>
+      this.#deps.onReplyBlocksRenewed(`${this.#deps.tagPrefix}${tag}` as SenderTag, endMs, count),
     onState: (state, reason) => this.#handleTransportState(state, reason),
   }
   readonly #early = new EarlyFrames()

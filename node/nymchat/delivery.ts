@@ -5,9 +5,10 @@
  * is gone. So a pushed message stays in its mailbox until another frame arrives from the same tag. A client that
  * returns under another tag gets the message again.
  *
- * When the reply blocks may have expired, a message is pushed anyway, since the transport may have renewed them without
- * saying so. The next frame does not confirm such a push, but causes another.
+ * When the reply blocks may have expired or run out (block-ledger.ts), a message is pushed anyway, since the transport
+ * may get new ones without saying so. The next frame does not confirm such a push, but causes another.
  */
+
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -21,8 +22,10 @@ import {
 } from '../../proto/nymchat/message.js'
 import { isSignedText } from '../../proto/nymchat/signature.js'
 import { RecentEntries } from '../limits/recent-entries.js'
-import { directPushesMax } from './limits.js'
+import type { BlockLedger } from './block-ledger.js'
+import { blockWaitMs, directPushesMax } from './limits.js'
 import type { NymchatDeps, WaitingMessage } from './ports.js'
+import type { SentReply } from './replies.js'
 import { type NymchatRoute, NymchatRoutes } from './routes.js'
 
 type Parts = Pick<
@@ -31,8 +34,9 @@ type Parts = Pick<
 > & {
   /** Returns the current registration of a name, or undefined if the name is not in use. */
   readonly holderOf: (name: string) => Registration | undefined
-  /** Signs an `incomingMessage` and hands it to the transport. Returns whether the transport accepted it. */
-  readonly push: (senderTag: SenderTag, content: string) => Promise<boolean>
+  /** Signs an `incomingMessage` and hands it to the transport. Returns undefined if that refuses it. */
+  readonly push: (senderTag: SenderTag, content: string) => Promise<SentReply | undefined>
+  readonly ledgerOf: (senderTag: SenderTag) => BlockLedger
 }
 
 interface DeliveryRun {
@@ -52,18 +56,26 @@ export class NymchatDelivery {
     this.#routes = new NymchatRoutes(deps.settings.routesMax, deps.replyBlocksEndMs)
   }
 
-  /** Records a frame from a sender tag. Messages pushed to that tag at least `confirmMs` ago count as delivered. */
+  /** Records a frame from a sender tag. Messages that left for that tag at least `confirmMs` ago count as delivered. */
   async confirmDeliveriesOnFrame(senderTag: SenderTag): Promise<void> {
     const { timers, settings } = this.#deps
     const nowMs = timers.now()
     for (const { route, isBack } of this.#routes.refreshRoutesOfSenderTag(senderTag, nowMs)) {
-      const isArrived = ({ atMs }: { readonly atMs: number }) => nowMs - atMs >= settings.confirmMs
-      const arrived = route.pushed.filter(isArrived)
-      route.pushed = route.pushed.filter((one) => !isArrived(one))
-      const ids = arrived.map(({ messageId }) => messageId)
-      await this.#acknowledgeInMailbox(route, ids)
-      if (!isBack) continue
-      // Messages that arrived while the reply blocks were expired are still waiting, and nymCHAT's clients never fetch.
+      const arrived: Uint8Array[] = []
+      let isAnyLost = false
+      for (const [place, { messageId, outcome, atMs }] of route.pushed) {
+        // The ledger that would decide about this push may have been evicted.
+        if (outcome.leftAtMs === undefined && nowMs - atMs > blockWaitMs.max)
+          outcome.mayBeLost = true
+        if (outcome.mayBeLost) isAnyLost = true
+        if (outcome.leftAtMs === undefined || nowMs - outcome.leftAtMs < settings.confirmMs)
+          continue
+        arrived.push(messageId)
+        route.pushed.delete(place)
+      }
+      await this.#acknowledgeInMailbox(route, arrived)
+      if (!isBack && !isAnyLost) continue
+      // Messages that arrived while there were no reply blocks are still waiting, and nymCHAT's clients never fetch.
       route.isRepeatDue = true
       await this.pushWaitingMessages(route.name)
     }
@@ -120,7 +132,7 @@ export class NymchatDelivery {
     if (route === undefined || nowMs >= route.reachableUntilMs) return false
     if (this.#pushedDirectly.get(key)) return true
     route.lastPushMs = nowMs
-    const isAccepted = await this.#deps.push(route.senderTag, content)
+    const isAccepted = (await this.#deps.push(route.senderTag, content)) !== undefined
     if (isAccepted) this.#pushedDirectly.set(key, true)
     return isAccepted
   }
@@ -173,9 +185,9 @@ export class NymchatDelivery {
       const route = this.#routeIfOwnerUnchanged(name)
       if (route === undefined || !this.#isThisNodeHomeNodeOf(name)) return
       if (route.isRepeatDue) {
-        route.place = route.uncertainFrom ?? route.place
-        route.uncertainFrom = undefined
         route.isRepeatDue = false
+        await this.#repeatLostPushes(route)
+        continue
       }
       const { place } = route
       const found = await mailbox.waiting(name, route.ownerKey, place, settings.fetchBytesMax)
@@ -185,6 +197,21 @@ export class NymchatDelivery {
         if (!(await this.#tryPushMessage(route, message))) return
       }
       if (this.#routeIfOwnerUnchanged(name) === route && !found.more) return
+    }
+  }
+
+  async #repeatLostPushes(route: NymchatRoute): Promise<void> {
+    const { mailbox, ledgerOf, timers } = this.#deps
+    const { name, ownerKey, senderTag, pushed } = route
+    for (const [place, { outcome, packets, isRepeat }] of [...pushed]) {
+      if (this.#isStopped || this.#routeIfOwnerUnchanged(name) !== route) return
+      if (!outcome.mayBeLost) continue
+      // The third push waits for blocks. Otherwise, with a transport that reports no supplies, every frame would bring
+      // most of a long queue again.
+      if (isRepeat && !ledgerOf(senderTag).covers(packets, timers.now())) continue
+      const [message] = (await mailbox.waiting(name, ownerKey, place - 1, 1)).messages
+      if (message?.place !== place) pushed.delete(place)
+      else if (this.#isStopped || !(await this.#tryPushMessage(route, message))) return
     }
   }
 
@@ -205,12 +232,18 @@ export class NymchatDelivery {
       else {
         route.lastPushMs = timers.now()
         const hasValidBlocks = route.lastPushMs < route.reachableUntilMs
-        if (!hasValidBlocks) route.uncertainFrom ??= route.place
-        if (!(await push(route.senderTag, content))) return false
-        if (hasValidBlocks) route.pushed.push({ messageId, atMs: timers.now() })
+        const sent = await push(route.senderTag, content)
+        if (sent === undefined) return false
+        route.pushed.set(place, {
+          messageId,
+          atMs: timers.now(),
+          packets: sent.packets,
+          outcome: hasValidBlocks ? sent.outcome : { mayBeLost: true },
+          isRepeat: route.pushed.has(place),
+        })
       }
     }
-    route.place = place
+    route.place = Math.max(route.place, place)
     return true
   }
 }

@@ -17,6 +17,18 @@ export const directPushesMax = 8_192
 /** The maximum number of names for one sender tag. A user may switch between a few accounts, but not more. */
 export const namesPerTagMax = 8
 
+// Reply blocks
+
+/** The reply blocks that a nymCHAT client attaches to each frame, and the fewest that a transport asks it for. */
+export const blocksPerFrame = 10
+export const blocksPerSupplyMin = 10
+
+/** How long a transport keeps a reply that waits for blocks. Nym's SDK gives up after half a minute. */
+export const blockWaitMs = { min: 20_000, max: 300_000 }
+
+/** The most replies to one client that are tracked while they wait for blocks. Further ones count as lost. */
+export const uncoveredRepliesMax = 1_024
+
 // Caches
 
 /** The maximum number of cached keys in PEM form. */

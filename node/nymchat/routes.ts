@@ -3,15 +3,18 @@
  * successful registration or login sets a route. A `send` does not, because it proves who wrote the message, not who
  * transmitted it (docs/protocol/nymchat.md, "A node as server").
  */
+
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { RecentEntries } from '../limits/recent-entries.js'
 import { type ReplyBlockExpiry, replyBlockExpiry } from '../mixnet/reply-block-expiry.js'
 import { namesPerTagMax } from './limits.js'
+import type { SentReply } from './replies.js'
 
-export interface PushedMessage {
+export interface PushedMessage extends SentReply {
   readonly messageId: Uint8Array
   readonly atMs: number
+  readonly isRepeat: boolean
 }
 
 export interface NymchatRoute {
@@ -21,14 +24,12 @@ export interface NymchatRoute {
   /** The time until which the transport is known to have valid reply blocks. */
   reachableUntilMs: number
   lastPushMs: number
-  /** The value of `place` before the first push that came after `reachableUntilMs`, and so may have been lost. */
-  uncertainFrom: number | undefined
-  /** Whether the client has sent a frame since such a push, so that it can be repeated. */
+  /** Whether the client has sent a frame, so that the pushes that may be lost can be repeated. */
   isRepeatDue: boolean
   /** The position in the mailbox up to which every message was pushed, or is not a nymCHAT message. */
   place: number
-  /** The messages that were pushed through valid reply blocks, but are not yet known to have arrived. */
-  pushed: PushedMessage[]
+  /** The messages that were pushed, but are not yet known to have arrived, by their position. */
+  readonly pushed: Map<number, PushedMessage>
 }
 
 export class NymchatRoutes {
@@ -54,10 +55,9 @@ export class NymchatRoutes {
       senderTag,
       reachableUntilMs,
       lastPushMs: Number.NEGATIVE_INFINITY,
-      uncertainFrom: undefined,
       isRepeatDue: false,
       place: 0,
-      pushed: [],
+      pushed: new Map(),
     }
     this.#byName.set(name, route)
     const others = (this.#byTag.get(senderTag) ?? []).filter((one) => one !== name)
@@ -89,7 +89,7 @@ export class NymchatRoutes {
     nowMs: number,
   ): { readonly route: NymchatRoute; readonly isBack: boolean }[] {
     return this.routesOfSenderTag(senderTag).map((route) => {
-      const isBack = nowMs >= route.reachableUntilMs || route.uncertainFrom !== undefined
+      const isBack = nowMs >= route.reachableUntilMs
       route.reachableUntilMs = Math.max(route.reachableUntilMs, this.#replyBlocksEndMs(nowMs))
       return { route, isBack }
     })

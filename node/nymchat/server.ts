@@ -2,13 +2,18 @@
  * The nymCHAT server: takes frames from clients, and sends replies and pushed messages. No frame can make it throw; any
  * thrown error is a fault of the node. See docs/protocol/nymchat.md, "A node as server".
  */
+
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { RefusedError } from '../../proto/errors.js'
 import { nymchatFrameBytesMax } from '../../proto/limits.js'
 import { type JsonObject, parseJsonObject } from '../../proto/nymchat/json.js'
 import { tryDecodeUtf8 } from '../../proto/nymchat/text.js'
+import { RecentEntries } from '../limits/recent-entries.js'
+import { replyBlockExpiry } from '../mixnet/reply-block-expiry.js'
 import { type ActionHandler, createAccountHandlers } from './accounts.js'
+import { BlockLedger } from './block-ledger.js'
 import { NymchatDelivery } from './delivery.js'
+import { blocksPerSupplyMin } from './limits.js'
 import { createNameDirectory } from './name-directory.js'
 import type { NymchatDeps } from './ports.js'
 import { createReplySender } from './replies.js'
@@ -39,10 +44,10 @@ export interface NymchatServer {
   handle(frame: Uint8Array, senderTag: SenderTag | undefined): Promise<void>
   /** Delivers a name's waiting messages. Call this whenever a message was stored in its mailbox, from any source. */
   arrived(name: string): Promise<void>
-  /** Records that the transport has renewed a sender's reply blocks, which now last until `endMs`. */
-  recordRenewal(senderTag: SenderTag, endMs: number): void
   /** Whether the messages of any name are pushed to this sender tag. */
   hasRoute(senderTag: SenderTag): boolean
+  /** Records that a sender has supplied reply blocks. See `TransportEvents.onReplyBlocksRenewed`. */
+  recordRenewal(senderTag: SenderTag, endMs: number, count?: number): void
   /** Forgets the sender tag that reaches a name. */
   deleteRouteTo(name: string): void
   /** Stops the server: further frames are dropped, and newly stored messages are not delivered. */
@@ -53,10 +58,18 @@ export interface NymchatServer {
 
 export function createNymchatServer(given: NymchatDeps): NymchatServer {
   const parts = { ...given, signatures: withVerificationCache(given.signatures) }
-  const sendReply = createReplySender(parts)
+  const { timers, replyBlocksEndMs = replyBlockExpiry } = parts
+  const ledgers = new RecentEntries<SenderTag, BlockLedger>(2 * parts.settings.routesMax)
+  function ledgerOf(senderTag: SenderTag): BlockLedger {
+    const ledger = ledgers.get(senderTag) ?? new BlockLedger()
+    ledgers.set(senderTag, ledger)
+    return ledger
+  }
+  const sendReply = createReplySender(parts, ledgerOf)
   const holders = createNameDirectory(parts.names)
   const delivery = new NymchatDelivery({
     ...parts,
+    ledgerOf,
     holderOf: (name) => holders.of(name),
     push: (senderTag, content) =>
       sendReply(senderTag, { action: 'incomingMessage', context: 'chat', content }),
@@ -73,6 +86,7 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
   /** Answers one frame. An unreadable frame gets no answer, as with the original server. */
   async function answerFrame(frame: Uint8Array, senderTag: SenderTag): Promise<void> {
     counts.frames += 1
+    ledgerOf(senderTag).recordFrame(replyBlocksEndMs(timers.now()), timers.now())
     await delivery.confirmDeliveriesOnFrame(senderTag)
     const fields = tryParseJsonFrame(frame)
     const handler = handlers.get(fields?.get('action'))
@@ -109,8 +123,12 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
       }
     },
     arrived: (name) => runAndReportFaults(() => delivery.pushWaitingMessages(name)),
-    recordRenewal: (senderTag, endMs) => delivery.recordRenewal(senderTag, endMs),
     hasRoute: (senderTag) => delivery.hasRoute(senderTag),
+    recordRenewal(senderTag, endMs, count = blocksPerSupplyMin) {
+      const nowMs = timers.now()
+      ledgers.get(senderTag)?.recordSupply(count, Math.max(endMs, replyBlocksEndMs(nowMs)), nowMs)
+      delivery.recordRenewal(senderTag, endMs)
+    },
     deleteRouteTo: (name) => delivery.deleteRouteTo(name),
     stopTaking() {
       stopping = true

@@ -45,7 +45,11 @@ const sdk = new WebAssembly.Module(
 
 async function open(clientId: string, run: typeof runStreamWorker) {
   const inbox = new Inbox()
-  const seen = { downloadMs: 0, renewals: [] as [senderTag: string, endMinute: number][] }
+  const seen = {
+    supplies: [] as [string, number][],
+    downloadMs: 0,
+    renewals: [] as [senderTag: string, endMinute: number][],
+  }
   let post = (_message: ToWorker): void => {}
   const startThreads: StartThreads = (start, { onMessage }) => {
     void run(start, {
@@ -59,6 +63,7 @@ async function open(clientId: string, run: typeof runStreamWorker) {
         if (message.kind === 'directory') seen.downloadMs = message.download.atMs
         if (message.kind === 'renewed')
           seen.renewals.push([message.senderTag, (message.endMs - startMs) / minuteMs])
+        if (message.kind === 'supplied') seen.supplies.push([message.senderTag, message.count])
         setImmediate(onMessage, message)
       },
     })
@@ -129,4 +134,18 @@ t.test('an idle sender gets replies before, during and after two key rotations',
     t.strictSame(node.seen.renewals.at(-1), [senderTag, endMinute])
     t.equal(node.transport.replyBlocksEndMs, startMs + endMinute * minuteMs)
   }
+})
+
+t.test('reports the blocks that a sender supplies when they have run out', async (t) => {
+  const { senderTag } = await node.inbox.frame(
+    (frame) => frame.senderTag !== undefined,
+    'the request',
+  )
+  const { supplies } = node.seen
+  supplies.length = 0
+  for (let i = 0; i < 200 && supplies.length === 0; i++) {
+    await node.transport.reply(senderTag, utf8(`reply ${i}`))
+    await idle.inbox.frame(({ bytes }) => sameBytes(bytes, utf8(`reply ${i}`)), 'the reply')
+  }
+  t.strictSame(supplies[0], [senderTag, 10])
 })

@@ -1,5 +1,5 @@
 /** Tests messages and mailboxes of the nymCHAT server, beyond the recorded conversation. */
-import t from 'tap'
+import t, { type Test } from 'tap'
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -17,6 +17,7 @@ import {
   newNymchatTag,
   parseRepliesSentToTag,
 } from '../../tools/fuzz/nymchat-client.js'
+import type { SentFrame } from '../../tools/fuzz/nymchat-world.js'
 import { testClock } from '../node/support/node.js'
 import { matches } from '../support/matches.js'
 import { minuteMs, open } from './server-world.js'
@@ -378,4 +379,76 @@ t.test('derives the id of a message from its content and signature', async (t) =
   }
   t.equal(ids.size, 3, 'the same text signed again is another message')
   t.strictSame(world.faults, [])
+})
+
+/** Sets up Bob behind a transport that spends a reply block on each reply, and drops replies when it has none. */
+async function withCountedBlocks(t: Test) {
+  const clock = testClock()
+  const { world, registered } = await open(t, { clock })
+  const [alice, bob] = [await registered('alice'), await registered('bob')]
+  // The registration has brought twenty blocks and used two.
+  const link = { blocks: 18, isAwake: true, reportsSupplies: true }
+  const received: number[] = []
+  let sent = 0
+  function carry(frames: SentFrame[]): void {
+    for (const { action, content } of parseRepliesSentToTag(frames, bob.tag)) {
+      // The last block carries the request for ten more.
+      if (link.blocks <= 1 && !link.isAwake) continue
+      if (link.blocks <= 1) {
+        link.blocks += 9
+        if (link.reportsSupplies) world.server.recordRenewal(bob.tag as SenderTag, 0, 10)
+      }
+      link.blocks -= 1
+      if (action === 'incomingMessage') received.push(Number(JSON.parse(content).body))
+    }
+  }
+  return {
+    link,
+    received,
+    async send(count: number, pauseMs: number): Promise<void> {
+      for (let i = 0; i < count; i++) {
+        clock.advance(pauseMs)
+        carry(await alice.send('bob', String(sent++)))
+      }
+    },
+    /** Lets Bob send a frame, and returns the number of messages that still wait for him. */
+    async request(): Promise<number> {
+      clock.advance(10 * minuteMs)
+      link.isAwake = true
+      link.blocks += 10
+      carry(await bob.sendFrameAndCollectOutput(clientFrames.query('alice')))
+      return world.mailbox.waitingFor('bob').length
+    },
+  }
+}
+
+t.test('repeats the pushes for which a sleeping client had left no reply blocks', async (t) => {
+  const { link, received, send, request } = await withCountedBlocks(t)
+  link.isAwake = false
+  // Two retransmissions, which the node cannot see.
+  link.blocks -= 2
+  await send(30, 1_000)
+  t.equal(received.length, 15)
+  await request()
+  t.equal(new Set(received).size, 30)
+  await request()
+  t.equal(await request(), 0)
+})
+
+t.test('pushes once to an idle client that supplies reply blocks', async (t) => {
+  for (const pauseMs of [0, minuteMs]) {
+    const { received, send, request } = await withCountedBlocks(t)
+    await send(30, pauseMs)
+    t.equal(await request(), 0)
+    t.equal(received.length, 30)
+  }
+})
+
+t.test('pushes at most three times through a transport that reports no supplies', async (t) => {
+  const { link, received, send, request } = await withCountedBlocks(t)
+  link.reportsSupplies = false
+  await send(40, 0)
+  for (let i = 0; i < 6; i++) await request()
+  t.equal(await request(), 0)
+  t.equal(received.filter((one) => one === 39).length, 3)
 })
