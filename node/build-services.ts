@@ -11,7 +11,12 @@ import {
   type ServiceOptions,
   type SharedContext,
 } from './services/context.js'
-import { buildMessaging, buildPollService, buildRetirementEraser } from './services/messaging.js'
+import {
+  buildMessaging,
+  buildPollService,
+  buildRetirementEraser,
+  startFreeingSpace,
+} from './services/messaging.js'
 import { buildOwnMixnet, buildRequestHandling } from './services/requests.js'
 import type { NodeLifecycle } from './status/status.js'
 import { realTimers } from './timers.js'
@@ -44,6 +49,7 @@ export function buildServices(
     messaging.messages.onCertified(certificate)
     messaging.rings.onCertified(certificate)
     runReportingFault(() => invitations.onCertified(certificate), onFault)
+    names.newNames.onCertified(certificate)
     eraser.onCertified(certificate)
   })
   onBuilt(names)
@@ -56,7 +62,8 @@ export function buildServices(
   const messaging = buildMessaging(shared, names, orders.book)
   onBuilt(messaging)
   const eraser = buildRetirementEraser(shared, messaging, invitations)
-  onBuilt({ eraser })
+  const stopFreeingSpace = startFreeingSpace(shared, messaging, orders.book)
+  onBuilt({ eraser, stopFreeingSpace })
   const polls = buildPollService(shared, names, messaging)
   onBuilt({ polls })
   const requests = buildRequestHandling(
@@ -76,6 +83,7 @@ export function buildServices(
     orders,
     checkpoints,
     eraser,
+    stopFreeingSpace,
     polls,
     ownMixnet,
     timers,

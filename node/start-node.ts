@@ -274,6 +274,7 @@ function registerShutdownSteps(built: Partial<NodeDeps>, shutdown: ShutdownSeque
   shutdown.add(() => built.shelf?.close())
   shutdown.add(() => built.rings?.close())
   shutdown.add(() => built.invitations?.close())
+  shutdown.add(() => built.stopFreeingSpace?.())
   shutdown.add(() => built.eraser?.close())
   shutdown.add(() => built.audit?.close())
   shutdown.add(() => built.polls?.close())
@@ -387,6 +388,7 @@ function buildOperatorHandlers(
   const { federation, late } = deps
   const { life: lifecycle, clock } = looked
   return createOperatorHandlers({
+    newNames: deps.newNames,
     federation,
     status,
     health: () => checkNodeHealth(looked),

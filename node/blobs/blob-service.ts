@@ -1,9 +1,11 @@
 /** Runs the blob store of a node: limits the upload rate for each name, and removes expired files. */
+
 import type { Timers } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { StoredFileState } from '../../proto/requests/files.js'
 import { createKeyedTokenBuckets } from '../limits/token-buckets.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
+import type { SeniorityOf } from '../mailboxes/fair-share.js'
 import type { MessageService } from '../messages/message-service.js'
 import { startSweeping } from '../sweeping.js'
 import { createOwnerKeyDeriver } from './blob-keys.js'
@@ -18,6 +20,7 @@ export interface BlobServiceParts {
   readonly nodeSeed: Uint8Array
   /** The steady clock by which files expire (`now`), and how far calendar time is ahead of it (`lead`). */
   readonly clock: Pick<MessageService, 'now' | 'lead'>
+  readonly seniorityOf: SeniorityOf
   readonly retentionMs: () => number
   readonly timers: Pick<Timers, 'after'>
   readonly onFault: (fault: unknown) => void
@@ -49,6 +52,7 @@ export function createBlobService(deps: BlobServiceParts): BlobService {
   const blobStore = openBlobStore({
     database,
     settings,
+    seniorityOf: deps.seniorityOf,
     ownerKey: createOwnerKeyDeriver(deps.nodeSeed),
   })
   const createRateLimiter = (part: number) =>

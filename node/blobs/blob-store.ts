@@ -8,7 +8,7 @@ import { RefusedError } from '../../proto/errors.js'
 import { fileBytesMax, fileChunkBytesMax } from '../../proto/limits.js'
 import type { StoredFileState, UploadChunkBody } from '../../proto/requests/files.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
-import { isWithinFairShare } from '../mailboxes/fair-share.js'
+import { isOpenToNewNames, isWithinFairShare, type SeniorityOf } from '../mailboxes/fair-share.js'
 import { roundUpToHour } from '../mailboxes/message-traces.js'
 import { withStoreFault } from '../store/fault.js'
 import { databaseKeyOfFileId } from './blob-keys.js'
@@ -34,6 +34,8 @@ export interface BlobCounts {
 export interface BlobStoreParts {
   readonly database: MailboxDatabase
   readonly settings: Pick<BlobStoreSettings, 'bytesPerName' | 'strangersPart' | 'bytesMax'>
+  /** By default, all names are established. */
+  readonly seniorityOf?: SeniorityOf | undefined
   /** Returns the database key for a name. See blob-keys.ts. */
   readonly ownerKey: (name: string) => Uint8Array
 }
@@ -252,7 +254,9 @@ export class BlobStore {
       ? isWithinFairShare({ ...room, part: strangersPart })
       : isWithinFairShare(room) ||
         isWithinFairShare({ ...room, own: contactBytes, part: 1 - strangersPart })
-    if (taken + more > bytesMax || !hasRoom) {
+    const isTooNew =
+      !isOpenToNewNames(taken + more, bytesMax) && this.#deps.seniorityOf?.(name) === 'new'
+    if (taken + more > bytesMax || !hasRoom || isTooNew) {
       throw new RefusedError(
         'mailbox-full',
         'This node has no space for more files.',

@@ -381,6 +381,14 @@ function addMembershipCommands(parser: Argv, { terminal, choose, onFile }: Comma
       ),
     )
     .command(
+      'new-names',
+      'Show the names that were registered in the last seven days',
+      commandBuilderWithOptions([]),
+      choose(async (cliOptions, json) =>
+        (await import('./new-names.js')).printNewNames(cliOptions, json, terminal),
+      ),
+    )
+    .command(
       'approve <file>',
       'Approve a proposal, given by its id or its file, or the genesis of a new federation',
       commandBuilderWithFileArgument(['passphrase-file', 'out']),

@@ -24,3 +24,18 @@ export interface QuotaRequest {
 export function isWithinFairShare({ max, taken, own, more, part = 1 }: QuotaRequest): boolean {
   return taken + more <= (max * 3) / 4 || own + more <= max * smallShare * part
 }
+
+/** The percentage of a quota from which the operator is warned, and suspended names lose their data. */
+export const almostFullPercent = 70
+
+/**
+ * A name's right to the last eighth of a quota, which is closed to `new` names. The oldest few of those that are not
+ * yet `established` are `early`, so that a flood does not lock out the users of a young community.
+ */
+export type Seniority = 'established' | 'early' | 'new'
+export type SeniorityOf = (name: string) => Seniority
+
+/** Returns whether a quota with `used` bytes in it is still open to all names. */
+export function isOpenToNewNames(used: number, max: number): boolean {
+  return used <= (max * 7) / 8
+}

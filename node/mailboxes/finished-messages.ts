@@ -112,6 +112,11 @@ export class FinishedMessages {
     this.#replaceMessageWithTrace(row, 'expired')
   }
 
+  /** Lets up to `rowsMax` messages for a name expire now. */
+  expireBatchOf(name: string, rowsMax: number): void {
+    for (const row of this.#statements.ofName.all(name, rowsMax)) this.expire(row)
+  }
+
   /** Removes a message that is forwarded to another node. It leaves no trace here, because its delivery is not over. */
   handOn(row: MessageRow): void {
     this.#removeFromQueues(row.message)
@@ -202,6 +207,9 @@ function prepareStatements(sql: Database.Database) {
 /** Prepares the statements for messages that devices still wait for. */
 function prepareWaitingMessageStatements(sql: Database.Database) {
   return {
+    ofName: sql.prepare<[string, number], MessageRow>(
+      `SELECT ${messageColumns} FROM messages WHERE recipient = ? LIMIT ?`,
+    ),
     setWaiting: sql.prepare<[string, number]>(
       'UPDATE messages SET waiting = waiting - 1, state = ? WHERE message = ?',
     ),

@@ -21,7 +21,7 @@ const lastResortPosition = 0
 export interface KeyPackageLimits {
   readonly keyPackagesPerDevice: number
   /** Returns whether the node's quota has space for this many more bytes. */
-  readonly hasSpaceFor: (bytes: number) => boolean
+  readonly hasSpaceFor: (name: string, bytes: number) => boolean
 }
 
 /** The key packages of all devices. Methods that write must run inside a transaction. */
@@ -52,7 +52,7 @@ export class KeyPackages {
     body: PublishedPackages,
     nowMs: number,
   ): number {
-    this.#assertSpace(body)
+    this.#assertSpace(name, body)
     const { ofDevice, available } = this.#statements
     const before = ofDevice.all(name, device)
     const oneTime = before.filter(({ position }) => position !== lastResortPosition)
@@ -109,6 +109,14 @@ export class KeyPackages {
     for (const one of this.#statements.removeAll.all(name, device)) this.#bytes -= one.bytes
   }
 
+  hasOneTimePackages(name: string): boolean {
+    return this.#statements.anyOneTime.get(name) !== undefined
+  }
+
+  dropOneTimePackages(name: string): void {
+    for (const one of this.#statements.removeOneTime.all(name)) this.#bytes -= one.bytes
+  }
+
   /** Deletes up to `rowsMax` expired packages, and returns how many it deleted. */
   removeExpired(nowMs: number, rowsMax: number): number {
     const rows = this.#statements.expired.all(nowMs, rowsMax)
@@ -116,9 +124,9 @@ export class KeyPackages {
     return rows.length
   }
 
-  #assertSpace({ packages, lastResort }: PublishedPackages): void {
+  #assertSpace(name: string, { packages, lastResort }: PublishedPackages): void {
     const more = packages.reduce((all, one) => all + one.length, lastResort?.length ?? 0)
-    if (this.#limits.hasSpaceFor(more)) return
+    if (this.#limits.hasSpaceFor(name, more)) return
     throw new RefusedError('mailbox-full', 'This node has no space for more key packages.', 60_000)
   }
 
@@ -169,6 +177,10 @@ function prepareStatements(sql: Database.Database) {
     ),
     removeAll: sql.prepare<[string, Uint8Array], { bytes: number }>(
       'DELETE FROM key_packages WHERE name = ? AND device = ? RETURNING length(package) AS bytes',
+    ),
+    anyOneTime: sql.prepare<[string]>('SELECT 1 FROM key_packages WHERE name = ? AND position > 0'),
+    removeOneTime: sql.prepare<[string], { bytes: number }>(
+      'DELETE FROM key_packages WHERE name = ? AND position > 0 RETURNING length(package) AS bytes',
     ),
     expired: sql.prepare<[number, number], { name: string; device: Buffer; position: number }>(
       `SELECT name, device, position FROM key_packages

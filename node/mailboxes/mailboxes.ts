@@ -1,4 +1,5 @@
 /** The storage that a home node provides for the devices of its names: waiting messages and key packages. */
+
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type Database from 'better-sqlite3'
 import { RefusedError } from '../../proto/errors.js'
@@ -15,12 +16,13 @@ import { CommitSlots } from './commit-slots.js'
 import { ContactTokenStore } from './contact-tokens.js'
 import type { MailboxDatabase } from './database.js'
 import { DeviceQueues, type FetchResult } from './device-queues.js'
+import { isOpenToNewNames, type SeniorityOf } from './fair-share.js'
 import { FinishedMessages } from './finished-messages.js'
 import { KeptWelcomes } from './kept-welcomes.js'
 import { includesDevice, KeyPackages, type PublishedPackages } from './key-packages.js'
 import { type ForwardProgress, MovedMailboxes, type OfferToRelay } from './moved-mailboxes.js'
 import type { MailboxSettings } from './settings.js'
-import { acknowledgeBatchMax } from './settings.js'
+import { acknowledgeBatchMax, sweepExpiredMax } from './settings.js'
 import {
   MessageStorage,
   type SentMessage,
@@ -46,6 +48,8 @@ export interface MailboxCounts {
 export interface MailboxesDeps {
   readonly database: MailboxDatabase
   readonly settings: MailboxSettings
+  /** By default, all names are established. */
+  readonly seniorityOf?: SeniorityOf | undefined
   /**
    * Returns the login keys of a name's newest registration: an empty list for a retired name, and undefined for an
    * unknown one.
@@ -77,7 +81,7 @@ export class Mailboxes {
   readonly #sweeper: Sweeper
   readonly #state: Database.Statement<[string, Uint8Array], StateRow>
 
-  constructor({ database, settings, devicesOf }: MailboxesDeps) {
+  constructor({ database, settings, devicesOf, seniorityOf = () => 'established' }: MailboxesDeps) {
     const { sql } = database
     const { keyPackagesPerDevice, bytesMax } = settings
     const totals = openMailboxTotalsStore(sql)
@@ -86,7 +90,10 @@ export class Mailboxes {
     const welcomes = new KeptWelcomes(sql, settings)
     const finished = new FinishedMessages({ database, totals, places, welcomes, limits: settings })
     const queues = new DeviceQueues(sql, finished)
-    const roomFor = (bytes: number) => bytesTaken() + bytes <= bytesMax
+    // Key packages are not limited to a small share, so a few early names could fill the rest with them.
+    const roomFor = (name: string, bytes: number): boolean =>
+      isOpenToNewNames(bytesTaken() + bytes, bytesMax) ||
+      (bytesTaken() + bytes <= bytesMax && seniorityOf(name) === 'established')
     const packages = new KeyPackages(sql, { keyPackagesPerDevice, hasSpaceFor: roomFor })
     this.#database = database
     this.#settings = settings
@@ -105,6 +112,7 @@ export class Mailboxes {
       welcomes,
       settings,
       bytesTaken,
+      seniorityOf,
     })
     this.#moved = new MovedMailboxes(sql, finished, welcomes)
     this.#welcomes = welcomes
@@ -276,6 +284,17 @@ export class Mailboxes {
   /** Returns up to `namesMax` names that have messages waiting, in sorted order, starting behind `after`. */
   namesAfter(after: string, namesMax: number): readonly string[] {
     return readOrFault(() => this.#totals.namesAfter(after, namesMax))
+  }
+
+  /** Deletes a name's one-time key packages and some of its messages. Returns whether messages are left. */
+  async deleteBatchOf(name: string): Promise<boolean> {
+    if (!this.hasMessages(name) && !readOrFault(() => this.#packages.hasOneTimePackages(name)))
+      return false
+    await this.#database.write(() => {
+      this.#packages.dropOneTimePackages(name)
+      this.#finished.expireBatchOf(name, sweepExpiredMax)
+    })
+    return this.hasMessages(name)
   }
 
   hasMessages(name: string): boolean {

@@ -6,7 +6,7 @@ import { welcomeRetentionMs } from '../../proto/requests/kept-welcomes.js'
 import type { CommitOrder, SendBody, SendOutcome } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import type { CommitSlots } from './commit-slots.js'
-import { isWithinFairShare } from './fair-share.js'
+import { isOpenToNewNames, isWithinFairShare, type SeniorityOf } from './fair-share.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
 import type { KeptWelcomes } from './kept-welcomes.js'
 import {
@@ -79,6 +79,7 @@ export interface StorageDeps {
   readonly settings: MailboxSettings
   /** Returns the bytes of the node's quota that messages and key packages use. */
   readonly bytesTaken: () => number
+  readonly seniorityOf: SeniorityOf
 }
 
 /** Stores messages. Each device of a name has a queue, and a message is added to all of them or to none. */
@@ -147,7 +148,7 @@ export class MessageStorage {
     let untilMs = Math.min(sentAtMs, nowMs) + retentionMs
     if (untilMs <= nowMs) throw new RefusedError('stale', 'The message expired before it arrived.')
     const { bytes = envelope.length, isByStranger = false } = options
-    this.#assertNodeHasSpace(bytes)
+    this.#assertNodeHasSpace(recipient, bytes)
     if (!this.#makeSpace(recipient, totalsOfMessage(bytes, isByStranger), nowMs)) {
       if (keys === undefined) throw new RefusedError('mailbox-full', fullReason, mailboxFullRetryMs)
       // A full mailbox must not stop the changes of its owner's groups. The owner finds the commit in the log.
@@ -185,9 +186,11 @@ export class MessageStorage {
     }
   }
 
-  #assertNodeHasSpace(more: number): void {
-    const { bytesTaken, settings } = this.#deps
-    if (bytesTaken() + more + messageOverheadBytes <= settings.bytesMax) return
+  #assertNodeHasSpace(recipient: string, more: number): void {
+    const { bytesTaken, settings, seniorityOf } = this.#deps
+    const used = bytesTaken() + more + messageOverheadBytes
+    if (isOpenToNewNames(used, settings.bytesMax)) return
+    if (used <= settings.bytesMax && seniorityOf(recipient) !== 'new') return
     throw new RefusedError(
       'mailbox-full',
       'This node has no space for more messages.',

@@ -13,6 +13,7 @@ import { keysAllowedToLogIn, type Registration } from '../../proto/names/registr
 import type { CommitOrder, SendOutcome } from '../../proto/requests/messages.js'
 import type { ResponseBody } from '../../proto/requests/requests.js'
 import type { MailboxDatabase } from '../mailboxes/database.js'
+import type { SeniorityOf } from '../mailboxes/fair-share.js'
 import { createHomeNode, type HomeNode, notHomeError } from '../mailboxes/home-node.js'
 import { type MailboxCounts, type Mailboxes, openMailboxes } from '../mailboxes/mailboxes.js'
 import type { MailboxSettings } from '../mailboxes/settings.js'
@@ -38,6 +39,7 @@ export interface MessagesDeps {
   readonly names: { newest(name: string): StoredCertificate | undefined }
   readonly look: (name: string) => NameLookupResult
   readonly orders: Suspensions
+  readonly seniorityOf?: SeniorityOf
   readonly routes: ReplyRoutes
   readonly timers: Timers
   /** Returns monotonic milliseconds, which do not change when the system clock is set. */
@@ -99,6 +101,7 @@ export function createMessageService(given: MessagesDeps): MessageService {
   const mailboxes = openMailboxes({
     database,
     settings,
+    seniorityOf: given.seniorityOf,
     devicesOf: (name) => {
       const newest = names.newest(name)
       return newest && devicesUnlessRetired(newest.certificate.registration)

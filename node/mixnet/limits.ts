@@ -51,6 +51,12 @@ export const backlogQueueMsMin = 1_500
  */
 export const backlogPacketsMax = 1_500
 
+/** The extra backlog, in packets, allowed for preferred senders, so that a flood from others does not shut them out. */
+export const packetsPreferred = 256
+
+/** The number of packets after which another probe is sent. */
+export const packetsPerProbe = 32
+
 /** If a probe has not returned after this time, the packets before it no longer count as waiting. */
 export const backlogProbeTimeoutMs = 30_000
 
@@ -62,3 +68,17 @@ export const stopNoticesMax = 300
  * a device that is online brings new blocks within a minute.
  */
 export const oldReplyBlocksGraceMs = 120_000
+
+// Congestion
+
+/** Congestion begins when a probe has waited this long behind at least `backlogPacketsMin` packets. */
+export const congestionDelayMsMin = 400
+
+/** Congestion ends when no reply has had to wait for this long. */
+export const congestionEndMs = 10_000
+
+/** The time in which the packets charged to a sender decay by the factor e. */
+export const packetChargeDecayMs = 5_000
+
+/** The most senders whose charges are remembered, in each of the two fair queues. */
+export const chargedSendersMax = 32_768

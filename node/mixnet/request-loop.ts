@@ -1,4 +1,5 @@
 /** Passes frames from the transport of one mixnet address to the frame handler, and sends the responses back. */
+
 import { randomBytes } from 'node:crypto'
 import type {
   ClientTransport,
@@ -21,12 +22,13 @@ import { earlyBytesMax, earlyFramesMax } from './limits.js'
 import { ReachabilityMonitor } from './reachability.js'
 import { replyBlockExpiry } from './reply-block-expiry.js'
 import type { ReplyRoutes } from './reply-routes.js'
+import { ReplyScheduler, type ReplySchedulerDeps } from './reply-scheduler.js'
 import { ResponseBacklog } from './response-backlog.js'
 
 /** The number of buffered frames handled in one turn of the event loop. */
 const earlyFramesPerTurn = 32
 
-export interface RequestLoopDeps {
+export interface RequestLoopDeps extends Pick<ReplySchedulerDeps, 'nameOf'> {
   readonly frameHandler: FrameHandler
   readonly settings: ReachabilitySettings
   readonly timers: Timers
@@ -60,6 +62,7 @@ export class RequestLoop {
       this.#deps.onReplyBlocksRenewed(`${this.#deps.tagPrefix}${tag}` as SenderTag, endMs, count),
     onState: (state, reason) => this.#handleTransportState(state, reason),
   }
+  readonly #scheduler: ReplyScheduler
   readonly #early = new EarlyFrames()
   readonly #traffic: ReturnType<typeof createDayTraffic>
   readonly #received = createPerSecondCounter()
@@ -83,8 +86,15 @@ export class RequestLoop {
       elapsedMs,
       probe: (onBack) => this.reachability.sendExtraProbe(onBack),
       roundTripMs: () => this.reachability.roundTripMs,
+      onSample: (sample) => this.#scheduler.handleProbe(sample),
     })
-    this.entrance = { backlog: this.backlog, presence }
+    this.#scheduler = new ReplyScheduler({
+      backlog: this.backlog,
+      timers,
+      elapsedMs,
+      nameOf: deps.nameOf,
+    })
+    this.entrance = { backlog: this.#scheduler, presence }
     this.#traffic = createDayTraffic(elapsedMs)
   }
 
@@ -140,8 +150,9 @@ export class RequestLoop {
     return this.#unanswered
   }
 
-  /** Resolves when all responses have been handed to the transport. */
+  /** Hands all responses to the transport without further waiting, and resolves when it has them. */
   async settled(): Promise<void> {
+    this.#scheduler.flush()
     await Promise.all(this.#inFlight)
   }
 
@@ -188,11 +199,21 @@ export class RequestLoop {
     if (isSent) routes.spent(senderTag, countReplyPackets(reply.length))
   }
 
+  #sendReply(
+    transport: ServerTransport,
+    senderTag: SenderTag,
+    bytes: Uint8Array,
+  ): Promise<boolean> {
+    return this.#scheduler.schedule(senderTag, countReplyPackets(bytes.length), () =>
+      this.#handToTransport(transport, senderTag, bytes),
+    )
+  }
+
   /**
    * Hands a reply to the transport. One that cannot be sent is lost like any packet, and the client repeats its
    * request.
    */
-  async #sendReply(
+  async #handToTransport(
     transport: ServerTransport,
     senderTag: SenderTag,
     bytes: Uint8Array,

@@ -13,15 +13,13 @@ import {
   backlogProbeTimeoutMs,
   backlogQueueMsMin,
   backlogWaitMsMax,
+  packetsPerProbe,
+  packetsPreferred,
 } from './limits.js'
 
 /** The backlog, in packets, that is allowed until the mixnet's throughput has been measured. */
 const packetsUnmeasured = 256
 const measurementLifetimeMs = 60_000
-/** The extra backlog, in packets, allowed for preferred senders, so that a flood from others does not shut them out. */
-const packetsPreferred = 256
-/** The number of packets after which another probe is sent. */
-const packetsPerProbe = 32
 /** While no request is admitted, no packets trigger probes, so one is sent after this time instead. */
 const idleProbeMs = 3_000
 /** The longest gap between two dropped requests that still counts as the same overload. */
@@ -40,6 +38,17 @@ export interface ResponseBacklogParts {
   readonly probe: (onBack: () => void) => void
   /** Returns the round-trip time of the last loop probe, including probes that this class did not send. */
   readonly roundTripMs: () => number | undefined
+  /** Called when a probe shows that further packets have left. */
+  readonly onSample?: (sample: ProbeSample) => void
+}
+
+export interface ProbeSample {
+  /** The packets that were not known to have left when the probe was sent, and the rate at which they did. */
+  readonly packetsAhead: number
+  readonly packetsPerMs: number
+  /** How much longer the probe took than one without a backlog. */
+  readonly delayMs: number
+  readonly baseRoundTripMs: number
 }
 
 /** A probe that was sent among the responses. */
@@ -65,6 +74,7 @@ export class ResponseBacklog {
    * backlog.
    */
   #measured = { packets: 0, atMs: Number.NEGATIVE_INFINITY }
+  #lastProgressMs = Number.NEGATIVE_INFINITY
   #firstDropMs = Number.NEGATIVE_INFINITY
   #lastDropMs = Number.NEGATIVE_INFINITY
 
@@ -86,7 +96,7 @@ export class ResponseBacklog {
    */
   admitRequestOrRecordDrop(isPreferred: boolean): boolean {
     const isAdmitted = this.#isInTime(isPreferred)
-    if (!isAdmitted) this.#recordDroppedRequest()
+    if (!isAdmitted) this.recordDroppedRequest()
     return isAdmitted
   }
 
@@ -97,8 +107,7 @@ export class ResponseBacklog {
   hasRoomForLargeResponse(): boolean {
     this.#discardTimedOutProbes()
     const isAdmitted =
-      this.#packetsHandedOver - this.#packetsSent <
-      Math.min(backlogPacketsMax, this.#backlogLimitInPackets()) / 2
+      this.packetsUnconfirmed < Math.min(backlogPacketsMax, this.#backlogLimitInPackets()) / 2
     if (!isAdmitted) this.#sendProbeIfIdle()
     return isAdmitted
   }
@@ -109,12 +118,48 @@ export class ResponseBacklog {
     return nowMs - this.#lastDropMs > dropGapMsMax ? 0 : nowMs - this.#firstDropMs
   }
 
+  /** The packets that were handed to the transport, and are not yet known to have left it. */
+  get packetsUnconfirmed(): number {
+    return this.#packetsHandedOver - this.#packetsSent
+  }
+
+  /** Whether the backlog is too long even for preferred senders. */
+  get isFull(): boolean {
+    return !this.#isInTime(true)
+  }
+
+  /** Keeps probing while no packets are handed over, and returns whether the probes have timed out. */
+  checkProbes(): 'awaited' | 'lost' {
+    this.#discardTimedOutProbes()
+    if (this.#awaited.length === 0) return 'lost'
+    this.#sendProbeIfIdle()
+    return 'awaited'
+  }
+
   /** Sends a probe behind the packets that were handed to the transport so far. */
   #sendProbe(): void {
+    // Note the last round trip, before this probe replaces it with one that includes the backlog.
+    this.#baseRoundTripMs()
     const sent: BacklogProbe = { sentMs: this.#deps.elapsedMs(), before: this.#packetsHandedOver }
+    const packetsAhead = this.packetsUnconfirmed
+    // The packets ahead have been leaving since the last probe returned, unless the transport was idle after that.
+    const sinceMs = Math.max(this.#lastProgressMs, (this.#awaited[0] ?? sent).sentMs)
     this.#lastProbe = sent
     this.#awaited.push(sent)
-    this.#deps.probe(() => this.#handleProbeReturned(sent))
+    this.#deps.probe(() => {
+      const isProgress = sent.before > this.#packetsSent
+      this.#handleProbeReturned(sent)
+      if (!isProgress) return
+      const nowMs = this.#deps.elapsedMs()
+      const baseRoundTripMs = this.#baseRoundTripMs()
+      this.#lastProgressMs = nowMs
+      this.#deps.onSample?.({
+        packetsAhead,
+        packetsPerMs: packetsAhead / Math.max(1, nowMs - sinceMs),
+        delayMs: nowMs - sent.sentMs - baseRoundTripMs,
+        baseRoundTripMs,
+      })
+    })
   }
 
   #handleProbeReturned(returned: BacklogProbe): void {
@@ -174,14 +219,14 @@ export class ResponseBacklog {
   }
 
   #isInTime(isPreferred: boolean): boolean {
-    const waiting = this.#packetsHandedOver - this.#packetsSent
+    const waiting = this.packetsUnconfirmed
     if (waiting < backlogPacketsMin) return true
     this.#discardTimedOutProbes()
     const limit = Math.min(backlogPacketsMax, this.#backlogLimitInPackets())
     return waiting < (isPreferred ? Math.max(limit, packetsUnmeasured) + packetsPreferred : limit)
   }
 
-  #recordDroppedRequest(): void {
+  recordDroppedRequest(): void {
     const nowMs = this.#deps.elapsedMs()
     if (nowMs - this.#lastDropMs > dropGapMsMax) this.#firstDropMs = nowMs
     this.#lastDropMs = nowMs

@@ -74,7 +74,7 @@ export class NymchatDelivery {
         route.pushed.delete(place)
       }
       await this.#acknowledgeInMailbox(route, arrived)
-      if (!isBack && !isAnyLost) continue
+      if (!isBack && !isAnyLost && !route.isStalled) continue
       // Messages that arrived while there were no reply blocks are still waiting, and nymCHAT's clients never fetch.
       route.isRepeatDue = true
       await this.pushWaitingMessages(route.name)
@@ -95,8 +95,8 @@ export class NymchatDelivery {
     this.#routes.set(name, ownerKey, senderTag, this.#deps.timers.now())
   }
 
-  hasRoute(senderTag: SenderTag): boolean {
-    return this.#routes.routesOfSenderTag(senderTag).length > 0
+  nameOf(senderTag: SenderTag): string | undefined {
+    return this.#routes.routesOfSenderTag(senderTag)[0]?.name
   }
 
   deleteRouteTo(name: string): void {
@@ -233,6 +233,7 @@ export class NymchatDelivery {
         route.lastPushMs = timers.now()
         const hasValidBlocks = route.lastPushMs < route.reachableUntilMs
         const sent = await push(route.senderTag, content)
+        route.isStalled = sent === undefined
         if (sent === undefined) return false
         route.pushed.set(place, {
           messageId,

@@ -26,6 +26,8 @@ export interface NymchatRoute {
   lastPushMs: number
   /** Whether the client has sent a frame, so that the pushes that may be lost can be repeated. */
   isRepeatDue: boolean
+  /** Whether the last push was refused, so that the next frame must resume the delivery. */
+  isStalled: boolean
   /** The position in the mailbox up to which every message was pushed, or is not a nymCHAT message. */
   place: number
   /** The messages that were pushed, but are not yet known to have arrived, by their position. */
@@ -56,6 +58,7 @@ export class NymchatRoutes {
       reachableUntilMs,
       lastPushMs: Number.NEGATIVE_INFINITY,
       isRepeatDue: false,
+      isStalled: false,
       place: 0,
       pushed: new Map(),
     }

@@ -48,6 +48,8 @@ export interface NymchatServer {
   hasRoute(senderTag: SenderTag): boolean
   /** Records that a sender has supplied reply blocks. See `TransportEvents.onReplyBlocksRenewed`. */
   recordRenewal(senderTag: SenderTag, endMs: number, count?: number): void
+  /** Returns a name that is logged in under a sender tag. */
+  nameOf(senderTag: SenderTag): string | undefined
   /** Forgets the sender tag that reaches a name. */
   deleteRouteTo(name: string): void
   /** Stops the server: further frames are dropped, and newly stored messages are not delivered. */
@@ -123,12 +125,13 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
       }
     },
     arrived: (name) => runAndReportFaults(() => delivery.pushWaitingMessages(name)),
-    hasRoute: (senderTag) => delivery.hasRoute(senderTag),
+    hasRoute: (senderTag) => delivery.nameOf(senderTag) !== undefined,
     recordRenewal(senderTag, endMs, count = blocksPerSupplyMin) {
       const nowMs = timers.now()
       ledgers.get(senderTag)?.recordSupply(count, Math.max(endMs, replyBlocksEndMs(nowMs)), nowMs)
       delivery.recordRenewal(senderTag, endMs)
     },
+    nameOf: (senderTag) => delivery.nameOf(senderTag),
     deleteRouteTo: (name) => delivery.deleteRouteTo(name),
     stopTaking() {
       stopping = true

@@ -16,7 +16,7 @@ import { includesDevice } from '../mailboxes/key-packages.js'
 import type { Federation } from '../membership/federation.js'
 import type { MessageService } from '../messages/message-service.js'
 import type { DeviceSessionInfo, ReplyRoutes } from '../mixnet/reply-routes.js'
-import type { ResponseBacklog } from '../mixnet/response-backlog.js'
+import type { ReplyScheduler } from '../mixnet/reply-scheduler.js'
 import type { NameAges } from '../names/name-ages.js'
 import type { PollService } from '../polls/polls.js'
 import type { PushNotificationService } from '../push/push-notification-service.js'
@@ -29,7 +29,10 @@ import type { UsedChallenges } from './used-challenges.js'
 /** One of this node's mixnet addresses, at which requests arrive. */
 export interface MixnetEndpoint {
   /** The backlog of responses that wait for this address's transport. */
-  readonly backlog: Pick<ResponseBacklog, 'admitRequestOrRecordDrop' | 'hasRoomForLargeResponse'>
+  readonly backlog: Pick<
+    ReplyScheduler,
+    'isCongested' | 'admitRequestOrRecordDrop' | 'hasRoomForLargeResponse'
+  >
   /** Returns this node's presence with this address in it. Clients check that it names the address that they asked. */
   readonly presence: () => Presence
 }

@@ -43,8 +43,12 @@ export const answerShelve: Handler<'shelve'> = async (deps, _request, body) => {
 }
 
 /** Returns one chunk of a file. Knowing the file's id is enough, so this node does not learn who downloads it. */
-export const answerTakePiece: Handler<'take-piece'> = ({ shelf }, { entrance }, body) => {
-  if (!entrance.backlog.hasRoomForLargeResponse()) {
+export const answerTakePiece: Handler<'take-piece'> = (
+  { shelf },
+  { entrance, senderTag },
+  body,
+) => {
+  if (!entrance.backlog.hasRoomForLargeResponse(senderTag)) {
     throw new RefusedError(
       'busy',
       'The node is busy with messages. Ask again for this piece.',

@@ -212,9 +212,10 @@ export class FrameHandler {
    */
   #canRespondInTime(
     { backlog }: MixnetEndpoint,
+    senderTag: SenderTag,
     { isPreferred }: { readonly isPreferred: boolean },
   ): boolean {
-    if (backlog.admitRequestOrRecordDrop(isPreferred)) return true
+    if (backlog.admitRequestOrRecordDrop(isPreferred, senderTag)) return true
     this.#dropped.overloaded += 1
     return false
   }
@@ -231,7 +232,8 @@ export class FrameHandler {
   }: IncomingFrame): Promise<void> {
     // nymCHAT's clients never repeat a request, so each dropped one leaves a user waiting. They are therefore
     // preferred.
-    if (this.#isStopping || !this.#canRespondInTime(entrance, { isPreferred: true })) return
+    if (this.#isStopping || !this.#canRespondInTime(entrance, senderTag, { isPreferred: true }))
+      return
     if (this.#rateLimits.admit(senderTag, bytes.length, nowMs).kind === 'admitted') {
       this.#counts.foreign += 1
       await this.#deps.foreign(bytes, senderTag)
@@ -250,7 +252,7 @@ export class FrameHandler {
   #admitDecodeAndAnswer(frame: IncomingFrame): Promise<Uint8Array> | Uint8Array | undefined {
     const { bytes, senderTag, entrance, nowMs } = frame
     if (
-      !this.#canRespondInTime(entrance, {
+      !this.#canRespondInTime(entrance, senderTag, {
         isPreferred: this.#deps.routes.hasSession(senderTag, nowMs),
       })
     )

@@ -17,6 +17,11 @@ export const unsettledRetryMs = 2_000
 /** The most sender tags to which one registration's certificate is pushed later. Its owner uses only a few. */
 export const notifiedLaterMax = 8
 
+// Mailboxes
+
+/** The size limit for a Fetch during congestion, because nothing can overtake a response that the transport has. */
+export const congestedPageBytesMax = 32_768
+
 // Memory
 
 /** The maximum number of senders that the rate limits track. */

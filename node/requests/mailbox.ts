@@ -6,7 +6,9 @@
  *
  * Refusals: `no-session` for both, and `busy` for Acknowledge.
  */
+
 import { type Handler, requireSession } from './context.js'
+import { congestedPageBytesMax } from './limits.js'
 
 export const answerFetch: Handler<'fetch'> = async (deps, request, { after, bytesMax }) => {
   const { name, device } = requireSession(deps, request)
@@ -14,7 +16,10 @@ export const answerFetch: Handler<'fetch'> = async (deps, request, { after, byte
   await mailboxes.recordDeviceActive(name, device, now())
   // Clear the hint before reading the queue, so that any message that arrives later triggers a new one.
   deps.routes.clearFetchHint(request.senderTag)
-  return { kind: 'fetch', ...mailboxes.fetch(name, device, after, bytesMax, lead()) }
+  const pageBytes = request.entrance.backlog.isCongested
+    ? Math.min(bytesMax, congestedPageBytesMax)
+    : bytesMax
+  return { kind: 'fetch', ...mailboxes.fetch(name, device, after, pageBytes, lead()) }
 }
 
 /**

@@ -15,7 +15,7 @@
  */
 import { randomInt } from 'node:crypto'
 import { RefusedError } from '../../proto/errors.js'
-import type { Handler, MixnetEndpoint } from './context.js'
+import type { Handler, RequestContext } from './context.js'
 
 export const answerOpenPoll: Handler<'open-poll'> = async ({ polls, orders }, { nowMs }, body) => {
   orders.assertNotSuspended(body.head.organiser)
@@ -27,8 +27,8 @@ export const answerKeepPoll: Handler<'keep-poll'> = async ({ polls }, { nowMs },
   return { kind: 'keep-poll' }
 }
 
-export const answerReadPoll: Handler<'read-poll'> = ({ polls }, { entrance }, { fileHash }) => {
-  assertBacklogHasSpace(entrance)
+export const answerReadPoll: Handler<'read-poll'> = ({ polls }, request, { fileHash }) => {
+  assertBacklogHasSpace(request)
   return { kind: 'read-poll', file: polls.read(fileHash) }
 }
 
@@ -48,7 +48,7 @@ export const answerCastBallot: Handler<'cast-ballot'> = ({ polls }, { nowMs }, b
 })
 
 export const answerReadBallots: Handler<'read-ballots'> = ({ polls }, request, body) => {
-  assertBacklogHasSpace(request.entrance)
+  assertBacklogHasSpace(request)
   return { kind: 'read-ballots', ...polls.page(body, request.nowMs) }
 }
 
@@ -56,8 +56,8 @@ export const answerReadBallots: Handler<'read-ballots'> = ({ polls }, request, b
  * Checks that the backlog has space for a large response. These have up to a hundred packets.
  * @throws RefusedError `busy`
  */
-function assertBacklogHasSpace({ backlog }: MixnetEndpoint): void {
-  if (backlog.hasRoomForLargeResponse()) return
+function assertBacklogHasSpace({ entrance, senderTag }: RequestContext): void {
+  if (entrance.backlog.hasRoomForLargeResponse(senderTag)) return
   throw new RefusedError(
     'busy',
     'The node is busy with messages. Ask again.',

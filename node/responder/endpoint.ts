@@ -150,7 +150,7 @@ export class Endpoint {
     this.queue.handleNewBlocks(senderTag, { wereRequested: bytes === undefined })
     if (bytes !== undefined) events.onFrame({ bytes: new Uint8Array(bytes), senderTag })
     else if (blocks.length > 0 && rotation >= phase.rotation)
-      events.onReplyBlocksRenewed?.(senderTag, replyBlocksEndMs())
+      events.onReplyBlocksRenewed?.(senderTag, replyBlocksEndMs(), blocks.length)
   }
 
   #sendWithBlocks(address: string, bytes: Uint8Array | undefined, count: number): void {

@@ -12,6 +12,7 @@ import { nodeSignatures } from '../keys/signatures.js'
 import { createLiveFederation } from '../membership/federation.js'
 import { ProposalExchange } from '../membership/proposal-exchange.js'
 import { NameAges } from '../names/name-ages.js'
+import { NewNames } from '../names/new-names.js'
 import { SuccessionAudit } from '../names/succession-audit.js'
 import { MemberAddresses } from '../peers/member-addresses.js'
 import { PeerReports } from '../peers/peer-reports.js'
@@ -106,6 +107,7 @@ export function buildConsensus(
     reports,
     memberAddresses,
     ages,
+    newNames: new NewNames({ names: store, clock, issuedAtAgeMs: settings.issuedAtAgeMs }),
     forgeries,
     audit: new SuccessionAudit({ names: store, driver, timers, onFault }),
     proposals,

@@ -1,4 +1,5 @@
 /** Builds the services that store and deliver users' data. */
+
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import type { OrderBook } from '../../cluster/orders/order-book.js'
 import { encodeResponse, type ResponseBody } from '../../proto/requests/requests.js'
@@ -6,13 +7,16 @@ import { createBlobService } from '../blobs/blob-service.js'
 import type { InvitationCodeStore } from '../invitations/invitations.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { nodeSignatures } from '../keys/signatures.js'
+import type { SeniorityOf } from '../mailboxes/fair-share.js'
 import { createMessageService } from '../messages/message-service.js'
 import { oldReplyBlocksGraceMs } from '../mixnet/limits.js'
 import { ReplyRoutes } from '../mixnet/reply-routes.js'
 import { type RetirementEraser, startRetirementEraser } from '../names/retirement-eraser.js'
 import { createNymchatService } from '../nymchat/nymchat-service.js'
+import { createSuspendedSpaceSweep } from '../orders/free-suspended-space.js'
 import { PollService } from '../polls/polls.js'
 import { createPushNotificationService } from '../push/push-notification-service.js'
+import { startSweeping } from '../sweeping.js'
 import type { ConsensusServices } from './consensus.js'
 import type { SharedContext } from './context.js'
 
@@ -22,7 +26,7 @@ const noticeSeconds = 600
 /** Builds the services for device sessions, messages, files, push notifications and nymCHAT clients. */
 export function buildMessaging(
   { options, data, life: lifecycle, timers, elapsedMs, wayBack, onFault }: SharedContext,
-  { federation, driver, late, presences, audit }: ConsensusServices,
+  { federation, driver, late, presences, audit, newNames }: ConsensusServices,
   orders: OrderBook,
 ) {
   const { settings, loggers } = options
@@ -38,7 +42,9 @@ export function buildMessaging(
   )
   const push = (senderTag: SenderTag, body: ResponseBody) =>
     wayBack.push(senderTag, encodeResponse({ requestId: undefined, body }))
+  const seniorityOf: SeniorityOf = (name) => newNames.seniorityOf(name)
   const messages = createMessageService({
+    seniorityOf,
     database,
     federation,
     names,
@@ -55,6 +61,7 @@ export function buildMessaging(
     overlay: late,
   })
   const shelf = createBlobService({
+    seniorityOf,
     database: data.blobDatabase,
     settings: settings.shelf,
     nodeSeed: data.nodeSeed,
@@ -96,6 +103,25 @@ export function buildMessaging(
 }
 
 export type MessagingServices = ReturnType<typeof buildMessaging>
+
+/** Starts freeing the space of suspended names. Returns a function that stops it. */
+export function startFreeingSpace(
+  { options, timers, onFault }: SharedContext,
+  { messages: { mailboxes }, shelf }: MessagingServices,
+  orders: OrderBook,
+): () => Promise<void> {
+  const sweep = createSuspendedSpaceSweep(orders, [
+    {
+      percentFull: () => mailboxes.counts().percentFull,
+      deleteBatchOf: (name) => mailboxes.deleteBatchOf(name),
+    },
+    {
+      percentFull: () => shelf.counts().percentFull,
+      deleteBatchOf: (name) => shelf.expireFilesOf(name).then(() => false),
+    },
+  ])
+  return startSweeping({ timers, onFault, sweep, sweepMs: options.settings.sweepMs })
+}
 
 export function buildRetirementEraser(
   { options, data, timers, onFault }: SharedContext,

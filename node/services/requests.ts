@@ -93,6 +93,8 @@ export function buildRequestHandling(
     log: loggers.mixnet,
     takeAnswer: (response) => quality.takeAnswer(response),
     onReplyBlocksRenewed: messaging.nymchat.recordRenewal,
+    nameOf: (senderTag) =>
+      routes.session(senderTag, timers.now())?.name ?? messaging.nymchat.nameOf(senderTag),
     onCurrent(address) {
       lifecycle.mixnetAddress = address
     },

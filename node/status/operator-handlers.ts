@@ -1,4 +1,5 @@
 /** Maps each kind of operator request to its handler on a running node. */
+
 import type { MixnetAddresses } from '../addresses/mixnet-addresses.js'
 import { handleMoveRequest } from '../addresses/move-request.js'
 import { generateLoad, type LoadDeps, parseLoadOptions } from '../faults/load-generator.js'
@@ -13,6 +14,7 @@ import type { Federation } from '../membership/federation.js'
 import { formatGenesisFile } from '../membership/genesis-file.js'
 import type { MembershipAnswer, MembershipChangeService } from '../membership/membership.js'
 import type { ProposalSummary } from '../membership/proposal-summary.js'
+import type { NewNames } from '../names/new-names.js'
 import { handleMixnetCommand } from '../nym-api/mixnet-command.js'
 import type { MixnetService } from '../nym-api/mixnet-service.js'
 import { OperatorError } from '../operator/protocol.js'
@@ -38,6 +40,7 @@ export interface OperatorQueriesDeps {
   readonly federation: Federation
   readonly membership: MembershipChangeService
   readonly orders: OrderCommands
+  readonly newNames: Pick<NewNames, 'list'>
   readonly ownMixnet: MixnetService
   readonly invitations: InvitationAnswersDeps & ReservingDeps
   /** The dependencies for fault injection. Undefined if it is off. */
@@ -83,6 +86,7 @@ export function createOperatorHandlers(
     ],
     ['propose-order', json((args) => orders.propose(args))],
     ['suspensions', json(() => orders.suspensions())],
+    ['new-names', json(() => ({ names: deps.newNames.list() }))],
     ...createFaultHandlers(deps),
   ])
 }

@@ -21,6 +21,7 @@ import { type Federation, ownMemberEntry, votingKeyFault } from '../membership/f
 import type { MessageCounts, MessageService } from '../messages/message-service.js'
 import type { ResponderStatus } from '../mixnet/node-transport.js'
 import type { ReplyRoutes } from '../mixnet/reply-routes.js'
+import type { NewNames } from '../names/new-names.js'
 import type { SuccessionAudit } from '../names/succession-audit.js'
 import type { MixnetService, MixnetSummary } from '../nym-api/mixnet-service.js'
 import {
@@ -207,6 +208,7 @@ export interface StatusDeps extends OrderStatusDeps {
   readonly routes: ReplyRoutes
   readonly driver: Driver
   readonly forgeries: Pick<ForgeryLog, 'count' | 'warnings'>
+  readonly newNames: Pick<NewNames, 'warnings'>
   readonly audit: Pick<SuccessionAudit, 'brokenNames'>
   readonly frameHandler: FrameHandler
   readonly addresses: MixnetAddresses
@@ -302,6 +304,7 @@ export function collectNodeStatus(deps: StatusDeps): NodeStatus {
       ...collectWarnings(deps, peers, assessment, ownMixnet),
       ...brokenNamesWarnings(deps.audit.brokenNames),
       ...deps.forgeries.warnings,
+      ...deps.newNames.warnings,
       ...orderWarnings(deps),
       ...(checkpointWarning === undefined ? [] : [checkpointWarning]),
     ],

@@ -2,12 +2,14 @@
  * Builds the warnings for the operator. Each says what is wrong, such as a broken assumption behind the federation's
  * guarantees, and what to do.
  */
+
 import type { DriverStatus } from '../../cluster/ports.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
 import { faultsTolerated } from '../../proto/decisions/quorum.js'
 import type { Manifest } from '../../proto/members/manifest.js'
 import type { Role } from '../../proto/members/presence.js'
 import type { FormerAddressStatus } from '../addresses/former-address-status.js'
+import { almostFullPercent } from '../mailboxes/fair-share.js'
 import type { ClockDoubt } from '../mailboxes/steady-clock.js'
 import type { MixnetSummary } from '../nym-api/mixnet-service.js'
 import type { PeerStatus } from './peer-status.js'
@@ -59,8 +61,6 @@ export interface WarningInput {
   readonly ownMixnet: MixnetSummary | undefined
 }
 
-/** The percentage of used space from which the operator is warned. */
-const almostFullPercent = 70
 /** How long requests must have been dropped before the operator is warned. Shorter floods need no warning. */
 const droppingMsMin = 60_000
 

@@ -64,6 +64,8 @@ export interface NameStore extends MemberStore, CheckpointStore {
    * @returns Those whose newest certificate is a RETIRE, and the last name checked, which is undefined if none was left.
    */
   retiredNamesAfter(after: string, namesMax: number): RetiredNamesPage
+  /** Returns the names whose first certificate was stored after `afterMs`, oldest first. It reads all certificates. */
+  namesFirstStoredAfter(afterMs: number, namesMax: number): readonly NewName[]
   /** Returns up to `countMax` certified registrations behind `after`, sorted by name and sequence. */
   registrationsAfter(after: NameAndSequence, countMax: number): readonly NameAndSequence[]
   /** Adds the next epoch's manifest, durably. */
@@ -92,6 +94,11 @@ export interface NameAndSequence {
 export interface RetiredNamesPage {
   readonly retired: readonly string[]
   readonly last: string | undefined
+}
+
+export interface NewName {
+  readonly name: string
+  readonly sinceMs: number
 }
 
 interface CertificateRow {
@@ -212,6 +219,12 @@ class SqliteStore implements NameStore {
     return withStoreFault('Certificates cannot be read', () => {
       return this.#statements.hasId.get(registrationId) !== undefined
     })
+  }
+
+  namesFirstStoredAfter(afterMs: number, namesMax: number): readonly NewName[] {
+    return withStoreFault('Certificates cannot be read', () =>
+      this.#statements.firstStoredAfter.all(afterMs, namesMax),
+    )
   }
 
   registrationIdsOf(name: string): readonly Uint8Array[] {
@@ -493,6 +506,10 @@ function prepareStatements(database: Database.Database) {
     ),
     at: database.prepare<[string, number], CertificateRow>(
       'SELECT bytes, stored_at_ms FROM certificates WHERE name = ? AND sequence = ?',
+    ),
+    firstStoredAfter: database.prepare<[number, number], NewName>(
+      `SELECT name, stored_at_ms AS sinceMs FROM certificates WHERE sequence = 0 AND stored_at_ms > ?
+       ORDER BY stored_at_ms, rowid LIMIT ?`,
     ),
     idsOfName: database
       .prepare<[string], Buffer>('SELECT id FROM certificates WHERE name = ?')

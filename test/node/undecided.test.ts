@@ -140,7 +140,11 @@ function memberDoor(
       look,
       routes,
       entrance: {
-        backlog: { admitRequestOrRecordDrop: () => true, hasRoomForLargeResponse: () => true },
+        backlog: {
+          isCongested: false,
+          admitRequestOrRecordDrop: () => true,
+          hasRoomForLargeResponse: () => true,
+        },
         presence: neverAsked,
       },
       signatures: nodeSignatures,

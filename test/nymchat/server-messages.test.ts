@@ -62,6 +62,14 @@ t.test('keeps a message that the transport does not accept', async (t) => {
     ['one', 'two'],
   )
   t.equal(world.mailbox.waitingFor('bob').length, 2)
+  away.add(bob.tag)
+  await alice.send('bob', 'three')
+  away.clear()
+  const [resumed] = parseRepliesSentToTag(
+    await bob.sendFrameAndCollectOutput(clientFrames.query('alice')),
+    bob.tag,
+  )
+  t.equal(JSON.parse(resumed.content).body, 'three', 'a frame resumes the delivery too')
 })
 
 t.test(
