@@ -38,20 +38,34 @@ export async function openNymWasmTransport(
   } = options
   const identity = await identityStore?.load()
   if (identity !== undefined) decodeIdentity(identity)
-  const startThreads: StartThreads = (start, { onMessage, onEnd }) =>
-    startNodeThreads(start, {
-      onEnd,
-      onMessage: (message) =>
-        message.kind === 'renewed' || message.kind === 'supplied'
-          ? events.onReplyBlocksRenewed?.(message.senderTag, message.endMs, message.count)
-          : onMessage(message),
-    })
   const platform = {
     // A fixed id is enough, because each thread has its own IndexedDB.
     clientId: 'rookery',
     wish: { preferred, suggested, mayMove },
-    startThreads,
+    startThreads: withServerEvents(startNodeThreads, events),
     identity: { stored: identity, save: async (bytes: Uint8Array) => identityStore?.save(bytes) },
   }
   return connectBufferingEarlyFrames(events, (held) => new SdkTransport(options, platform, held))
+}
+
+/** Reports the events that only a server needs. They are not in `SdkTransport`, which the web page bundles. */
+export function withServerEvents(
+  startThreads: StartThreads,
+  events: TransportEvents,
+): StartThreads {
+  let wasReady = false
+  return (start, { onMessage, onEnd }) => {
+    if (wasReady) events.onRepliesLost?.()
+    wasReady = false
+    return startThreads(start, {
+      onEnd,
+      onMessage(message) {
+        wasReady ||= message.kind === 'ready'
+        if (message.kind === 'renewed' || message.kind === 'supplied')
+          events.onReplyBlocksRenewed?.(message.senderTag, message.endMs, message.count)
+        else if (message.kind === 'labels') events.onOwnBlocksMislabelled?.(message.areMislabelled)
+        else onMessage(message)
+      },
+    })
+  }
 }

@@ -22,7 +22,8 @@ await run(start, {
   compileSdk: async () => new WebAssembly.Module(await readFile(wasmFile)),
   pacer: pacerPort ?? (await import('./node-socket.js')).openNodeSocket,
   decryptFrame: tryDecryptFrame,
-  onMemory: start.isUser
+  // Not `isUser`, which is also true for a node with cover traffic.
+  onMemory: start.wish.mayMove
     ? undefined
     : watchSdkMemory((reason) =>
         parentPort?.postMessage({ kind: 'useless', reason } satisfies FromWorker),

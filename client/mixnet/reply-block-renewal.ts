@@ -82,6 +82,11 @@ export class RenewalSchedule {
     return nowMs < (this.#latest?.endMs ?? 0) ? this.#latest : undefined
   }
 
+  /** Whether the client labels its own blocks with the wrong parity, as it does from a key rotation until a renewal. */
+  mislabels(rotationId: number): boolean {
+    return (this.#shownRotationId ?? rotationId) % 2 !== rotationId % 2
+  }
+
   /** Returns the metadata to show to the client, which starts a renewal if one is due. */
   metadataToShow(metadata: ListMetadata, rotations: KeyRotations, nowMs: number): ListMetadata {
     const { startMs, lengthMs, epochMs } = rotations
@@ -99,7 +104,7 @@ export class RenewalSchedule {
       this.#decidedPeriod = period
       const isAffordable = this.#senders.size <= renewedSendersMax
       if (isAffordable) {
-        // The parity must stay right, because the client labels its own blocks with it.
+        // The parity must be right, because the client labels its own blocks with it.
         this.#shownRotationId = rotationId + (this.#shownRotationId === rotationId ? 2 : 0)
         const endMs = deletionSchedule(rotations).startMs + period * periodMs
         this.#latest = { rotationId, endMs, nextEndMs: endMs + periodMs }
@@ -132,7 +137,7 @@ export function runRenewingStreamWorker(
     { ...start, clientOverride: { ...start.clientOverride, replySurbs } },
     {
       ...platform,
-      fetchFrom: (directory) => fetchWithShownMetadata(directory, schedule),
+      fetchFrom: (directory) => fetchWithShownMetadata(directory, schedule, platform),
       onIncoming(plaintext) {
         const renewal = schedule.renewalInProgress(Date.now())
         const supply = privateKey && supplyOfBlocks(plaintext, privateKey, renewal?.rotationId)
@@ -158,6 +163,7 @@ export function runRenewingStreamWorker(
 function fetchWithShownMetadata(
   directory: NetworkDirectory,
   schedule: RenewalSchedule,
+  platform: Pick<WorkerPlatform, 'tell'>,
 ): typeof fetch {
   return async (input, init) => {
     const response = await directory.fetch(input, init)
@@ -167,6 +173,7 @@ function fetchWithShownMetadata(
     if ((name !== 'mixes' && name !== 'gateways') || !latest || !rotations) return response
     const list = latest.documents[name]
     const metadata = schedule.metadataToShow(list.metadata, rotations, Date.now())
+    platform.tell({ kind: 'labels', areMislabelled: schedule.mislabels(list.metadata.rotation_id) })
     const shown = new Response(JSON.stringify({ ...list, metadata }), { headers })
     return Object.defineProperty(shown, 'url', { value: url })
   }

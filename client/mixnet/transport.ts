@@ -48,6 +48,13 @@ export interface TransportEvents {
    * until `endMs`, in milliseconds since 1970. That is 0 for blocks that only replace used ones.
    */
   onReplyBlocksRenewed?(senderTag: SenderTag, endMs: number, count?: number): void
+  /**
+   * Called when accepted replies to a sender may have been dropped, by the transports that can tell. Without a tag,
+   * the Nym client was replaced, and all its queued replies and reply blocks are gone.
+   */
+  onRepliesLost?(senderTag?: SenderTag): void
+  /** Reports whether our own reply blocks name the wrong key rotation. Some peers' replies are lost while they do. */
+  onOwnBlocksMislabelled?(areMislabelled: boolean): void
   /** Aborts the opening of the transport, which then rejects with `closed`. */
   readonly signal?: AbortSignal
 }

@@ -110,6 +110,8 @@ export type FromWorker =
   | { readonly kind: 'renewed'; senderTag: SenderTag; endMs: number; count: number }
   /** The same outside a renewal, when the sender's blocks have run out. */
   | { readonly kind: 'supplied'; senderTag: SenderTag; endMs: 0; count: number }
+  /** See `TransportEvents.onOwnBlocksMislabelled`. Only a node's worker sends this. */
+  | { readonly kind: 'labels'; areMislabelled: boolean }
   | { readonly kind: 'panicked'; place: string }
   /** A WASM instance has trapped in a way that does not end the thread by itself. */
   | { readonly kind: 'crashed'; problem: string }

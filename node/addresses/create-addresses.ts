@@ -17,7 +17,10 @@ import { type SavedAddresses, writeAddresses } from './saved-addresses.js'
 export type PresenceContent = Omit<OwnPresenceDeps, 'mixnetAddress' | 'loopProbes'>
 
 export interface CreateAddressesDeps
-  extends Pick<RequestLoopDeps, 'takeAnswer' | 'onReplyBlocksRenewed' | 'nameOf'> {
+  extends Pick<
+    RequestLoopDeps,
+    'takeAnswer' | 'onReplyBlocksRenewed' | 'onRepliesLost' | 'nameOf'
+  > {
   readonly paths: DataPaths
   /** The saved addresses, as read from the data directory. */
   readonly kept: SavedAddresses
@@ -60,6 +63,7 @@ export function createMixnetAddresses(deps: CreateAddressesDeps): MixnetAddresse
         routes,
         takeAnswer,
         onReplyBlocksRenewed: deps.onReplyBlocksRenewed,
+        onRepliesLost: deps.onRepliesLost,
         nameOf: deps.nameOf,
         presence: createAddressPresence(address, presenceContent),
         tagPrefix: address.tagPrefix,

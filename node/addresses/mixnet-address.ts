@@ -135,6 +135,8 @@ export class MixnetAddress {
 
   async #connectTransport(options: TransportOpenOptions): Promise<void> {
     if (this.#transport !== undefined) return
+    // A new client starts with the right labels, and the responder never reports them.
+    this.requestLoop.events.onOwnBlocksMislabelled?.(false)
     const events: TransportEvents = {
       ...this.requestLoop.events,
       onState: (state, reason) => {

@@ -50,11 +50,12 @@ export function withCoarseStats(
   let before: NodeStatus | undefined
   let isFew = true
   const highest = new Map<Counter, number>()
+  const continueCounts = createCountContinuation()
   let packets = source.packets()
   let packetsAtMs = elapsedMs()
 
   function publishableCoarseStatus(): NodeStatus {
-    const now = source.status()
+    const now = continueCounts(source.status())
     const atMs = elapsedMs()
     if (latestSample === undefined || atMs - latestSample.atMs >= coarseStatsSampleIntervalMs) {
       before = latestSample?.status ?? now
@@ -173,5 +174,20 @@ function coarsenResponder(
       expired: counterValue('expiredBlocks'),
       evicted: counterValue('evictedBlocks'),
     },
+  }
+}
+
+/** Returns a function that keeps the counters of the SURB table growing when a move starts a new table. */
+function createCountContinuation(): (status: NodeStatus) => NodeStatus {
+  const reasons = ['used', 'expired', 'evicted'] as const
+  const totals = { used: 0, expired: 0, evicted: 0 }
+  let last = { ...totals }
+  return (status) => {
+    const table = status.responder?.replyBlocks
+    if (table === undefined) return status
+    const isNew = reasons.some((reason) => table[reason] < last[reason])
+    for (const reason of reasons) totals[reason] += table[reason] - (isNew ? 0 : last[reason])
+    last = table
+    return { ...status, responder: { ...status.responder, replyBlocks: { ...table, ...totals } } }
   }
 }

@@ -33,6 +33,11 @@ export class RecentEntries<Key, Value> {
     this.#young.set(key, value)
   }
 
+  clear(): void {
+    this.#young.clear()
+    this.#old.clear()
+  }
+
   delete(key: Key): void {
     this.#young.delete(key)
     this.#old.delete(key)

@@ -44,6 +44,7 @@ export interface RequestLoopDeps extends Pick<ReplySchedulerDeps, 'nameOf'> {
   /** Consumes a response to one of this node's own requests. Returns whether the bytes were such a response. */
   readonly takeAnswer: (response: Uint8Array) => boolean
   readonly onReplyBlocksRenewed: (senderTag: SenderTag, endMs: number, count?: number) => void
+  readonly onRepliesLost: (senderTag?: SenderTag) => void
   /** Called with the reason when the transport has failed permanently. */
   readonly onFailed: (fault: Error) => void
 }
@@ -60,6 +61,11 @@ export class RequestLoop {
     onFrame: (frame) => this.#onFrame(frame),
     onReplyBlocksRenewed: (tag, endMs, count) =>
       this.#deps.onReplyBlocksRenewed(`${this.#deps.tagPrefix}${tag}` as SenderTag, endMs, count),
+    onRepliesLost: (tag) =>
+      this.#deps.onRepliesLost(tag && (`${this.#deps.tagPrefix}${tag}` as SenderTag)),
+    onOwnBlocksMislabelled: (areMislabelled) => {
+      this.#areOwnBlocksMislabelled = areMislabelled
+    },
     onState: (state, reason) => this.#handleTransportState(state, reason),
   }
   readonly #scheduler: ReplyScheduler
@@ -71,6 +77,7 @@ export class RequestLoop {
   readonly #inFlight = new Set<Promise<unknown>>()
   #transport: ServerTransport | undefined
   #unanswered = 0
+  #areOwnBlocksMislabelled = false
 
   constructor(deps: RequestLoopDeps) {
     const { settings, timers, elapsedMs, log, presence } = deps
@@ -156,9 +163,11 @@ export class RequestLoop {
     await Promise.all(this.#inFlight)
   }
 
-  /** The transport for sending requests to other nodes. Undefined while the gateway is not connected. */
+  /** The transport for probing members. Undefined while a lost answer could be this node's own fault. */
   get asker(): Pick<ClientTransport, 'send'> | undefined {
-    return this.reachability.isGatewayConnected ? this.#transport : undefined
+    return this.reachability.isGatewayConnected && !this.#areOwnBlocksMislabelled
+      ? this.#transport
+      : undefined
   }
 
   #onFrame(frame: Frame): void {

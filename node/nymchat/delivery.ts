@@ -49,6 +49,7 @@ export class NymchatDelivery {
   readonly #routes: NymchatRoutes
   readonly #runs = new Map<string, DeliveryRun>()
   readonly #pushedDirectly = new RecentEntries<string, true>(directPushesMax)
+  #lossesOfAllRoutes = 0
   #isStopped = false
 
   constructor(deps: Parts) {
@@ -63,11 +64,15 @@ export class NymchatDelivery {
     for (const { route, isBack } of this.#routes.refreshRoutesOfSenderTag(senderTag, nowMs)) {
       const arrived: Uint8Array[] = []
       let isAnyLost = false
-      for (const [place, { messageId, outcome, atMs }] of route.pushed) {
+      for (const [place, { messageId, outcome, atMs, lossesBefore }] of route.pushed) {
         // The ledger that would decide about this push may have been evicted.
         if (outcome.leftAtMs === undefined && nowMs - atMs > blockWaitMs.max)
           outcome.mayBeLost = true
-        if (outcome.mayBeLost) isAnyLost = true
+        if (lossesBefore !== this.#lossesOf(route)) outcome.mayBeLost = true
+        if (outcome.mayBeLost) {
+          isAnyLost = true
+          continue
+        }
         if (outcome.leftAtMs === undefined || nowMs - outcome.leftAtMs < settings.confirmMs)
           continue
         arrived.push(messageId)
@@ -88,6 +93,16 @@ export class NymchatDelivery {
     // Blocks that follow a push may only replace those that it has used. A renewal may yet discard them, and fail.
     if (routes.some(({ lastPushMs }) => timers.now() - lastPushMs < settings.confirmMs)) return
     for (const route of routes) route.reachableUntilMs = Math.max(route.reachableUntilMs, endMs)
+  }
+
+  /** Makes the next frame repeat the unconfirmed pushes to a sender tag, or to all, instead of confirming them. */
+  recordLoss(senderTag: SenderTag | undefined): void {
+    if (senderTag === undefined) this.#lossesOfAllRoutes += 1
+    else for (const route of this.#routes.routesOfSenderTag(senderTag)) route.losses += 1
+  }
+
+  #lossesOf(route: NymchatRoute): number {
+    return this.#lossesOfAllRoutes + route.losses
   }
 
   /** Routes a name's messages to a sender tag from now on. It does not deliver anything yet. */
@@ -232,6 +247,7 @@ export class NymchatDelivery {
       else {
         route.lastPushMs = timers.now()
         const hasValidBlocks = route.lastPushMs < route.reachableUntilMs
+        const lossesBefore = this.#lossesOf(route)
         const sent = await push(route.senderTag, content)
         route.isStalled = sent === undefined
         if (sent === undefined) return false
@@ -241,6 +257,7 @@ export class NymchatDelivery {
           packets: sent.packets,
           outcome: hasValidBlocks ? sent.outcome : { mayBeLost: true },
           isRepeat: route.pushed.has(place),
+          lossesBefore,
         })
       }
     }

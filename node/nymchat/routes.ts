@@ -15,6 +15,8 @@ export interface PushedMessage extends SentReply {
   readonly messageId: Uint8Array
   readonly atMs: number
   readonly isRepeat: boolean
+  /** The number of losses that had affected the route before this push. */
+  readonly lossesBefore: number
 }
 
 export interface NymchatRoute {
@@ -28,6 +30,8 @@ export interface NymchatRoute {
   isRepeatDue: boolean
   /** Whether the last push was refused, so that the next frame must resume the delivery. */
   isStalled: boolean
+  /** How often the transport has reported lost replies to this sender tag. */
+  losses: number
   /** The position in the mailbox up to which every message was pushed, or is not a nymCHAT message. */
   place: number
   /** The messages that were pushed, but are not yet known to have arrived, by their position. */
@@ -59,6 +63,7 @@ export class NymchatRoutes {
       lastPushMs: Number.NEGATIVE_INFINITY,
       isRepeatDue: false,
       isStalled: false,
+      losses: 0,
       place: 0,
       pushed: new Map(),
     }

@@ -48,6 +48,8 @@ export interface NymchatServer {
   hasRoute(senderTag: SenderTag): boolean
   /** Records that a sender has supplied reply blocks. See `TransportEvents.onReplyBlocksRenewed`. */
   recordRenewal(senderTag: SenderTag, endMs: number, count?: number): void
+  /** Records that replies may have been dropped. See `TransportEvents.onRepliesLost`. */
+  recordLoss(senderTag?: SenderTag): void
   /** Returns a name that is logged in under a sender tag. */
   nameOf(senderTag: SenderTag): string | undefined
   /** Forgets the sender tag that reaches a name. */
@@ -130,6 +132,11 @@ export function createNymchatServer(given: NymchatDeps): NymchatServer {
       const nowMs = timers.now()
       ledgers.get(senderTag)?.recordSupply(count, Math.max(endMs, replyBlocksEndMs(nowMs)), nowMs)
       delivery.recordRenewal(senderTag, endMs)
+    },
+    recordLoss(senderTag) {
+      if (senderTag === undefined) ledgers.clear()
+      else ledgers.delete(senderTag)
+      delivery.recordLoss(senderTag)
     },
     nameOf: (senderTag) => delivery.nameOf(senderTag),
     deleteRouteTo: (name) => delivery.deleteRouteTo(name),

@@ -30,7 +30,7 @@ export interface MixnetProbesDeps {
   readonly elapsedMs: () => number
   /** Returns the members that can be probed, in any order. */
   readonly members: () => readonly ProbedMember[]
-  /** Returns the transport, or undefined while the node is not connected to the mixnet. Nothing is measured then. */
+  /** Returns the transport, or undefined while the node cannot rely on getting answers. Nothing is measured then. */
   readonly carrier: () => Pick<ClientTransport, 'send'> | undefined
 }
 

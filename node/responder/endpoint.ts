@@ -32,9 +32,12 @@ import { Reassembler } from './reassembler.js'
 import { ReplyBlockTable } from './reply-block-table.js'
 import { SendQueue, type SendQueueDeps } from './send-queue.js'
 
-export interface EndpointDeps extends Omit<SendQueueDeps, 'table' | 'hasRoute'> {
+export interface EndpointDeps extends Omit<SendQueueDeps, 'table' | 'hasRoute' | 'onAbandoned'> {
   readonly privateKey: KeyObject
-  readonly events: Pick<NodeTransportEvents, 'onFrame' | 'hasRoute' | 'onReplyBlocksRenewed'>
+  readonly events: Pick<
+    NodeTransportEvents,
+    'onFrame' | 'hasRoute' | 'onReplyBlocksRenewed' | 'onRepliesLost'
+  >
   readonly keyPhase: () => KeyPhase
   /** Returns when blocks for the current keys expire, in milliseconds since 1970. */
   readonly replyBlocksEndMs: () => number
@@ -59,7 +62,12 @@ export class Endpoint {
     const hasRoute = (senderTag: SenderTag): boolean => deps.events.hasRoute?.(senderTag) ?? false
     this.#deps = deps
     this.#table = new ReplyBlockTable(replyBlockLimits, hasRoute)
-    this.queue = new SendQueue({ ...deps, table: this.#table, hasRoute })
+    this.queue = new SendQueue({
+      ...deps,
+      table: this.#table,
+      hasRoute,
+      onAbandoned: (senderTag) => deps.events.onRepliesLost?.(senderTag),
+    })
   }
 
   get counts(): ResponderCounts {
@@ -146,11 +154,11 @@ export class Endpoint {
     const { events, keyPhase, nowMs, replyBlocksEndMs } = this.#deps
     const phase = keyPhase()
     const rotation = rotationOfBlocks(parity, phase)
-    this.#table.add(senderTag, blocks, rotation, nowMs())
+    const added = this.#table.add(senderTag, blocks, rotation, nowMs())
     this.queue.handleNewBlocks(senderTag, { wereRequested: bytes === undefined })
     if (bytes !== undefined) events.onFrame({ bytes: new Uint8Array(bytes), senderTag })
-    else if (blocks.length > 0 && rotation >= phase.rotation)
-      events.onReplyBlocksRenewed?.(senderTag, replyBlocksEndMs(), blocks.length)
+    else if (added > 0 && rotation >= phase.rotation)
+      events.onReplyBlocksRenewed?.(senderTag, replyBlocksEndMs(), added)
   }
 
   #sendWithBlocks(address: string, bytes: Uint8Array | undefined, count: number): void {

@@ -122,6 +122,7 @@ export class FallbackTransport implements NodeTransport {
     this.#responder = undefined
     this.#fallbackReason = reason
     this.#earlierTraffic = responder.traffic
+    this.#events.onRepliesLost?.()
     this.#setState('reconnecting', `changing from the responder to Nym's SDK, because ${reason}`)
     this.#changing = this.#replace(responder).catch((error: Error) =>
       this.#setState('failed', error.message),

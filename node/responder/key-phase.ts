@@ -14,6 +14,7 @@ export interface KeyPhase {
   /** The epochs since the rotation began, with a fraction. */
   readonly epochs: number
   readonly epochMs: number
+  readonly epochsPerRotation: number
 }
 
 export function keyPhaseAt(
@@ -24,7 +25,12 @@ export function keyPhaseAt(
   const { initial_epoch_id: initialEpoch, validity_epochs: length } = info.key_rotation_state
   const epoch = info.current_absolute_epoch_id - initialEpoch
   const fraction = (nowMs - Date.parse(info.current_epoch_start)) / epochMs
-  return { rotation: Math.floor(epoch / length), epochs: (epoch % length) + fraction, epochMs }
+  return {
+    rotation: Math.floor(epoch / length),
+    epochs: (epoch % length) + fraction,
+    epochMs,
+    epochsPerRotation: length,
+  }
 }
 
 /** Returns how a message states a rotation: 0 unknown, 1 odd, 2 even. */
@@ -34,11 +40,11 @@ export function parityOf(rotation: number): number {
 
 /** Returns the rotation of blocks that arrive now. */
 export function rotationOfBlocks(parity: number, phase: KeyPhase): number {
-  const { rotation, epochs } = phase
+  const { rotation, epochs, epochsPerRotation } = phase
   if (parity === 0) return oldestRotationOfClients(phase)
   if (parity % 2 === rotation % 2) return rotation
-  // After the first epoch, a sender with the previous keys could not reach us. So it has the next keys before we do.
-  return epochs < 1 ? rotation - 1 : rotation + 1
+  // A sender can have the next keys before we do only if our documents still show the last epoch.
+  return epochs < Math.max(1, epochsPerRotation - 1) ? rotation - 1 : rotation + 1
 }
 
 export function oldestUsableRotation({ rotation, epochs }: KeyPhase): number {

@@ -12,6 +12,9 @@ export const replyBlockLimits: ReplyBlockLimits = {
   bytesMax: 64 * 2 ** 20,
 }
 
+/** The most used blocks of senders with a route that are remembered, so that a replay cannot bring them back. */
+export const spentBlocksMax = 131_072
+
 export interface ReassemblyLimits {
   /** The memory for incomplete messages. */
   readonly bytesMax: number
@@ -26,12 +29,18 @@ export const replyReassemblyLimits: ReassemblyLimits = { bytesMax: 2 * 2 ** 20, 
 
 /** The most fragment sets of an incoming message. Four hold 1.6 MB, three times the largest message of a client. */
 export const linkedSetsMax = 4
+/** The size of that many sets of regular packets. It also limits messages in extended packets, which hold 32 KB each. */
+export const incomingMessageBytesMax = 1_640_000
 /** An incomplete set is dropped after this time without a fragment. A sender may be offline in between. */
 export const incompleteSetMsMax = 3_600_000
 
 /** The most packets that wait for the gateway or for a prepared ack. Further messages are refused. */
 export const readyPacketsMax = 4_096
-/** The most packets that wait for their acks. Beyond that, the oldest are not retransmitted. */
+/** Resumed packets, retransmissions and requests for blocks fill that queue only this far, to leave room for answers. */
+export const resumedPacketsMax = { stranger: 1_024, routed: 2_048 }
+/** The most senders whose round trips are remembered. */
+export const roundTripsMax = 4_096
+/** The most packets that wait for their acks. Beyond that, the oldest are given up, strangers' first. */
 export const unackedPacketsMax = 8_192
 /** The most packets that wait for reply blocks, in total and for one sender. The largest message has 327. */
 export const blockedPacketsMax = 8_192

@@ -1,7 +1,12 @@
 /** Joins fragments into messages in bounded memory, and drops retransmissions. */
 import { RecentEntries } from '../limits/recent-entries.js'
 import type { Fragment } from './fragments.js'
-import { incompleteSetMsMax, linkedSetsMax, type ReassemblyLimits } from './limits.js'
+import {
+  incomingMessageBytesMax,
+  incompleteSetMsMax,
+  linkedSetsMax,
+  type ReassemblyLimits,
+} from './limits.js'
 
 /** The estimated memory of a stored fragment besides its body. */
 const fragmentOverheadBytes = 512
@@ -39,11 +44,15 @@ export class Reassembler {
     if (this.#delivered.get(setId) === fingerprintOf(fragment)) return undefined
     if (total === 1 && link === undefined) {
       this.#delivered.set(setId, fingerprintOf(fragment))
-      return body
+      return body.length > incomingMessageBytesMax ? undefined : body
     }
     const set = this.#store(fragment, nowMs)
     const chain = set && this.#completeChainOf(set)
-    if (chain !== undefined) return Buffer.concat(chain.flatMap((one) => this.#deliver(one)))
+    if (chain !== undefined) {
+      const bodies = chain.flatMap((one) => this.#deliver(one))
+      const bytes = bodies.reduce((sum, { length }) => sum + length, 0)
+      return bytes > incomingMessageBytesMax ? undefined : Buffer.concat(bodies)
+    }
     if (this.#bytes > this.#bytesMax)
       this.#dropOldestWhile(() => this.#bytes > 0.95 * this.#bytesMax)
     return undefined

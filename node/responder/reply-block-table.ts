@@ -4,6 +4,7 @@
  */
 import { replyBlockMsMax } from '../../client/mixnet/settings.js'
 import type { SenderTag } from '../../client/mixnet/transport.js'
+import { RecentEntries } from '../limits/recent-entries.js'
 import type { ReplyBlockCounts } from '../mixnet/node-transport.js'
 import { type KeyPhase, oldestRotationOfClients, oldestUsableRotation } from './key-phase.js'
 import {
@@ -11,14 +12,17 @@ import {
   packetLifetimeMs,
   type ReplyBlockLimits,
   refreshesPerSweepMax,
+  spentBlocksMax,
 } from './limits.js'
 
 /** The estimated memory of the objects around a sender's list and a block's bytes. */
-const overheadBytes = { sender: 400, block: 96 }
+const overheadBytes = { sender: 400, block: 120 }
 /** An eviction scans the whole table, so it frees a tenth at once. */
 const shareAfterEviction = 0.9
-/** The part of the table that sessions cannot take, so that new clients can always log in. */
+/** The part of the table for senders without a route. Sessions cannot take it, so new clients can always log in. */
 const strangersShare = 0.15
+/** That part is enforced whenever this share of the table has been added. */
+const shareBetweenEvictions = 0.02
 /** One block for a reply, and one to ask for more. */
 const trimmedBlocksMin = 2
 /** A client forgets the key of a block after a day, so the block is replaced an hour earlier. */
@@ -28,6 +32,7 @@ const idleEpochs = 1 / 30
 const askAgainEpochs = 1 / 6
 
 interface StoredBlock {
+  readonly id: number
   /** Latin-1, which is smaller than a Buffer and does not keep the whole message in memory. */
   readonly bytes: string
   readonly rotation: number
@@ -48,6 +53,8 @@ export class ReplyBlockTable {
   /** The sender that was heard least recently comes first. */
   readonly #senders = new Map<SenderTag, Sender>()
   readonly #removed = { used: 0, expired: 0, evicted: 0 }
+  readonly #spent = new RecentEntries<number, true>(spentBlocksMax)
+  #bytesSinceEviction = 0
   #blocks = 0
   #blockBytes = 0
 
@@ -75,26 +82,38 @@ export class ReplyBlockTable {
     return this.#senders.get(senderTag)?.blocks.length ?? 0
   }
 
-  add(senderTag: SenderTag, blocks: readonly Buffer[], rotation: number, nowMs: number): void {
+  /** Stores the newest blocks, except those that a replayed message brings again. Returns their number. */
+  add(senderTag: SenderTag, blocks: readonly Buffer[], rotation: number, nowMs: number): number {
+    const { blocksPerSenderMax, bytesMax } = this.#limits
     const sender = this.#senders.get(senderTag) ?? {
       blocks: [],
       heardAtMs: nowMs,
       usedAtMs: nowMs,
       askedAtMs: undefined,
     }
-    const added = blocks.map((block) => ({
-      bytes: block.toString('latin1'),
-      rotation,
-      receivedAtMs: nowMs,
-    }))
+    const isNew = (id: number): boolean =>
+      !this.#spent.get(id) && !sender.blocks.some((held) => held.id === id)
+    const newest = blocks.slice(-blocksPerSenderMax)
+    this.#removed.evicted += blocks.length - newest.length
+    const added = newest
+      .filter((block) => isNew(idOf(block)))
+      .map((block) => ({
+        id: idOf(block),
+        bytes: block.toString('latin1'),
+        rotation,
+        receivedAtMs: nowMs,
+      }))
     sender.blocks = sender.blocks.concat(added)
     sender.heardAtMs = nowMs
     this.#blocks += added.length
     this.#blockBytes += bytesOf(added)
     this.#senders.delete(senderTag)
     this.#senders.set(senderTag, sender)
-    this.#trim(sender, this.#limits.blocksPerSenderMax)
-    if (this.#bytes > this.#limits.bytesMax) this.#evict()
+    this.#trim(sender, blocksPerSenderMax)
+    this.#bytesSinceEviction += overheadBytes.sender + bytesOf(added)
+    if (this.#bytes > bytesMax) this.#evict()
+    else if (this.#bytesSinceEviction > shareBetweenEvictions * bytesMax) this.#evictStrangers()
+    return added.length
   }
 
   /** Removes one block of a sender, who must have one. */
@@ -104,6 +123,7 @@ export class ReplyBlockTable {
     if (sender === undefined || block === undefined)
       throw new Error('The sender has no reply block')
     sender.usedAtMs = nowMs
+    if (this.#hasRoute(senderTag)) this.#spent.set(block.id, true)
     this.#countRemoved([block], 'used')
     return Buffer.from(block.bytes, 'latin1')
   }
@@ -146,10 +166,9 @@ export class ReplyBlockTable {
     return this.#blockBytes + this.#senders.size * overheadBytes.sender
   }
 
-  /** Evicts strangers down to their share, then the surplus of the largest sessions, and whole sessions last. */
-  #evict(): void {
-    const { bytesMax, blocksPerSenderMax } = this.#limits
-    const isFull = (): boolean => this.#bytes > shareAfterEviction * bytesMax
+  /** Evicts strangers down to their share, and returns the senders with a route. */
+  #evictStrangers(): Map<SenderTag, Sender> {
+    this.#bytesSinceEviction = 0
     const routed = new Map<SenderTag, Sender>()
     let strangersBytes = this.#bytes
     for (const [senderTag, sender] of this.#senders) {
@@ -158,11 +177,19 @@ export class ReplyBlockTable {
       strangersBytes -= overheadBytes.sender + bytesOf(sender.blocks)
     }
     for (const [senderTag, sender] of this.#senders) {
-      if (!isFull() || strangersBytes <= strangersShare * bytesMax) break
+      if (strangersBytes <= strangersShare * this.#limits.bytesMax) break
       if (routed.has(senderTag)) continue
       strangersBytes -= overheadBytes.sender + bytesOf(sender.blocks)
       this.#evictSender(senderTag, sender)
     }
+    return routed
+  }
+
+  /** Evicts strangers down to their share, then the surplus of the largest sessions, and whole sessions last. */
+  #evict(): void {
+    const { bytesMax, blocksPerSenderMax } = this.#limits
+    const isFull = (): boolean => this.#bytes > shareAfterEviction * bytesMax
+    const routed = this.#evictStrangers()
     for (let kept = blocksPerSenderMax; isFull() && kept > trimmedBlocksMin; ) {
       kept = Math.ceil(kept / 2)
       for (const sender of routed.values()) if (isFull()) this.#trim(sender, kept)
@@ -190,4 +217,9 @@ export class ReplyBlockTable {
 
 function bytesOf(blocks: readonly StoredBlock[]): number {
   return blocks.reduce((sum, { bytes }) => sum + bytes.length + overheadBytes.block, 0)
+}
+
+/** Returns 48 bits of a block's key, which is random and known only to its sender. */
+function idOf(block: Buffer): number {
+  return block.readUIntBE(0, 6)
 }

@@ -7,6 +7,7 @@ import { retransmissionsMax } from '../../client/mixnet/settings.js'
 import { CarrierError, type SenderTag } from '../../client/mixnet/transport.js'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { SmoothedRoundTrip } from '../../proto/basics/smoothed-round-trip.js'
+import { RecentEntries } from '../limits/recent-entries.js'
 import type { SentPacketCounts } from '../mixnet/node-transport.js'
 import { BlockedPackets } from './blocked-packets.js'
 import { splitMessage } from './fragments.js'
@@ -15,6 +16,8 @@ import {
   blocksPerRequest,
   packetLifetimeMs,
   readyPacketsMax,
+  resumedPacketsMax,
+  roundTripsMax,
   unackedPacketsMax,
 } from './limits.js'
 import { encodeBlockRequest } from './messages.js'
@@ -39,6 +42,8 @@ export interface SendQueueDeps {
   readonly table: ReplyBlockTable
   readonly ownAddress: NymAddress
   readonly hasRoute: (senderTag: SenderTag) => boolean
+  /** Called when a packet for this sender is given up. */
+  readonly onAbandoned: (senderTag: SenderTag) => void
   /** The shortest wait for an ack. */
   readonly ackTimeoutMs: number
   /** A monotonic clock. */
@@ -58,12 +63,17 @@ export class SendQueue {
   readonly #deps: SendQueueDeps
   /** A sender tag stands for a request for blocks, whose size is known only when its turn comes. */
   readonly #ready = new Set<Packet | SenderTag>()
+  /** The number of ready packets for each sender, each of which will need a block. */
+  readonly #readyCounts = new Map<SenderTag, number>()
   readonly #blocked: BlockedPackets<Packet>
   readonly #unacked = new Set<Packet>()
+  readonly #unackedOfStrangers = new Set<Packet>()
   readonly #byAck = new Map<string, { readonly packet: Packet; readonly sentAtMs: number }>()
   /** The times of the unanswered requests for blocks. */
   readonly #askedAtMs = new Map<SenderTag, number>()
+  /** Measured on routes that we have built. A sender chooses the delays in its blocks, so these count only for it. */
   readonly #roundTrip = new SmoothedRoundTrip()
+  readonly #senderRoundTrips = new RecentEntries<SenderTag, SmoothedRoundTrip>(roundTripsMax)
   readonly #counts = { sent: 0, retransmitted: 0, abandoned: 0, blockRequests: 0 }
 
   constructor(deps: SendQueueDeps) {
@@ -84,7 +94,7 @@ export class SendQueue {
       )
     const expiresAtMs = this.#deps.nowMs() + packetLifetimeMs
     for (const fragment of splitMessage(message))
-      this.#ready.add({ fragment, to, expiresAtMs, ackIds: [], dueAtMs: 0 })
+      this.#addReady({ fragment, to, expiresAtMs, ackIds: [], dueAtMs: 0 })
     this.flush()
   }
 
@@ -95,7 +105,7 @@ export class SendQueue {
   /** Queues a request for more blocks, unless one is under way or no block is left to carry it. */
   askForBlocks(senderTag: SenderTag): void {
     const canAsk = !this.#askedAtMs.has(senderTag) && this.#deps.table.count(senderTag) > 0
-    if (canAsk && !this.isFull) this.#ready.add(senderTag)
+    if (canAsk && this.#hasRoomToResume(senderTag)) this.#ready.add(senderTag)
   }
 
   /** Resumes the packets for a sender whose blocks have arrived. */
@@ -104,23 +114,21 @@ export class SendQueue {
     { wereRequested }: { readonly wereRequested: boolean },
   ): void {
     if (wereRequested) this.#askedAtMs.delete(senderTag)
-    let usable = this.#usableBlocksOf(senderTag)
-    for (const packet of this.#blocked.of(senderTag)) {
-      if (usable-- <= 0) {
-        this.askForBlocks(senderTag)
-        break
-      }
-      this.#blocked.delete(senderTag, packet)
-      this.#ready.add(packet)
-    }
+    this.#resumeBlocked(senderTag)
     this.flush()
   }
 
   handleAck(id: string): void {
     const sent = this.#byAck.get(id)
     if (sent === undefined) return
-    // A single late ack, which any receiver can cause, must not delay the retransmissions to all others for long.
-    this.#roundTrip.addSample(Math.min(this.#deps.nowMs() - sent.sentAtMs, this.#timeoutMs(1)))
+    const { to } = sent.packet
+    // A single late ack must not delay later retransmissions for long.
+    const sampleMs = Math.min(this.#deps.nowMs() - sent.sentAtMs, this.#timeoutMs(to, 1))
+    if (typeof to === 'string') {
+      const roundTrip = this.#senderRoundTrips.get(to) ?? new SmoothedRoundTrip()
+      roundTrip.addSample(sampleMs)
+      this.#senderRoundTrips.set(to, roundTrip)
+    } else this.#roundTrip.addSample(sampleMs)
     this.#remove(sent.packet)
   }
 
@@ -129,9 +137,11 @@ export class SendQueue {
     const nowMs = this.#deps.nowMs()
     for (const packet of this.#unacked) {
       if (packet.dueAtMs > nowMs) continue
-      this.#unacked.delete(packet)
       if (packet.ackIds.length > retransmissionsMax.node) this.#abandon(packet)
-      else this.#ready.add(packet)
+      else if (this.#hasRoomToResume(packet.to)) {
+        this.#deleteUnacked(packet)
+        this.#addReady(packet)
+      }
     }
     for (const [senderTag, atMs] of this.#askedAtMs) {
       if (nowMs - atMs >= blockRequestTimeoutMs) this.#askedAtMs.delete(senderTag)
@@ -139,7 +149,7 @@ export class SendQueue {
     for (const senderTag of this.#blocked.senders()) {
       const packets = this.#blocked.of(senderTag)
       for (const packet of packets) if (packet.expiresAtMs <= nowMs) this.#abandon(packet)
-      if (packets.size > 0) this.askForBlocks(senderTag)
+      this.#resumeBlocked(senderTag)
     }
     this.flush()
   }
@@ -148,10 +158,51 @@ export class SendQueue {
   flush(): void {
     for (const next of this.#ready) {
       if (!this.#deps.link.canSend()) return
-      this.#ready.delete(next)
+      this.#deleteReady(next)
       if (typeof next === 'string') this.#sendBlockRequest(next)
       else this.#sendOrBlock(next)
     }
+  }
+
+  #isStranger(to: Packet['to']): boolean {
+    return typeof to === 'string' && !this.#deps.hasRoute(to)
+  }
+
+  #hasRoomToResume(to: Packet['to']): boolean {
+    return this.#ready.size < resumedPacketsMax[this.#isStranger(to) ? 'stranger' : 'routed']
+  }
+
+  #resumeBlocked(senderTag: SenderTag): void {
+    for (const packet of this.#blocked.of(senderTag)) {
+      if (this.#usableBlocksOf(senderTag) <= (this.#readyCounts.get(senderTag) ?? 0)) {
+        this.askForBlocks(senderTag)
+        return
+      }
+      if (!this.#hasRoomToResume(senderTag)) return
+      this.#blocked.delete(senderTag, packet)
+      this.#addReady(packet)
+    }
+  }
+
+  #addReady(packet: Packet): void {
+    this.#ready.add(packet)
+    this.#countReady(packet, 1)
+  }
+
+  #deleteReady(entry: Packet | SenderTag): void {
+    if (this.#ready.delete(entry) && typeof entry !== 'string') this.#countReady(entry, -1)
+  }
+
+  #countReady({ to }: Packet, change: number): void {
+    if (typeof to !== 'string') return
+    const count = (this.#readyCounts.get(to) ?? 0) + change
+    if (count === 0) this.#readyCounts.delete(to)
+    else this.#readyCounts.set(to, count)
+  }
+
+  #deleteUnacked(packet: Packet): void {
+    this.#unacked.delete(packet)
+    this.#unackedOfStrangers.delete(packet)
   }
 
   /** The last block of a sender is kept for a request for more. */
@@ -182,7 +233,7 @@ export class SendQueue {
     // The timeout starts when the packet has left, so that a congested line causes no retransmissions.
     packet.dueAtMs = Number.POSITIVE_INFINITY
     const id = link.send(packet.fragment, to, () => {
-      packet.dueAtMs = nowMs() + this.#timeoutMs(retransmissions)
+      packet.dueAtMs = nowMs() + this.#timeoutMs(packet.to, retransmissions)
     })
     if (id === undefined) {
       this.#abandon(packet)
@@ -191,8 +242,10 @@ export class SendQueue {
     this.#counts[retransmissions === 0 ? 'sent' : 'retransmitted'] += 1
     packet.ackIds.push(id)
     this.#byAck.set(id, { packet, sentAtMs: nowMs() })
+    if (this.#isStranger(packet.to)) this.#unackedOfStrangers.add(packet)
     if (this.#unacked.add(packet).size <= unackedPacketsMax) return
-    const [oldest = packet] = this.#unacked
+    const [oldest = packet] =
+      this.#unackedOfStrangers.size > 0 ? this.#unackedOfStrangers : this.#unacked
     this.#abandon(oldest)
   }
 
@@ -208,21 +261,23 @@ export class SendQueue {
     this.#counts.blockRequests += 1
   }
 
-  #timeoutMs(retransmissions: number): number {
+  #timeoutMs(to: Packet['to'], retransmissions: number): number {
     const { ackTimeoutMs } = this.#deps
-    const firstMs = Math.max(ackTimeoutMs, this.#roundTrip.timeoutMs)
+    const ofSender = typeof to === 'string' ? this.#senderRoundTrips.get(to) : undefined
+    const firstMs = Math.max(ackTimeoutMs, this.#roundTrip.timeoutMs, ofSender?.timeoutMs ?? 0)
     return retryDelayMs(retransmissions, { firstMs, longestMs: backoffMax * ackTimeoutMs })
   }
 
   #abandon(packet: Packet): void {
     this.#counts.abandoned += 1
     this.#remove(packet)
+    if (typeof packet.to === 'string') this.#deps.onAbandoned(packet.to)
   }
 
   #remove(packet: Packet): void {
     for (const id of packet.ackIds) this.#byAck.delete(id)
-    this.#ready.delete(packet)
-    this.#unacked.delete(packet)
+    this.#deleteReady(packet)
+    this.#deleteUnacked(packet)
     if (typeof packet.to === 'string') this.#blocked.delete(packet.to, packet)
   }
 }

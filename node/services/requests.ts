@@ -93,6 +93,7 @@ export function buildRequestHandling(
     log: loggers.mixnet,
     takeAnswer: (response) => quality.takeAnswer(response),
     onReplyBlocksRenewed: messaging.nymchat.recordRenewal,
+    onRepliesLost: messaging.nymchat.recordLoss,
     nameOf: (senderTag) =>
       routes.session(senderTag, timers.now())?.name ?? messaging.nymchat.nameOf(senderTag),
     onCurrent(address) {

@@ -42,3 +42,13 @@ t.test('with too many senders, renews nothing until their blocks are deleted', a
 t.test('does not renew while nym-api lists the previous keys', async (t) => {
   t.strictSame(run({ apiLagMs: hourMs / 2 }).renewals, [12.25, 36.25])
 })
+
+t.test('reports wrong labels from a key rotation until the renewal', async (t) => {
+  const schedule = new RenewalSchedule()
+  const wrong = [2, 12.25, 24, 24.2, 24.25, 36.25, 48, 49, 60.25].filter((hours) => {
+    const metadata = { absolute_epoch_id: Math.floor(hours), rotation_id: Math.floor(hours / 24) }
+    schedule.metadataToShow(metadata, rotations, hours * hourMs)
+    return schedule.mislabels(metadata.rotation_id)
+  })
+  t.strictSame(wrong, [24, 24.2, 48, 49])
+})

@@ -117,4 +117,18 @@ t.test('the totals of the SURB table are published, and rounded with few users',
     '1,1234,123,1234567,321,7,0',
   )
   t.equal((await read({ responder: { fallbackReason: 'lost probes' } }))?.join(), '0')
+  const used = [321, 5, 20]
+  const moving = withCoarseStats(
+    {
+      status: () => ({
+        ...base,
+        sessions: 1_000,
+        responder: { replyBlocks: { ...replyBlocks, used: used.shift() } },
+      }),
+      packets: () => ({ sent: 0, received: 0 }),
+    } as unknown as HttpDataSource,
+    () => 0,
+  )
+  for (const total of [321, 326, 341])
+    t.equal(moving.status().responder?.replyBlocks?.used, total, 'counts on after a move')
 })

@@ -200,7 +200,7 @@ t.test('the table is bounded, and evicts strangers before sessions', async (t) =
   addSessions(520, 700)
   t.strictSame(countsOf(0, 499), [0, 1], 'strangers keep a share')
   t.ok(most <= 100_000)
-  table.expire({ rotation: 2, epochs: 1, epochMs: hourMs }, hourMs)
+  table.expire({ rotation: 2, epochs: 1, epochMs: hourMs, epochsPerRotation: 24 }, hourMs)
   matches(t, table.counts, {
     senders: 0,
     blocks: 0,

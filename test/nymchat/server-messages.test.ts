@@ -460,3 +460,25 @@ t.test('pushes at most three times through a transport that reports no supplies'
   t.equal(await request(), 0)
   t.equal(received.filter((one) => one === 39).length, 3)
 })
+
+for (const loss of ['abandoned', 'restarted', 'refused']) {
+  t.test(`repeats a push once when the client returns: ${loss}`, async (t) => {
+    const clock = testClock()
+    let refusedTag: string | undefined
+    const { world, registered } = await open(t, { clock, takes: (tag) => tag !== refusedTag })
+    const [alice, bob] = [await registered('alice'), await registered('bob')]
+    if (loss === 'refused') refusedTag = bob.tag
+    await alice.send('bob', 'hello')
+    refusedTag = undefined
+    if (loss === 'abandoned') world.server.recordLoss(bob.tag as SenderTag)
+    if (loss === 'restarted') world.server.recordLoss()
+    for (const expected of [1, 0]) {
+      clock.advance(minuteMs)
+      const frames = await bob.sendFrameAndCollectOutput(clientFrames.query('alice'))
+      const pushes = parseRepliesSentToTag(frames, bob.tag).filter(
+        ({ action }) => action === 'incomingMessage',
+      )
+      t.strictSame([pushes.length, world.mailbox.waitingFor('bob').length], [expected, expected])
+    }
+  })
+}

@@ -67,7 +67,7 @@ const names = Object.keys(sections) as Section[]
 
 const options = await yargs(hideBin(process.argv))
   .scriptName('npm run bench --')
-  .usage('$0 [sections..]\n\nMeasures these sections, or all.')
+  .usage('$0 [sections..]\n\nMeasures these sections, or all except responder.')
   .positional('sections', { choices: names })
   .option('json', {
     type: 'string',
@@ -117,7 +117,7 @@ process.stdout.write(
 )
 const rows: Row[] = []
 for (const name of names) {
-  if (chosen.length > 0 && !chosen.includes(name)) continue
+  if (chosen.length > 0 ? !chosen.includes(name) : name === 'responder') continue
   process.stderr.write(`measuring ${name} …\n`)
   rows.push(...(await sections[name](options)))
 }

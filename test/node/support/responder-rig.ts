@@ -18,9 +18,15 @@ const ownAddress = { identity: rawPublicKey, encryption: rawPublicKey, gateway: 
 const tagBytesOf = (sender: number): Buffer => Buffer.from(String(sender).padEnd(16))
 export const tagOf = (sender: number): SenderTag => senderTagFromBytes(tagBytesOf(sender))
 
-/** Returns well-formed reply blocks. Their first byte is `mark`. */
+let blocksCreated = 0
+
+/** Returns distinct, well-formed reply blocks. Their first byte is `mark`. */
 export function createBlocks(count: number, mark = 0): Buffer[] {
-  return Array(count).fill(Buffer.alloc(460, 4).fill(mark, 0, 1))
+  return Array.from({ length: count }, () => {
+    const block = Buffer.alloc(460, 4).fill(mark, 0, 1)
+    block.writeUInt32BE(++blocksCreated, 1)
+    return block
+  })
 }
 
 interface SentFragment {
@@ -38,6 +44,7 @@ export class ResponderRig {
   readonly frames: Frame[] = []
   readonly sent: SentFragment[] = []
   readonly renewed: SenderTag[] = []
+  readonly lost = new Set<SenderTag | undefined>()
   readonly replyKeys: Uint8Array[] = []
   readonly routed = new Set<SenderTag>()
   readonly endpoint: Endpoint = new Endpoint({
@@ -50,6 +57,7 @@ export class ResponderRig {
       rotation: 1 + Math.floor(this.nowMs / hourMs / 24),
       epochs: (this.nowMs / hourMs) % 24,
       epochMs: hourMs,
+      epochsPerRotation: 24,
     }),
     replyBlocksEndMs: () => 0,
     buildReplyBlock: (key) => {
@@ -58,6 +66,7 @@ export class ResponderRig {
     },
     events: {
       onFrame: (frame) => this.frames.push(frame),
+      onRepliesLost: (tag) => this.lost.add(tag),
       hasRoute: (tag) => this.routed.has(tag),
       onReplyBlocksRenewed: (tag) => this.renewed.push(tag),
     },
@@ -83,9 +92,9 @@ export class ResponderRig {
   }
 
   /** Delivers a message that consists of reply blocks. */
-  supply(sender: number, blocks: readonly Buffer[], parity = 1): void {
+  supply(sender: number, blocks: readonly Buffer[], parity = 1, fragmentBytes?: number): void {
     const message = encodeRepliable(tagBytesOf(sender), { blocks, parity, bytes: undefined })
-    for (const fragment of splitMessage(message)) this.receiveFragment(fragment)
+    for (const fragment of splitMessage(message, fragmentBytes)) this.receiveFragment(fragment)
   }
 
   pass(ms: number, stepMs = 500): void {

@@ -2,6 +2,8 @@
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { readdirSync, readFileSync } from 'node:fs'
+import process from 'node:process'
+import { createMixnetAccess } from '../../../node/cli/mixnet-options.js'
 import type { TransportName } from '../../../node/mixnet/node-transport.js'
 import { v8Options } from '../../../node/v8-options.js'
 import { type Localnet, startLocalnet } from '../../localnet/index.js'
@@ -25,6 +27,10 @@ interface SaturatedNode {
 }
 
 export async function benchResponder({ requests }: { readonly requests: number }): Promise<Row[]> {
+  if (process.platform !== 'linux') {
+    process.stderr.write('skipped: this section needs Linux\n')
+    return []
+  }
   const network = await startLocalnet({ gateways: 1, meanDelayMs: 0 })
   const sdk = await startWarmNode(network, 'sdk')
   const responder = await startWarmNode(network, 'responder')
@@ -70,7 +76,7 @@ export async function benchResponder({ requests }: { readonly requests: number }
 async function startWarmNode(network: Localnet, transport: TransportName): Promise<SaturatedNode> {
   const gateway = await startLoadGateway(network)
   const program = new URL('./node-process.js', import.meta.url)
-  const child = fork(program, [transport, gateway.apiUrl], {
+  const child = fork(program, [transport, gateway.apiUrl, await registerIdentity(gateway.apiUrl)], {
     serialization: 'advanced',
     execArgv: [...v8Options],
   })
@@ -100,6 +106,21 @@ async function startWarmNode(network: Localnet, transport: TransportName): Promi
       gateway.close()
     },
   }
+}
+
+/** Returns a new identity in base64. A node that registers its own keeps some of the SDK's memory until it restarts. */
+async function registerIdentity(apiUrl: string): Promise<string> {
+  let identity = ''
+  const save = async (bytes: Uint8Array): Promise<void> => {
+    identity = Buffer.from(bytes).toString('base64')
+  }
+  const sdk = await createMixnetAccess({ kind: 'local', apiUrl }, 'sdk').openCarrier(
+    { onFrame: () => {} },
+    { load: async () => undefined, save },
+    { connectTimeoutMs: 60_000 },
+  )
+  await sdk.close()
+  return identity
 }
 
 function threadTimesMs(proc: string): Map<string, number> {

@@ -1,4 +1,4 @@
-/** Runs a node with one registered name, on the transport and the mixnet that its arguments name. */
+/** Runs a node with one registered name, with the transport, the mixnet and the identity in its arguments. */
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connect } from '../../../client/core/connect.js'
@@ -9,7 +9,7 @@ import type { TransportName } from '../../../node/mixnet/node-transport.js'
 import { startInProcessNode } from '../in-process-node.js'
 import type { LoadTarget } from './load-gateway.js'
 
-const [transport, apiUrl = ''] = process.argv.slice(2)
+const [transport, apiUrl = '', registered = ''] = process.argv.slice(2)
 process.once('disconnect', () => process.exit())
 // The acks of the load gateway match no packet, so no packet may count as lost.
 const access = createMixnetAccess(
@@ -18,6 +18,7 @@ const access = createMixnetAccess(
 )
 let gatewayKey: Uint8Array = new Uint8Array()
 const { node, ask } = await startInProcessNode(async (events, identity, options) => {
+  await identity.save(Buffer.from(registered, 'base64'))
   const opened = await access.openCarrier(events, identity, options)
   gatewayKey = identityKeysOf(
     decodeIdentity((await identity.load()) ?? new Uint8Array()),
