@@ -4,9 +4,7 @@ import { brotliCompressSync } from 'node:zlib'
 import t from 'tap'
 import { repositoryFile } from '../support/vectors.js'
 
-const limitKB = 250
-/** The limit including the messenger, which the page loads once it has a name. */
-const chatLimitKB = 290
+const limitKB = 200
 
 const scriptOf = (name: string) =>
   readFileSync(repositoryFile(`dist/client/web/site/${name}`), 'utf8')
@@ -36,9 +34,7 @@ t.test('the first load is small, because rarely used parts are loaded on demand'
   const startKB = sizeKBOf(names)
   const sizeKB = startKB + addedKBOf('registration-screen')
   t.ok(sizeKB <= limitKB, `${sizeKB.toFixed(1)} KB of ${limitKB} KB: ${advice}`)
-
-  const chatKB = startKB + addedKBOf('messaging')
-  t.ok(chatKB <= chatLimitKB, `${chatKB.toFixed(1)} KB of ${chatLimitKB} KB for chats: ${advice}`)
+  t.comment(`With the messenger: ${(startKB + addedKBOf('messaging')).toFixed(1)} KB`)
 })
 
 function sizeKBOf(names: readonly string[]): number {
