@@ -10,6 +10,7 @@ import { parseTypedName } from '../../../proto/names/names.js'
 import type { Context } from '../context.js'
 import type { Deadline } from '../deadlines.js'
 import { ClientError } from '../errors.js'
+import type { IntroducedNode } from '../nodes/verified-answers.js'
 import type { Assurance } from './freshness.js'
 import {
   isFromUnsettledNode,
@@ -92,7 +93,16 @@ async function lookupAtFirstNode(
     // A client prefers one node, which could keep a name suspended by withholding the lift.
     const isSuspended = context.suspensions.of(name) !== undefined
     const federation = isSuspended ? context.federation.inRandomOrder() : context.federation
-    return await federation.withNodeFailover(deadline, async (node, nodeDeadline) => {
+    // The name's first home node sees its messages anyway. Any other node would learn from the lookup when one is sent.
+    // Only checkpoints limit how long a single node can withhold a change.
+    const home =
+      context.freshness.expectsCheckpoints && !isSuspended
+        ? stored?.registration.homeNodes[0]
+        : undefined
+    const lookUpAt = async (
+      node: IntroducedNode,
+      nodeDeadline: Deadline,
+    ): Promise<LookupResult | ClientError> => {
       const share = federation.quickRequestDeadline(nodeDeadline)
       const found = await lookupAtNodeRejectingStale(context, node, name, share, {
         withProofs: true,
@@ -109,7 +119,8 @@ async function lookupAtFirstNode(
       // This certificate is at least as new as an earlier one, or `lookupAtNodeRejectingStale` would have thrown `outdated`.
       unsettled = withFormerHolder(found, unsettled)
       throw nodeNotUpToDateError(found)
-    })
+    }
+    return await federation.withNodeFailover(deadline, lookUpAt, [], home)
   } catch (error) {
     const isCancelled = error instanceof ClientError && ['aborted', 'closed'].includes(error.code)
     if (unsettled === undefined || isCancelled) throw error

@@ -196,7 +196,13 @@ export class Federation {
 
   /** The addresses of the known nodes, in the order in which they are tried. */
   get addresses(): readonly string[] {
-    return this.#isSeparate ? this.#nodes.shuffledAddresses : this.#nodes.addresses
+    return this.#addressesPreferring(undefined)
+  }
+
+  #addressesPreferring(nodeKey: Uint8Array | undefined): readonly string[] {
+    return this.#isSeparate
+      ? this.#nodes.shuffledAddresses(nodeKey && this.addressOf(nodeKey))
+      : this.#nodes.addresses
   }
 
   /** A read-only view of the known nodes, from which invites are built. */
@@ -275,17 +281,19 @@ export class Federation {
    * Runs an operation at the first known node that responds, and fails over to the next node if it fails. While a node
    * does not answer its Hello, further nodes are contacted in parallel. A node that misbehaved is not tried again.
    * @param except Addresses that must not be tried.
+   * @param preferred The key of a member that an additional lane tries first, unless it has lately failed.
    * @throws ClientError of the operation or, if no node is left, the most informative of the nodes' failures
    */
   async withNodeFailover<T>(
     deadline: Deadline,
     operation: (node: IntroducedNode, deadline: Deadline) => Promise<T>,
     except: Iterable<string> = [],
+    preferred?: Uint8Array,
   ): Promise<T> {
     const failures: ClientError[] = []
     const skipped = new Set<string>(except)
     for (let round = 1; ; round++) {
-      const candidates = this.addresses.filter((one) => !skipped.has(one))
+      const candidates = this.#addressesPreferring(preferred).filter((one) => !skipped.has(one))
       if (candidates.length === 0 || (failures.length > 0 && remainingMs(deadline) === 0)) {
         throw mostInformativeError(failures.length > 0 ? failures : this.#nodes.caught)
       }

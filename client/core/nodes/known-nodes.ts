@@ -81,12 +81,16 @@ export class KnownNodes {
     return addresses.filter((one) => !this.#distrusted.has(one))
   }
 
-  /** Like `addresses`, but with the members in a new random order each time, so that requests spread over them. */
-  get shuffledAddresses(): readonly string[] {
+  /** Like `addresses`, but with the members in a new random order each time, so that requests spread over them. `first` leads that order. */
+  shuffledAddresses(first?: string): readonly string[] {
     const mirrors = this.#addressesOfRole('mirror')
     const members = this.addresses.filter((one) => !mirrors.includes(one))
     return [
-      ...this.#sortUnresponsiveLast(shuffled(members, this.#ports.random)),
+      ...this.#sortUnresponsiveLast(
+        shuffled(members, this.#ports.random).toSorted(
+          (a, b) => Number(b === first) - Number(a === first),
+        ),
+      ),
       ...this.addresses.filter((one) => mirrors.includes(one)),
     ]
   }
