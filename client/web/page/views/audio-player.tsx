@@ -30,6 +30,8 @@ export function AudioPlayer({
   const url = useObjectUrl(content)
   const play = () => {
     playsWhenLoaded.value = false
+    // A replay starts afresh, because on a busy machine WebKit may not finish one that only seeks back.
+    if (audio.current?.ended) audio.current.load()
     // Safari may refuse to start after a download, and needs another click. Other failures arrive as `error` events.
     void audio.current?.play().catch(() => {})
   }
