@@ -51,6 +51,8 @@ export interface HomeCallsOptions {
   readonly isOfflineToo?: boolean
   /** Whether the command only sends. It then logs in at its home nodes only if it has to fetch first. */
   readonly isWriting?: boolean
+  /** Whether the command downloads files, and so holds back receipts. */
+  readonly isDownloading?: boolean
   /**
    * The name of a long-running command, such as `rookery chat`. If set, other processes can use the home through this
    * one.
@@ -257,7 +259,13 @@ async function warnOfOtherTrafficMode(
 
 function openLocalHome(context: CommandContext, needs: HomeCallsOptions): Promise<HomeWithRookery> {
   const { options, feedback, signal, passphrase, ways } = context
-  const { isOfflineToo, isWriting = false, uses = 'messages', staysAs } = needs
+  const {
+    isOfflineToo,
+    isWriting = false,
+    isDownloading = false,
+    uses = 'messages',
+    staysAs,
+  } = needs
   const count = createMessageCounter(context)
   const warn = createWarningReporter(feedback, needs)
   const notices = createNoticePrinter(context, warn)
@@ -288,6 +296,7 @@ function openLocalHome(context: CommandContext, needs: HomeCallsOptions): Promis
       if (!signal.aborted) feedback.doing('Sending receipts and unsent messages')
     },
     isWriting,
+    isDownloading,
     isStaying: staysAs !== undefined,
     notListedError: deviceNotListedError,
     ...(isOfflineToo && {

@@ -41,7 +41,8 @@ export async function saveAttachedFiles(
   const fileInputs = group === undefined ? words.slice(1) : words
   const target = resolveSaveDestination(context, options, fileInputs.length)
   // The messages are already stored here, so skip the login. That way no home node sees who downloads which file.
-  return withHomeCalls(context, { as, isOfflineToo: true, isWriting: true }, async (calls) => {
+  const needs = { as, isOfflineToo: true, isWriting: true, isDownloading: true }
+  return withHomeCalls(context, needs, async (calls) => {
     const [conversation] = await selectedOrAllConversations(calls, { name, group })
     const key = conversation?.key ?? ''
     const files: object[] = []

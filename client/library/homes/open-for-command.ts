@@ -30,7 +30,7 @@ export interface OpenForCommandOptions
     Pick<CommandHomeOptions, 'passphrase'>,
     Pick<
       CommandHomeOptions['command'],
-      'isWriting' | 'isStaying' | 'signal' | 'notListedError' | 'onLeaving'
+      'isWriting' | 'isDownloading' | 'isStaying' | 'signal' | 'notListedError' | 'onLeaving'
     >,
     Pick<HomeConnectOptions, 'onConnecting' | 'onOffline' | 'transports'> {
   /** The home folder. Defaults to `defaultHome()`. */
@@ -63,6 +63,7 @@ export async function openForCommand({
   onLeaving,
   transports,
   isWriting,
+  isDownloading = false,
   isStaying = false,
   signal,
   notListedError,
@@ -94,7 +95,14 @@ export async function openForCommand({
     passphrase,
     connecting: uses === 'home' ? undefined : connecting,
     options,
-    command: { isWriting, isStaying, signal, notListedError, ...(onLeaving && { onLeaving }) },
+    command: {
+      isWriting,
+      isDownloading,
+      isStaying,
+      signal,
+      notListedError,
+      ...(onLeaving && { onLeaving }),
+    },
   })
   try {
     if (uses === 'home') await chooseConnection(opened.home)

@@ -30,6 +30,8 @@ export interface CommandOptions {
    * envelope that follows to that login.
    */
   readonly isWriting: boolean
+  /** Whether the command downloads files. Nodes know whom those wait for, so receipts are held back as after a login. */
+  readonly isDownloading?: boolean
   /** Whether the command keeps running until it is stopped, as a program does. */
   readonly isStaying?: boolean
   /** Creates the error for a name that does not list this device. Its message tells the user which command to run. */
@@ -327,7 +329,7 @@ export class ActiveName {
       isWriting: this.isWriting,
       timings: timingsForReceiptDelay(
         receiptDelayMs,
-        command && !command.isStaying && !command.isWriting,
+        command && !command.isStaying && (!command.isWriting || command.isDownloading),
       ),
     }
   }
