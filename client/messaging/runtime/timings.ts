@@ -36,7 +36,7 @@ export interface Timings {
   /** The minimum interval at which a device that is in use asks our other devices for their copies of our messages. */
   readonly attendMs: number
   /**
-   * An extra delay of receipts and delivery checks in a program that logs in and soon ends. Sending them at once would
+   * An extra delay of receipts, repairs and delivery checks in a program that logs in and soon ends. Sending them at once would
    * show nodes whose they are, so they wait this much longer for a run that does not log in.
    */
   readonly loginPatienceMs: number

@@ -111,18 +111,17 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
       (!isOpen || !active || (contact && hasKeyChanged(contact)) || suspensionOf(deps, name))
     )
       return
-    tasks.push({ dueAtMs, run })
+    // Like a receipt, an envelope for another name waits for a run that does not log in.
+    tasks.push({ dueAtMs: dueAtMs + (isOwn ? 0 : deps.timings.loginPatienceMs), run })
   }
   // A due time beyond these bounds was set by a wrong clock.
   const soonMs = 2 * probeIntervalMs + longestDelayMs(deps.timings.receiptDelayMs)
   const backoffOf = ({ attempts }: PendingRequest): number =>
     Math.min(gapRequestAgainMs * 2 ** attempts, deps.timings.wantedMaxMs)
-  // Like a receipt, a request waits for a run that does not log in. The requester has waited then, so an answer does not.
   for (const request of requests) {
-    const patienceMs = request.name === deps.name ? 0 : deps.timings.loginPatienceMs
     add(
       request.name,
-      clampDueTime(deps, request.dueAtMs, soonMs + backoffOf(request)) + patienceMs,
+      clampDueTime(deps, request.dueAtMs, soonMs + backoffOf(request)),
       (transaction) => sendRequest(deps, transaction, group, request),
     )
   }
