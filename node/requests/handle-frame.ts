@@ -152,7 +152,9 @@ export class FrameHandler {
     const { settings } = deps
     this.#deps = deps
     this.#clock = clock
-    this.#rateLimits = createRateLimits(settings)
+    this.#rateLimits = createRateLimits(settings, (senderTag, nowMs) =>
+      deps.routes.hasSession(senderTag, nowMs),
+    )
     this.#responseCache = new ResponseCache({
       bytesMax: settings.answeredBytesMax,
       ageMsMax: settings.answeredMs,

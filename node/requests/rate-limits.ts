@@ -40,6 +40,7 @@ export function createRateLimits(
     NodeSettings,
     'requestsPerMinute' | 'requestBurst' | 'nodeRequestsPerSecond' | 'nodeRequestBurst'
   >,
+  hasSession: (senderTag: SenderTag, nowMs: number) => boolean = () => false,
 ): RateLimits {
   const ofSender = createKeyedTokenBuckets<SenderTag>(
     { perSecond: settings.requestsPerMinute / 60, burst: settings.requestBurst },
@@ -49,17 +50,30 @@ export function createRateLimits(
     perSecond: settings.nodeRequestsPerSecond,
     burst: settings.nodeRequestBurst,
   })
+  // Sender tags are free, so sessions may use half of the node's rate even when others have used all of it.
+  const reserve = createTokenBucket({
+    perSecond: settings.nodeRequestsPerSecond / 2,
+    burst: settings.nodeRequestBurst / 2,
+  })
   const refusalsToSender = createKeyedTokenBuckets<SenderTag>(
     refusalsOfSender,
     rateLimitedSendersMax,
   )
   const refusalsByNode = createTokenBucket(refusalsOfNode)
+  const takeFromNode = (senderTag: SenderTag, nowMs: number, tokens: number): number => {
+    if (!hasSession(senderTag, nowMs) || reserve.take(nowMs, tokens) > 0)
+      return ofNode.take(nowMs, tokens)
+    ofNode.charge(nowMs, tokens)
+    return 0
+  }
   const take = (senderTag: SenderTag, nowMs: number, tokens = 1) =>
-    ofSender.take(senderTag, nowMs, tokens) || ofNode.take(nowMs, tokens)
+    ofSender.take(senderTag, nowMs, tokens) || takeFromNode(senderTag, nowMs, tokens)
   const charge = (senderTag: SenderTag, tokens: number, nowMs: number) => {
     if (tokens < 1) return
     ofSender.charge(senderTag, nowMs, tokens)
     ofNode.charge(nowMs, tokens)
+    // The debt is limited to one charge, so that a busy time does not use up the reserve of a later one.
+    if (hasSession(senderTag, nowMs) && reserve.take(nowMs, 0) === 0) reserve.charge(nowMs, tokens)
   }
   return {
     admit(senderTag, bytes, nowMs) {

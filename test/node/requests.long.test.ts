@@ -352,6 +352,25 @@ t.test('enforces rate limits per sender and for the whole node', async (t) => {
   )
 })
 
+t.test("sessions keep half of the node's rate when fresh tags have used all of it", async (t) => {
+  const clock = testClock()
+  const settings = { nodeRequestsPerSecond: 1, nodeRequestBurst: 20 }
+  const node = await startTestNode(t, { clock, settings })
+  const [ada, owner] = [new Caller(node, clock), newOwner()]
+  await ada.claim('ada', owner)
+  await ada.session('login', 'ada', owner)
+  const countAnswers = async (callerOf: () => Caller) => {
+    let answers = 0
+    while ((await callerOf().ask({ kind: 'ping' })).kind === 'ping') answers += 1
+    return answers
+  }
+  t.ok(
+    (await countAnswers(() => new Caller(node, clock))) > 10,
+    'others may use what sessions leave',
+  )
+  t.equal(await countAnswers(() => ada), 10)
+})
+
 t.test('a registration with a missing predecessor is refused as retryable', async (t) => {
   const clock = testClock()
   const node = await startTestNode(t, { clock })
