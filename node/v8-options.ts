@@ -8,11 +8,14 @@ import { setFlagsFromString } from 'node:v8'
  * The objects that a node allocates for one message are garbage before the next. A young generation fixed at 16 MiB is
  * collected a sixteenth as often as one of 1 MiB, and so little survives that parallel scavenging costs more than it
  * saves. The size can only be set before the process starts.
+ *
+ * By default, the old generation may grow fourfold between collections, which costs a saturated node about 100 MB.
  */
 export const v8Options = [
   '--no-parallel-scavenge',
   '--min-semi-space-size=16',
   '--max-semi-space-size=16',
+  '--heap-growing-percent=30',
 ] as const
 
 /**

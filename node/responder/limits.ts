@@ -6,8 +6,8 @@ export interface ReplyBlockLimits {
 }
 
 export const replyBlockLimits: ReplyBlockLimits = {
-  // Twice what one message may bring, so that the blocks for several file chunks fit.
-  blocksPerSenderMax: 400,
+  // The most that one message may bring, and twice what a download needs.
+  blocksPerSenderMax: 200,
   // Sessions get three quarters of this, which is ten blocks each for about 9,000 of them.
   bytesMax: 64 * 2 ** 20,
 }

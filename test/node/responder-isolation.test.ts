@@ -28,15 +28,15 @@ t.test('extended packets do not raise the limit on a message', async (t) => {
   rig.supply(1, createBlocks(4_000), 1, extendedBytes)
   t.equal(rig.endpoint.counts.replyBlocks.senders, 0)
   rig.supply(1, createBlocks(1_000), 1, extendedBytes)
-  matches(t, rig.endpoint.counts.replyBlocks, { blocks: 400, evicted: 600 })
+  matches(t, rig.endpoint.counts.replyBlocks, { blocks: 200, evicted: 800 })
 })
 
 t.test('resumed and retransmitted packets leave room for answers', async (t) => {
   const rig = createRigWithSession()
-  for (let sender = 1; sender <= 20; sender++) park(rig, sender, 250)
+  for (let sender = 1; sender <= 40; sender++) park(rig, sender, 125)
   rig.isLinkUp = false
-  for (let sender = 1; sender <= 20; sender++)
-    rig.supply(sender, createBlocks(251), 1, extendedBytes)
+  for (let sender = 1; sender <= 40; sender++)
+    rig.supply(sender, createBlocks(126), 1, extendedBytes)
   t.doesNotThrow(() => rig.endpoint.reply(tagOf(0), short))
   rig.isLinkUp = true
   rig.pass(600, 100)
@@ -70,9 +70,9 @@ t.test("a sender's late acks do not delay retransmissions to others", async (t) 
 t.test("gives up strangers' unacknowledged packets first, and reports it", async (t) => {
   const rig = createRigWithSession()
   rig.endpoint.reply(tagOf(0), short)
-  for (let sender = 1; sender <= 33; sender++) {
-    park(rig, sender, 250)
-    rig.supply(sender, createBlocks(251), 1, extendedBytes)
+  for (let sender = 1; sender <= 66; sender++) {
+    park(rig, sender, 125)
+    rig.supply(sender, createBlocks(126), 1, extendedBytes)
   }
   t.strictSame([...rig.lost], [tagOf(1)])
 })
