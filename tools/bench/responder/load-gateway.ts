@@ -27,28 +27,38 @@ import { nextRequestId } from '../in-process-node.js'
 
 /** The first hop of the made-up reply blocks, by which answers are recognized. */
 const marker = encodePaddedAddress(parseNodeAddress('127.0.0.1', 1), 32)
-const block = Buffer.concat([
-  randomBytes(replyKeyBytes + headerBytes),
+const blockAfterKey = Buffer.concat([
+  randomBytes(headerBytes),
   marker,
   randomBytes(4 * payloadSeedBytes),
 ])
 const forwarded = JSON.stringify({ type: 'send', remaining_bandwidth: unlimitedBandwidth })
 /** Below the backlog at which a node drops requests. */
-const openRequestsMax = 96
-const stallMs = 5_000
+const openPacketsMax = 96
+/** After this silence, the open requests count as dropped or refused. */
+const stallMs = 1_000
+
+export interface Load {
+  readonly request: RequestBody
+  /** The size of its answer. */
+  readonly packets: number
+}
+
+export type LoadKind = 'lookup' | 'chunk'
 
 export interface LoadTarget {
   readonly address: string
   readonly gatewayKey: Uint8Array
-  /** A request whose answer fits one packet. */
-  readonly request: RequestBody
+  readonly loads: Readonly<Record<LoadKind, Load>>
 }
 
 export interface LoadGateway {
   /** The nym-api that lists this relay as the gateway. */
   readonly apiUrl: string
-  /** Sends requests, each with a new sender tag and three reply blocks, until `count` of them are answered. */
-  saturate(target: LoadTarget, count: number): Promise<void>
+  /** Sends requests, each with a new sender tag, until the node has sent the packets of `count` answers. */
+  saturate(target: LoadTarget, kind: LoadKind, count: number): Promise<void>
+  /** Requests chunks under some tags, without waiting for answers, until the returned function is called. */
+  flood(target: LoadTarget, tagCount: number, packetsPerSecond: number): () => void
   close(): void
 }
 
@@ -65,17 +75,43 @@ export async function startLoadGateway({ apiUrl, gateways }: Localnet): Promise<
     node = socket
     relay(socket, new WebSocket(gateways[0]?.url ?? ''), (frame) => takeAnswer(frame))
   })
+  /** Starts discarding answers, and returns a function that sends one request. */
+  function attach(
+    target: LoadTarget,
+    kind: LoadKind,
+    onPacket: () => void,
+  ): (tag: Uint8Array) => void {
+    const { address, gatewayKey, loads } = target
+    const push = (content: Uint8Array): void =>
+      node?.send(sealFrame(gatewayKey, pushedMessageKind, content))
+    const packetsFor = createRequestSource(address, loads[kind])
+    takeAnswer = (frame) => {
+      if (!tryDecryptFrame(frame, gatewayKey)?.subarray(1, 8).equals(marker.subarray(0, 7)))
+        return false
+      node?.send(forwarded)
+      push(randomBytes(ackBytes))
+      onPacket()
+      return true
+    }
+    return (tag) => packetsFor(tag).forEach(push)
+  }
   return {
     apiUrl: `http://127.0.0.1:${port}/api`,
     close: () => void server.close(),
-    saturate: (target, count) =>
+    saturate: (target, kind, count) =>
       new Promise((resolve, reject) => {
-        const push = (content: Uint8Array): void =>
-          node?.send(sealFrame(target.gatewayKey, pushedMessageKind, content))
-        const nextRequest = createRequestSource(target)
+        const { packets } = target.loads[kind]
+        // Long answers may use only half of the backlog.
+        const openMax = packets > 1 ? 1 : openPacketsMax
         let [asked, answered] = [0, 0]
+        const send = attach(target, kind, () => {
+          if (++answered < count * packets) stall.refresh()
+          else resolve(clearTimeout(stall))
+          ask()
+        })
         const ask = (): void => {
-          for (; asked < Math.min(count, answered + openRequestsMax); asked++) push(nextRequest())
+          for (; asked < Math.min(count * packets, answered + openMax); asked += packets)
+            send(randomBytes(senderTagBytes))
         }
         const stall = setTimeout(() => {
           if (node?.readyState !== WebSocket.OPEN)
@@ -84,20 +120,20 @@ export async function startLoadGateway({ apiUrl, gateways }: Localnet): Promise<
           stall.refresh()
           ask()
         }, stallMs)
-        takeAnswer = (frame) => {
-          if (
-            !tryDecryptFrame(frame, target.gatewayKey)?.subarray(1, 8).equals(marker.subarray(0, 7))
-          )
-            return false
-          node?.send(forwarded)
-          push(randomBytes(ackBytes))
-          if (++answered < count) stall.refresh()
-          else resolve(clearTimeout(stall))
-          ask()
-          return true
-        }
         ask()
       }),
+    flood(target, tagCount, packetsPerSecond) {
+      const send = attach(target, 'chunk', () => {})
+      const tags = Array.from({ length: tagCount }, () => randomBytes(senderTagBytes))
+      const intervalMs = (1_000 * target.loads.chunk.packets) / packetsPerSecond
+      const startMs = performance.now()
+      let sent = 0
+      const timer = setInterval(() => {
+        while (sent * intervalMs < performance.now() - startMs)
+          send(tags[sent++ % tagCount] as Buffer)
+      }, intervalMs)
+      return () => clearInterval(timer)
+    },
   }
 }
 
@@ -111,20 +147,23 @@ function relay(node: WebSocket, gateway: WebSocket, takeAnswer: (frame: Buffer) 
 }
 
 /** All requests share one ephemeral key, and so one keystream. That saves time here, but none in the node. */
-function createRequestSource({ address, request: body }: LoadTarget): () => Uint8Array {
+function createRequestSource(
+  address: string,
+  { request: body, packets }: Load,
+): (tag: Uint8Array) => Uint8Array[] {
   const keystream = encryptForRecipient(
     parseAddress(address).encryption,
     Buffer.alloc(fragmentBytes),
   )
-  return () => {
+  return (tag) => {
     const bytes = encodeRequest({ id: nextRequestId(), body })
-    const message = encodeRepliable(randomBytes(senderTagBytes), {
-      blocks: [block, block, block],
-      parity: 0,
-      bytes,
+    const blocks = Array.from({ length: packets + 2 }, () =>
+      Buffer.concat([randomBytes(replyKeyBytes), blockAfterKey]),
+    )
+    return splitMessage(encodeRepliable(tag, { blocks, parity: 0, bytes })).map((fragment) => {
+      const content = Buffer.concat([Buffer.alloc(keyHintBytes), fragment])
+      for (let i = 0; i < content.length; i++) content[i] = (content[i] ?? 0) ^ (keystream[i] ?? 0)
+      return content
     })
-    const content = Buffer.concat([Buffer.alloc(keyHintBytes), ...splitMessage(message)])
-    for (let i = 0; i < content.length; i++) content[i] = (content[i] ?? 0) ^ (keystream[i] ?? 0)
-    return content
   }
 }

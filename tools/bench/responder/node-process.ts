@@ -1,4 +1,5 @@
-/** Runs a node with one registered name, with the transport, the mixnet and the identity in its arguments. */
+/** Runs a node with one registered name and one file, with the transport, the mixnet and the identity in its arguments. */
+
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connect } from '../../../client/core/connect.js'
@@ -6,8 +7,12 @@ import { decodeIdentity, identityKeysOf } from '../../../client/mixnet/identity-
 import type { SenderTag } from '../../../client/mixnet/transport.js'
 import { createMixnetAccess } from '../../../node/cli/mixnet-options.js'
 import type { TransportName } from '../../../node/mixnet/node-transport.js'
-import { startInProcessNode } from '../in-process-node.js'
-import type { LoadTarget } from './load-gateway.js'
+import { fileChunkBytesMax } from '../../../proto/limits.js'
+import { countReplyPackets } from '../../../proto/requests/reply-packets.js'
+import type { RequestBody } from '../../../proto/requests/requests.js'
+import { encodeResponse } from '../../../proto/requests/responses.js'
+import { nextRequestId, startInProcessNode } from '../in-process-node.js'
+import type { Load, LoadTarget } from './load-gateway.js'
 
 const [transport, apiUrl = '', registered = ''] = process.argv.slice(2)
 process.once('disconnect', () => process.exit())
@@ -39,10 +44,23 @@ const client = await connect({
 })
 await client.register('alice')
 await client.close()
-const request = { kind: 'lookup', name: 'alice', more: [], withProofs: true } as const
+const lookup = { kind: 'lookup', name: 'alice', more: [], withProofs: true } as const
 for (;;) {
-  const answer = await ask(request, sender)
+  const answer = await ask(lookup, sender)
   if (answer.kind === 'lookup' && answer.outcome === 'found' && answer.proof) break
   await sleep(500)
 }
-process.send?.({ address: node.address, gatewayKey, request } satisfies LoadTarget)
+const chunk = { fileId: new Uint8Array(32), number: 0 }
+await ask(
+  { kind: 'shelve', name: 'alice', ...chunk, pieces: 1, piece: new Uint8Array(fileChunkBytesMax) },
+  sender,
+)
+const loadOf = async (request: RequestBody): Promise<Load> => {
+  const answer = encodeResponse({ requestId: nextRequestId(), body: await ask(request, sender) })
+  return { request, packets: countReplyPackets(answer.length) }
+}
+const loads = {
+  lookup: await loadOf(lookup),
+  chunk: await loadOf({ kind: 'take-piece', ...chunk, bytesMax: fileChunkBytesMax }),
+}
+process.send?.({ address: node.address, gatewayKey, loads } satisfies LoadTarget)
