@@ -53,6 +53,9 @@ const recentMessagesMax = 20
 /** The maximum number of rows that are read to find the position of a message. */
 const neighboursMax = 200
 
+/** The most rows that are searched for the author's later messages. One that is months late can be far behind them. */
+const overtakingRowsMax = 5_000
+
 /**
  * Returns the arrival time of a message, limited to the last 30 days, or to a longer absence that has just ended.
  * @param storedAtMs When the home node stored it, by that node's clock, which may be wrong.
@@ -152,7 +155,9 @@ async function findOvertakingRow(
   // Only for a late message is it worth reading past the earlier rows of other authors.
   const isPrompt = arrivedAtMs >= sentAtMs && arrivedAtMs < sentAtMs + reorderingMs
   let found: HistoryRow | undefined
-  for (let before = byTimes + 1, rows = 1; rows < neighboursMax; rows *= 2) {
+  for (let before = byTimes + 1, read = 0; read < overtakingRowsMax; ) {
+    const rows = Math.min(read + 1, historyPageMax)
+    read += rows
     const page = await transaction.readHistoryPage(conversation, before, rows)
     for (const row of page) {
       const isLater = row.sentAtMs > sentAtMs && row.sentAtMs <= row.arrivedAtMs + clockAheadMsMax
