@@ -42,6 +42,27 @@ t.test('late messages keep their order after a row from a wrong clock', async (t
   t.strictSame(await bob.texts(key), ['1', '2', '3', '4', '5'])
 })
 
+t.test(
+  "a message that is months late precedes its author's later one in a busy chat",
+  async (t) => {
+    const { clock, alice, bob, key } = await createSettledGroup(41)
+    const forge = await takeOver(alice, key)
+    await forge(bob, textOf(2, clock.nowMs()))
+    const later = (await bob.memory.all('history')).find(({ text }) => text === '2')
+    if (later === undefined) throw new Error('Bob lacks the message.')
+    const sinceMs = clock.nowMs() - 100 * day
+    const rows = Array.from({ length: 600 }, (_, i) => {
+      const atMs = sinceMs + (i + 1) * hour
+      const byCarol = i > 0 && { key: `${key}/carol/${i}`, sender: 'carol', text: 'other' }
+      return { ...later, ...byCarol, sentAtMs: atMs, arrivedAtMs: atMs, place: atMs * 1_000 }
+    })
+    await bob.memory.commit(rows.map((put) => ({ table: 'history', put })))
+    await forge(bob, textOf(1, sinceMs))
+    const late = (await bob.memory.all('history')).find(({ text }) => text === '1')
+    t.ok((late?.place ?? Infinity) < (sinceMs + hour) * 1_000)
+  },
+)
+
 t.test("a member's date cannot reverse the messages of another", async (t) => {
   const { clock, alice, bob, phone, key } = await createSettledGroup(3)
   const forge = await takeOver(bob, key)

@@ -28,7 +28,9 @@ export async function benchFloods(
   const answers = new EventEmitter()
   const client = await openCarrier(
     { kind: 'local', apiUrl: network.apiUrl },
-    { onFrame: ({ bytes }) => void answers.emit(decodeResponse(bytes).requestId.join()) },
+    {
+      onFrame: ({ bytes }) => void answers.emit(decodeResponse(bytes).requestId?.join() ?? 'push'),
+    },
   )
   async function lookUp(): Promise<void> {
     const id = nextRequestId()
