@@ -103,7 +103,7 @@ export async function pollForSuitableGateway(
       isEarly ? 0 : doublings++,
       reason === undefined && !isNetworkStarting ? answeredPollDelays : pollDelays,
     )
-    await new Promise((resolve) => setTimeout(resolve, delayMs))
+    await sleepUnlessAborted(delayMs, signal)
     signal?.throwIfAborted()
   }
 }
@@ -203,4 +203,17 @@ export function pickReliableGateway(
   const reliable = fitting.filter(({ performance }) => performance >= least)
   const [random = 0] = crypto.getRandomValues(new Uint32Array(1))
   return reliable[random % Math.max(1, reliable.length)]
+}
+
+/** Clears its timer on abort, so that a program with a closed transport can end. */
+function sleepUnlessAborted(delayMs: number, signal?: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      clearTimeout(timer)
+      signal?.removeEventListener('abort', end)
+      resolve()
+    }
+    const timer = setTimeout(end, signal?.aborted ? 0 : delayMs)
+    signal?.addEventListener('abort', end)
+  })
 }

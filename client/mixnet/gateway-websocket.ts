@@ -105,6 +105,7 @@ export class GatewayWebSocket {
   #isRegistering = false
   /** True while the current connection is logged in. */
   #isUp = false
+  #awaitsBandwidth = false
   /** The protocol version with which the Nym client logged in. */
   #protocolVersion = 4
   /** The Unix time of the last login, in seconds. The gateway accepts only logins with a later time. */
@@ -307,6 +308,10 @@ export class GatewayWebSocket {
     if (request.isByClient) this.#emitToNymClient('message', { type: 'message', data: answer })
     if (text?.type === 'error') {
       this.#hooks.onUseless(explainRefusal(String(text.message)).reason)
+    } else if (this.#awaitsBandwidth) {
+      this.#awaitsBandwidth = false
+      clearTimeout(this.#timer)
+      this.#hooks.onLink({ isUp: true })
     }
   }
 
@@ -417,7 +422,10 @@ export class GatewayWebSocket {
     this.#socket.watch?.()
     if (this.#pendingRequest !== undefined) this.#socket.send(this.#pendingRequest.text)
     this.#claimIfLow(Number(bandwidth))
-    this.#hooks.onLink({ isUp: true })
+    // A Nym client claims bandwidth before it starts. Without one, a gateway that charges must not count as connected.
+    this.#awaitsBandwidth = this.#hooks.logsInItself === true && this.#pendingRequest !== undefined
+    if (this.#awaitsBandwidth) this.#startResponseTimeout(this.#socket)
+    else this.#hooks.onLink({ isUp: true })
   }
 
   #abandonSocket(socket: PlainSocket): void {

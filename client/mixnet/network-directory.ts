@@ -108,18 +108,19 @@ export class NetworkDirectory {
     return this.#receivedBytes
   }
 
-  /** Downloads the documents regularly, for as long as this thread lives. */
-  startPeriodicRefresh({ isUser }: { readonly isUser: boolean }): void {
+  /** Downloads the documents regularly, until the signal fires or this thread ends. */
+  startPeriodicRefresh({ isUser }: { readonly isUser: boolean }, signal?: AbortSignal): void {
     const epochMs = this.rotations?.epochMs ?? 3_600_000
     const periodMs = Math.max(
       directoryDownloadMsMin,
       epochMs / downloadsPerEpoch[isUser ? 'user' : 'node'],
     )
     this.#periodMs = periodMs
-    setInterval(
+    const timer = setInterval(
       () => this.#downloadIfDue(this.#isOutdated),
       Math.min(directoryCheckMsMax, periodMs),
     )
+    signal?.addEventListener('abort', () => clearInterval(timer), { once: true })
   }
 
   /** Starts the regular download if it is due, even if the last one has just failed. Call it when the network is back. */
@@ -283,15 +284,32 @@ function withAbsentGateways(
 function toListedGateway(node: SkimmedNode): ListedGateway | undefined {
   const { entry } = node
   const [address] = node.ip_addresses.map((ip) => (ip.includes(':') ? `[${ip}]` : ip))
-  const host = entry?.hostname ?? address
-  if (entry === null || host === undefined) return undefined
-  const hasTls = entry.hostname !== null && entry.wss_port !== null
+  if (entry === null) return undefined
+  const addressUrl = websocketUrlOf('ws', address, entry.ws_port)
+  const url = websocketUrlOf('ws', entry.hostname, entry.ws_port) ?? addressUrl
+  if (url === undefined) return undefined
   return {
     identity: node.ed25519_identity_pubkey,
-    url: `ws://${host}:${entry.ws_port}/`,
-    addressUrl: address && `ws://${address}:${entry.ws_port}/`,
-    tlsUrl: hasTls ? `wss://${entry.hostname}:${entry.wss_port}/` : undefined,
+    url,
+    addressUrl,
+    tlsUrl: websocketUrlOf('wss', entry.hostname, entry.wss_port),
     performance: Number(node.performance),
+  }
+}
+
+/** Returns undefined for a URL that would make a WebSocket throw. A gateway can announce any text as its host name. */
+function websocketUrlOf(
+  scheme: 'ws' | 'wss',
+  host: string | null | undefined,
+  port: number | null,
+): string | undefined {
+  if (!host || port === null) return undefined
+  const url = `${scheme}://${host}:${port}/`
+  try {
+    const { href, origin } = new URL(url)
+    return href === `${origin}/` ? url : undefined
+  } catch {
+    return undefined
   }
 }
 

@@ -78,11 +78,19 @@ export class GatewayLink {
   #connect(): void {
     const { gatewayUrl, onLink, onContent, identityStore } = this.#deps
     const withoutNymClient = (): void => {}
+    let hasAnswered = false
     this.#connection = new GatewayWebSocket(gatewayUrl(0), {
       logsInItself: true,
       decryptFrame: tryDecryptFrame,
-      gatewayUrl,
-      onLink,
+      gatewayUrl: (failures) => {
+        if (failures > 0 && !hasAnswered)
+          onLink({ isUp: false, reason: 'the gateway cannot be reached' })
+        return gatewayUrl(failures)
+      },
+      onLink: (link) => {
+        hasAnswered = true
+        onLink(link)
+      },
       openSocket: (url) => {
         this.#socket = openNodeSocket(url)
         return this.#socket

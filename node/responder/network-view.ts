@@ -8,11 +8,9 @@ import {
   type GatewayUrlResolver,
 } from '../../client/mixnet/gateway-url.js'
 import { type KeyRotations, NetworkDirectory } from '../../client/mixnet/network-directory.js'
-import { directoryDownloadMsMin, replyBlockMsMax } from '../../client/mixnet/settings.js'
+import { replyBlockMsMax } from '../../client/mixnet/settings.js'
 import { type KeyPhase, keyPhaseAt, oldKeysEpochs } from './key-phase.js'
 import { createRoutePlanner, type RoutePlan, type RoutePlanner } from './topology.js'
-
-const downloadsPerEpoch = 12
 
 export interface NetworkViewDeps {
   readonly apiUrls: readonly string[]
@@ -30,7 +28,6 @@ export class NetworkView {
   readonly #directory: NetworkDirectory
   #planner: RoutePlanner = () => undefined
   #toSelf: RoutePlan | undefined
-  #refreshedAtMs = performance.now()
   /** Since when the downloads have had no route to our own address. The last usable routes stay in use. */
   #unroutableSinceMs: number | undefined
 
@@ -49,6 +46,8 @@ export class NetworkView {
     const { tls, signal } = this.#deps
     const wish = { registered: this.#gateway, tls }
     const gateway = await pollForSuitableGateway(this.#directory, wish, 0, onWaiting, signal)
+    signal.throwIfAborted()
+    this.#directory.startPeriodicRefresh({ isUser: false }, signal)
     return createGatewayUrlResolver(this.#directory, gateway, { wish, attempt: 0 })
   }
 
@@ -76,17 +75,15 @@ export class NetworkView {
     return Math.min(nextRotationMs + oldKeysEpochs * epochMs, nowMs + replyBlockMsMax)
   }
 
-  /** Starts a download in the background if one is due. After a failure, the last documents stay in use. */
-  refreshIfDue(): void {
+  /** Downloads more often than usual while no route leads to our own address. */
+  refreshIfUnroutable(): void {
     if (this.#unroutableSinceMs !== undefined)
       this.#directory.refreshDuringOutage(this.#unroutableSinceMs)
-    const periodMs = Math.max(
-      directoryDownloadMsMin,
-      this.#latest.rotations.epochMs / downloadsPerEpoch,
-    )
-    if (performance.now() - this.#refreshedAtMs < periodMs) return
-    this.#refreshedAtMs = performance.now()
-    this.#directory.refresh().catch(() => {})
+  }
+
+  /** Catches up on a download that has failed while the network was gone. */
+  refreshIfOutdated(): void {
+    this.#directory.refreshIfOutdated()
   }
 
   get #latest(): { readonly documents: NymApiDocuments; readonly rotations: KeyRotations } {

@@ -206,8 +206,10 @@ export class Responder implements ServerTransport {
       onContent: (content) => this.#endpoint.receive(content),
       onRoom: () => this.#endpoint.queue.flush(),
       onLink: ({ isUp, reason }) => {
-        if (isUp) this.#setState('connected')
-        else this.#setState(this.#state === 'connecting' ? 'connecting' : 'reconnecting', reason)
+        if (isUp) {
+          this.#network.refreshIfOutdated()
+          this.#setState('connected')
+        } else this.#setState(this.#state === 'connecting' ? 'connecting' : 'reconnecting', reason)
       },
     })
     // The acks that arrived while this thread was busy are read first, or their packets would count as lost.
@@ -215,7 +217,7 @@ export class Responder implements ServerTransport {
   }
 
   #tick(): void {
-    this.#network.refreshIfDue()
+    this.#network.refreshIfUnroutable()
     this.#endpoint.queue.handleTimeouts()
     if (performance.now() - this.#sweptAtMs < this.#network.keyPhase.epochMs / sweepsPerEpoch)
       return

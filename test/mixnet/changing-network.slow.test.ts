@@ -58,6 +58,24 @@ t.test('a new identity tries each gateway once before it retries one', async (t)
   t.ok(keys.includes(again.identity))
 })
 
+t.test('a gateway with a malformed host name is reached by its address', async (t) => {
+  const { network } = await startNetwork(t, { gateways: 1 })
+  const urlFor = async (hostname: string) => {
+    const directory = new NetworkDirectory({
+      apiUrls: [network.apiUrl],
+      fetch: async (url) => {
+        const text = await (await fetch(url)).text()
+        return new Response(text.replace(/"hostname":[^,]*/, `"hostname":"${hostname}"`))
+      },
+    })
+    await directory.refresh()
+    return directory.gateways()[0]?.url
+  }
+  t.match(await urlFor('gateway.example'), 'ws://gateway.example:')
+  for (const hostname of ['a b', 'a#b', '1.2.3.999', ''])
+    t.match(await urlFor(hostname), 'ws://127.0.0.1:', hostname)
+})
+
 t.test('while nym-api is down, messages still flow and a new transport waits for it', async (t) => {
   const { network, open } = await startNetwork(t, hasty)
   const { hears, inbox } = await open()

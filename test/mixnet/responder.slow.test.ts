@@ -70,5 +70,16 @@ t.test(
     network.faults.endBandwidth(0)
     await transport.send(transport.address, new Uint8Array(1), 0)
     await inbox.reason(/paid|pay/)
+    await transport.close()
+    const reasonAtStart = async (pattern: RegExp) => {
+      const [events, stop] = [new Inbox(), new AbortController()]
+      const opening = openResponder(options, Object.assign(events, { signal: stop.signal }))
+      await Promise.race([events.reason(pattern), opening.then((opened) => opened.close())])
+      stop.abort()
+      await t.rejects(opening, `a start reports ${pattern}, and does not connect`)
+    }
+    await reasonAtStart(/paid|pay/)
+    await network.stopGateway(0)
+    await reasonAtStart(/cannot be reached/)
   },
 )
