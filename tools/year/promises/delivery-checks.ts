@@ -250,7 +250,8 @@ export class DeliveryChecks {
     return this.#hasWriterLeft(message) ? 'writer left' : 'no copy'
   }
 
-  #needsAbsentAdmin({ writer, readers, atMs }: WrittenMessage, chat: string): boolean {
+  #needsAbsentAdmin({ message, reader }: ExpectedMessage, chat: string): boolean {
+    const { writer, readers, atMs } = message
     const { facts } = this
     const admins = facts.chatOn(writer, chat)?.roles?.admins
     if (admins === undefined || !readers.some(({ isReleased }) => isReleased)) return false
@@ -261,7 +262,7 @@ export class DeliveryChecks {
       facts.online.afterTogether([id], atMs, releasedSuccessorMs) > facts.nowMs
     return !admins
       .flatMap((name) => facts.devicesOf(name))
-      .filter((one) => !isReplacingSequencer(one))
+      .filter((one) => !isReplacingSequencer(one) && !facts.awaitsKeyDecision(one, [reader.name]))
       .some((one) => one.isOpen && facts.chatOn(one, chat))
   }
 
@@ -303,7 +304,7 @@ export class DeliveryChecks {
       return 'key changed'
     if (isDirect(conversation) && facts.simulation.decisions.isBlocked(from, reader.name))
       return 'held'
-    if (!hasJoined && this.#needsAbsentAdmin(message, chat)) return 'older group'
+    if (!hasJoined && this.#needsAbsentAdmin(expected, chat)) return 'older group'
     const isRequest = facts.isRequestOn(reader, chat)
     if (isRequest && reader.isOpen) return 'not accepted'
     const waiting = facts.arrivalsOf(text, reader).filter(({ isWaiting }) => isWaiting)
