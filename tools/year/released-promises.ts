@@ -230,6 +230,8 @@ export class ReleasedAllowances {
   readonly #roles = new Map<string, Roles & { readonly epoch: number }>()
   /** Each entry is a device and the key of a group that it has ever joined. */
   readonly #joined = new Set<string>()
+  /** The times of the messages that a name has written in a group with admins, by name and group key. */
+  readonly #writtenAtMs = new Map<string, Set<number>>()
   /** The starts of the node outages that have outlasted a message. */
   readonly #longOutages = new Set<number>()
 
@@ -241,6 +243,18 @@ export class ReleasedAllowances {
 
   recordSaved(id: string, changes: readonly RowChange[]): void {
     for (const change of changes) {
+      if (
+        change.table === 'history' &&
+        'put' in change &&
+        change.put.deliveries &&
+        this.#roles.has(change.put.conversation)
+      ) {
+        const key = `${change.put.sender} ${change.put.conversation}`
+        this.#writtenAtMs.set(
+          key,
+          (this.#writtenAtMs.get(key) ?? new Set<number>()).add(change.put.sentAtMs),
+        )
+      }
       if (change.table !== 'groups' || !('put' in change)) continue
       const { key, roles, epoch } = change.put
       this.#joined.add(`${id} ${key}`)
@@ -294,7 +308,7 @@ export class ReleasedAllowances {
         hasRecipientLeft && rights.isRevoked(rights.membershipRightOf(tracked.conversation, name)),
       cutOff: [
         ...this.#cutOffDevices(tracked, sendingDevice, recipient, nowMs),
-        ...this.#devicesAwaitingAdminInvite(tracked, recipient),
+        ...this.#devicesAwaitingAdminInvite(tracked, recipient, nowMs),
       ],
     }
   }
@@ -314,6 +328,7 @@ export class ReleasedAllowances {
   #devicesAwaitingAdminInvite(
     { conversation }: TrackedMessage,
     recipient: SimulatedUser | undefined,
+    nowMs: number,
   ): string[] {
     const roles = this.#roles.get(conversation)
     if (roles === undefined || recipient === undefined) return []
@@ -327,7 +342,15 @@ export class ReleasedAllowances {
       )
     const admins = members.filter(({ name }) => roles.admins.includes(name))
     const inCharge = admins.length > 0 ? admins : members.slice(0, 1)
-    if (hasJoined(recipient) || inCharge.some(({ isHere }) => isHere)) return []
+    // An admin on 0.3.0 notices that an invitation has expired only when her own message gets no receipt.
+    const returnedAtMs = Math.min(...recipient.owned.map((one) => one.returnedAtMs))
+    const canNotice = ({ name, owned }: SimulatedUser): boolean =>
+      returnedAtMs === 0 ||
+      owned.some(({ device }) => !device.isReleased) ||
+      [...(this.#writtenAtMs.get(`${name} ${conversation}`) ?? [])].some(
+        (atMs) => atMs > returnedAtMs && nowMs - atMs > unconfirmedMs,
+      )
+    if (hasJoined(recipient) || inCharge.some((one) => one.isHere && canNotice(one))) return []
     return recipient.owned.map(({ device }) => device.id)
   }
 
