@@ -49,7 +49,7 @@ export interface DiscoveryNodeOptions {
   readonly data: string
   /** The mixnet to connect to. The default is the public Nym network. */
   readonly mixnet?: CarrierConfiguration
-  /** The mixnet client, like `--transport`. The default is `sdk`. The responder sends no cover traffic. */
+  /** The mixnet client, like `--transport`. The default is `responder`, or `sdk` if `mixnet` asks for cover traffic, which only the SDK sends. */
   readonly transport?: 'sdk' | 'responder'
   /** The passphrase that encrypts the private keys in the data directory. */
   readonly passphrase?: string

@@ -10,6 +10,7 @@ import {
   openCarrier,
   wasmTransportOptionsOf,
 } from '../../client/mixnet/open-carrier.js'
+import { trafficModeOf } from '../../client/mixnet/traffic-modes.js'
 import { type ListenAddress, localServerUrl } from '../../client/platform/files/listen-address.js'
 import { quoteTruncated } from '../../proto/basics/truncate.js'
 import type { TransportName } from '../mixnet/node-transport.js'
@@ -24,12 +25,16 @@ const attemptsExhausted = Number.POSITIVE_INFINITY
 /** Returns the functions with which a node connects to the configured mixnet and chooses its gateways. */
 export function createMixnetAccess(
   configuration: CarrierConfiguration,
-  transport: TransportName = 'sdk',
+  chosenTransport?: TransportName,
 ): Pick<NodeOptions, 'openCarrier' | 'chooseGateway'> {
   if (configuration.kind === 'nym-client') {
     return { openCarrier: (events) => openCarrier(configuration, events) }
   }
   const { apiUrl = nymApiUrls, forceTls: tls = false } = configuration
+  // Only the SDK can send cover traffic.
+  const transport =
+    chosenTransport ??
+    (trafficModeOf(configuration, 'save-data') === 'save-data' ? 'responder' : 'sdk')
   return {
     async openCarrier(events, identity, { gateway, connectTimeoutMs }) {
       const chosen = gateway === undefined ? {} : { preferredGateway: gateway }

@@ -191,10 +191,9 @@ export const optionSpecs = {
     value: flag,
   },
   transport: {
-    describe:
-      "Mixnet client: Nym's SDK, or the faster responder, which is tested on the local mixnet only",
+    describe: "Mixnet client: Rookery's responder, or Nym's slower SDK",
     value: { kind: 'choice', of: transportNames },
-    otherwise: 'sdk',
+    otherwise: 'responder',
   },
   'mixnet-hop-delay-ms': {
     describe: 'Average delay at each mix node, for --mixnet local',

@@ -31,10 +31,7 @@ t.test('requests are answered although the node’s gateway stops for three seco
     loggers: createLoggers('silent', process.stderr),
     clock: Date.now,
     openCarrier: (events, identityStore) =>
-      openNymWasmTransport(
-        { ...local, identityStore, preferredGateway: nodeGateway.identity },
-        events,
-      ),
+      openResponder({ ...local, identityStore, preferredGateway: nodeGateway.identity }, events),
   })
   t.teardown(() => node.close())
   const client = await connect({

@@ -21,7 +21,7 @@ import { silentLoggers, unthrottledSettings } from './support/node.js'
 const dayMs = 86_400_000
 
 /** Sets up a mixnet with two gateways, a node at the first one, and a clock that the test can advance. */
-async function place(t: Parameters<typeof temporaryDirectory>[0]) {
+async function place(t: Parameters<typeof temporaryDirectory>[0], transport?: TransportName) {
   const mixnet: Localnet = await startLocalnet({ meanDelayMs: 0 })
   t.teardown(() => mixnet.close())
   const [first, second] = mixnet.gateways
@@ -47,7 +47,10 @@ async function place(t: Parameters<typeof temporaryDirectory>[0]) {
         clock,
         elapsedMs,
         settings: { ...unthrottledSettings, sweepMs: 200, ...settings },
-        ...createMixnetAccess({ kind: 'local', apiUrl, preferredGateway: first.identity }),
+        ...createMixnetAccess(
+          { kind: 'local', apiUrl, preferredGateway: first.identity },
+          transport,
+        ),
       })
       t.teardown(() => node.close())
       return node
@@ -96,44 +99,45 @@ t.test(
   },
 )
 
-t.test('clients keep working when the operator moves the node', async (t) => {
-  const { directory, first, second, advance, start, enter } = await place(t)
-  const node = await start()
-  const oldInvite = node.invite
-  const memory = createInMemoryStore()
-  const regular = await enter(oldInvite, { memory })
-  await regular.register('before')
+for (const transport of transportNames)
+  t.test(`clients keep working when the operator moves the node (${transport})`, async (t) => {
+    const { directory, first, second, advance, start, enter } = await place(t, transport)
+    const node = await start()
+    const oldInvite = node.invite
+    const memory = createInMemoryStore()
+    const regular = await enter(oldInvite, { memory })
+    await regular.register('before')
 
-  const moving = command('move', '--data', directory, '--gateway', second, '--json')
-  const during = await enter(oldInvite)
-  await during.register('during')
-  const moved = await moving
-  t.equal(moved.code, 0)
-  const { gateway, invite, former } = JSON.parse(moved.data)
-  matches(t, { gateway, invite }, { gateway: second, invite: node.invite })
-  matches(t, former, { mixnetAddress: RegExp(`@${first}$`), servedUntil: String })
-  t.match(
-    (await command('status', '--data', directory)).data,
-    /\nformer address: \S+, until .*: connected/,
-  )
+    const moving = command('move', '--data', directory, '--gateway', second, '--json')
+    const during = await enter(oldInvite)
+    await during.register('during')
+    const moved = await moving
+    t.equal(moved.code, 0)
+    const { gateway, invite, former } = JSON.parse(moved.data)
+    matches(t, { gateway, invite }, { gateway: second, invite: node.invite })
+    matches(t, former, { mixnetAddress: RegExp(`@${first}$`), servedUntil: String })
+    t.match(
+      (await command('status', '--data', directory)).data,
+      /\nformer address: \S+, until .*: connected/,
+    )
 
-  matches(t, await regular.lookup('during'), { status: 'held' }, 'a client of before goes on')
-  const late = await enter(oldInvite)
-  await late.register('after')
-  matches(t, await late.lookup('before'), { status: 'held', node: node.address })
+    matches(t, await regular.lookup('during'), { status: 'held' }, 'a client of before goes on')
+    const late = await enter(oldInvite)
+    await late.register('after')
+    matches(t, await late.lookup('before'), { status: 'held', node: node.address })
 
-  await node.close()
-  const again = await start()
-  t.equal(again.invite, invite)
-  const later = await enter(oldInvite, { memory })
-  matches(t, await later.lookup('after'), { status: 'held' })
-  await later.close()
+    await node.close()
+    const again = await start()
+    t.equal(again.invite, invite)
+    const later = await enter(oldInvite, { memory })
+    matches(t, await later.lookup('after'), { status: 'held' })
+    await later.close()
 
-  advance(31 * dayMs)
-  await until(() => again.status().formerAddresses.length === 0, 'the old address has ended')
-  const last = await enter(oldInvite, { memory })
-  matches(t, await last.lookup('after'), { status: 'held', node: again.address })
-})
+    advance(31 * dayMs)
+    await until(() => again.status().formerAddresses.length === 0, 'the old address has ended')
+    const last = await enter(oldInvite, { memory })
+    matches(t, await last.lookup('after'), { status: 'held', node: again.address })
+  })
 
 t.test('the node moves automatically when its gateway disappears', async (t) => {
   const { mixnet, second, start, enter, advance } = await place(t)

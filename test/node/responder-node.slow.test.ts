@@ -23,12 +23,16 @@ t.test(
       const client = await connect({ invite, openCarrier: (events) => openCarrier(mixnet, events) })
       await client.register(name).finally(() => client.close())
     }
-    const first = await openNode({ data, mixnet, founding: { admissionBits: 0 } })
+    const first = await openNode({ data, mixnet, transport: 'sdk', founding: { admissionBits: 0 } })
     const { address, invite } = first
-    t.equal(first.status().responder, undefined, 'the SDK is the default')
+    t.equal(first.status().responder, undefined)
     await first.close()
 
-    const second = await openNode({ data, mixnet, transport: 'responder' })
+    const covered = await openNode({ data, mixnet: { ...mixnet, trafficMode: 'balanced' } })
+    t.equal(covered.status().responder, undefined, 'cover traffic needs the SDK')
+    await covered.close()
+
+    const second = await openNode({ data, mixnet })
     t.teardown(() => second.close())
     await register(invite, 'alice')
     t.ok(second.status().responder?.replyBlocks?.used)

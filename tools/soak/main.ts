@@ -27,7 +27,7 @@ const options = await withRunOptions(
     })
     .option('transport', {
       choices: transportNames,
-      default: 'sdk' as const,
+      default: 'responder' as const,
       requiresArg: true,
       describe: 'Mixnet client of the nodes',
     })
