@@ -28,7 +28,7 @@ import {
   syncGroupsWithRegistration,
 } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
-import { hasLeftWithoutCommit } from '../membership/removed-senders.js'
+import { backdateRemoval, hasLeftWithoutCommit } from '../membership/removed-senders.js'
 import { supportsAnnouncedRemovals } from '../mls/leaf-capabilities.js'
 import { changesPerGroupMax } from '../runtime/limits.js'
 import { clampDueTime, type MessengerDeps } from '../runtime/messenger-deps.js'
@@ -84,9 +84,11 @@ export async function recordAnnouncedRemoval(
       ?.added.some((one) => one.name === name)
     if (isBeingAdded) queueGroupChange(deps, transaction, key, { want: 'remove', name })
     commitEndOfMembership(deps, transaction, key, name)
+  } else if (memberDevicesOf(group, name).length === 0) {
+    return backdateRemoval(deps, transaction, key, name, atMs)
   } else {
     // A late announcement could hit a name that was removed and invited again since. Its sender repeats it in each new epoch.
-    if (epoch !== group.epoch || memberDevicesOf(group, name).length === 0) return
+    if (epoch !== group.epoch) return
     if (group.removals?.some((one) => one.name === name && one.by === by && !one.isFromLostBranch))
       return
     const turnMs = ownTurnIndex(group, '', memberDevicesOf(group, name)) * deps.timings.turnMs

@@ -26,7 +26,7 @@ const idOf = ({ deviceKey }: Device): string => bytesToHex(deviceKey)
 export function recordRemovedDevices(
   transaction: Transaction,
   group: string,
-  devices: readonly Device[],
+  devices: readonly Pick<Member, 'name' | 'deviceKey'>[],
   atMs: number,
   doubts: RemovalDoubts = {},
 ): void {
@@ -35,9 +35,30 @@ export function recordRemovedDevices(
     removedDevices.put(
       transaction,
       group,
-      { ...earlier, atMs: Math.min(atMs, earlier?.atMs ?? atMs), ...doubts },
+      { ...earlier, name: device.name, atMs: Math.min(atMs, earlier?.atMs ?? atMs), ...doubts },
       idOf(device),
     )
+  }
+}
+
+/** Dates a name's removal by its announcement, after the commit has overtaken that through another mailbox. */
+export function backdateRemoval(
+  { timings }: MessengerDeps,
+  transaction: Transaction,
+  group: string,
+  name: string,
+  announcedAtMs: number,
+): void {
+  for (const { id } of removedDevices.list(transaction).filter((one) => one.group === group)) {
+    const record = removedDevices.find(transaction, group, id)
+    // A much later commit may end another membership of that name.
+    if (record?.name === name && record.atMs - announcedAtMs < 2 * timings.removalTakeoverMs)
+      removedDevices.put(
+        transaction,
+        group,
+        { ...record, atMs: Math.min(record.atMs, announcedAtMs) },
+        id,
+      )
   }
 }
 

@@ -68,7 +68,10 @@ export async function handleGroupNote(
   const removed = (transaction.find('contacts', sender.name)?.devices ?? []).filter((key) =>
     removedDevices.find(transaction, group.key, bytesToHex(key)),
   )
-  const devices = [sender.deviceKey, ...gone, ...removed].map((deviceKey) => ({ deviceKey }))
+  const devices = [sender.deviceKey, ...gone, ...removed].map((deviceKey) => ({
+    name: sender.name,
+    deviceKey,
+  }))
   recordRemovedDevices(transaction, group.key, devices, context.arrivedAtMs)
   const delayMs = ownTurnIndex(group, '', gone) * deps.timings.turnMs
   dropPendingAdditions(transaction, group.key, sender.name)

@@ -55,7 +55,8 @@ export interface RemovalDoubts {
 }
 
 /** When a device left or was removed, and so lost its rights. The id is its key (hex). */
-export const removedDevices: GroupRecords<RemovalDoubts> = recordsOfKind('removed')
+export const removedDevices: GroupRecords<{ readonly name?: string } & RemovalDoubts> =
+  recordsOfKind('removed')
 
 /** When the messages of a replaced group were resent to a device that had never joined it. The id is its key (hex). */
 export const resentInSuccessor: GroupRecords = recordsOfKind('resent-in-successor')

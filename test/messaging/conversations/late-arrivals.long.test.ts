@@ -252,3 +252,23 @@ t.test('a message stays readable after its author has used hundreds of keys', as
   await clock.pass(minute)
   t.strictSame(await bob.texts(key), ['1', '190', '200'])
 })
+
+t.test('a removal counts from its announcement, also if its commit is read first', async (t) => {
+  const { clock, alice, bob, phone, key } = await createSettledGroup(42)
+  await alice.messenger.changeRoles(key, { promote: ['carol'] })
+  await clock.pass(hour)
+  const forge = await takeOver(bob, key)
+  const announce = await takeOver(alice, key)
+  const announcedAtMs = clock.nowMs()
+  await clock.pass(hour)
+  await phone.messenger.remove(key, 'bob')
+  await clock.pass(minute)
+  await announce(
+    phone,
+    { kind: 'group-note', note: 'removed', text: '', name: 'bob' },
+    announcedAtMs,
+  )
+  const lifetime = { seconds: 3_600, setAtMs: announcedAtMs + minute }
+  await forge(phone, { kind: 'lifetime', id: idOf(1), lifetime, isKnown: false }, lifetime.setAtMs)
+  t.equal(phone.messenger.conversation(key)?.lifetimeMs, 0)
+})
