@@ -88,8 +88,11 @@ export class HistoryChecks {
       if (previous?.conversation === shown.conversation && previous.place >= shown.place)
         report(1, 'out of order')
       if (view.revived.has(text)) report(2, 'back after its deletion')
-      if (!permitted.includes(name) && !this.facts.firstAudiences.get(text)?.includes(name))
-        report(2, 'from a time without membership')
+      if (!permitted.includes(name) && !this.facts.firstAudiences.get(text)?.includes(name)) {
+        // Version 0.3.0 resends its latest messages to a member with a new device, also those from before she joined.
+        if (message.writer.isReleased) this.verdicts.excuse('0.3.0', `audience ${text} ${id}`)
+        else report(2, 'from a time without membership')
+      }
       previous = shown
     }
   }
