@@ -33,7 +33,7 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 import { hastenRequest, hasUnansweredProbe, scheduleRequest } from '../streams/gap-requests.js'
 import { hasExpectedGap, hasGap, recordArrival } from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
-import { containsRange } from '../streams/number-ranges.js'
+import { containsRange, withoutRanges } from '../streams/number-ranges.js'
 import { resetStream } from '../streams/orphans.js'
 import { findByDevice, streamOf, streamsRowOf, updateStreamsRow } from '../streams/streams.js'
 import { scheduleAnswer } from '../sync/reports.js'
@@ -64,7 +64,16 @@ export function handleGapRequest(
   // The sender is back, and our own requests may have been lost or have ended meanwhile.
   const owesAnswer =
     hasGap(streamOf(row, sender)) || hasKey(row.unreadable?.devices ?? [], sender.deviceKey)
-  if (owesAnswer) hastenRequest(deps, transaction, key, sender.name)
+  // Another of our devices may have got from the author what we still lack.
+  const canFillGap =
+    sender.name === deps.name &&
+    report?.streams.some(({ device, received }) => {
+      const known = findByDevice(row.streams, device)
+      return (
+        known !== undefined && hasGap(known) && withoutRanges(received, known.received).length > 0
+      )
+    })
+  if (owesAnswer || canFillGap) hastenRequest(deps, transaction, key, sender.name)
   const isOpen =
     transaction.find('conversations', key)?.standing === 'open' &&
     !transaction.find('contacts', key.slice(1))?.isBlocked

@@ -272,3 +272,23 @@ t.test('a removal counts from its announcement, also if its commit is read first
   await forge(phone, { kind: 'lifetime', id: idOf(1), lifetime, isKnown: false }, lifetime.setAtMs)
   t.equal(phone.messenger.conversation(key)?.lifetimeMs, 0)
 })
+
+t.test('a device asks its sibling again when that has got an answer from the author', async (t) => {
+  const { clock, alice, phone, laptop, key } = await createSettledGroup(43)
+  await whileLosing(phone, () =>
+    whileLosing(laptop, () => alice.messenger.sendGroup(key, 'missed')),
+  )
+  await alice.messenger.sendGroup(key, 'seen')
+  await clock.pass(20_000)
+  await alice.messenger.close()
+  await clock.pass(20 * hour)
+  await alice.open()
+  const countFilled = async () =>
+    [...(await phone.texts(key)), ...(await laptop.texts(key))].filter((text) => text === 'missed')
+      .length
+  for (let i = 0; i < 1_000 && (await countFilled()) === 0; i++) await clock.pass(5_000)
+  await alice.messenger.close()
+  t.equal(await countFilled(), 1, 'the author leaves after one answer')
+  await clock.pass(10 * minute)
+  t.equal(await countFilled(), 2)
+})
