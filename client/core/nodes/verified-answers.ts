@@ -174,6 +174,7 @@ export async function loadStoredChain(
 
 export class VerifiedAnswers {
   readonly #deps: VerifiedAnswersDeps
+  readonly #reportedAsOld = new WeakSet<IntroducedNode>()
   readonly #knowledge: NodeKnowledge
 
   constructor(deps: VerifiedAnswersDeps, knowledge: NodeKnowledge) {
@@ -200,7 +201,11 @@ export class VerifiedAnswers {
     const { clock, onNews } = this.#deps
     const known = this.#knowledge.introduced.get(address)
     const isOld = known !== undefined && clock.elapsedMs() - known.atMs > introductionMsMax
-    if (isOld) onNews()
+    // The discovery comes through here too, and would restart itself for as long as its Hello fails.
+    if (isOld && !this.#reportedAsOld.has(known)) {
+      this.#reportedAsOld.add(known)
+      onNews()
+    }
     const needsHello =
       known === undefined || isOld || this.#knowledge.clocks.needsNewSample(address)
     if (!needsHello) return known
