@@ -122,3 +122,27 @@ t.test('the list of nodes is refreshed once a day, so that no moved node is lost
   t.equal(asked(), before + 1, 'one of them tells of all')
   t.equal((await memory.loadNodes()).length, 4)
 })
+
+t.test('a discovery whose Hellos fail does not restart itself', async (t) => {
+  const place = await startFakeMembers(t)
+  const clock = movableClock()
+  const client = await place.enter({ clock })
+  while ((await place.memory.loadNodes()).length < 4) await client.ping()
+  clock.advance(25 * hourMs)
+  const refusal = {
+    kind: 'refusal',
+    code: 'malformed',
+    sentence: 'No.',
+    retry: false,
+    retryAfterMs: 0,
+  } as const
+  let hellos = 0
+  // The nodes relent at last, so that a client with this fault can still close.
+  for (const member of place.nodes.keys())
+    place.twists.set(member, (truth) =>
+      truth.kind === 'hello' && ++hellos < 100 ? refusal : truth,
+    )
+  await t.rejects(client.lookup('alice'))
+  for (let turn = 0; turn < 2_000; turn++) await new Promise(setImmediate)
+  t.ok(hellos > 0 && hellos < 20, `${hellos} Hellos`)
+})
