@@ -1,9 +1,13 @@
 /** Collects what really happened: who was online, what reached which mailbox, and what each device shows. */
 
+import { randomBytes } from 'node:crypto'
 import type { Conversation } from '../../../client/messaging/events.js'
+import { standbyNodesOf } from '../../../client/messaging/send/log-copies.js'
 import type { RowChange } from '../../../client/messaging/store/message-store.js'
 import { hasExpectedGap } from '../../../client/messaging/streams/gaps.js'
+import type { SenderTag } from '../../../client/mixnet/transport.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { decodeResponse, encodeRequest } from '../../../proto/requests/requests.js'
 import type { ContactDecisions, SimulationContext } from '../contact-decisions.js'
 import type { Device } from '../device.js'
 import type { TrackedMessage } from '../ledger.js'
@@ -62,6 +66,8 @@ export class Facts {
   readonly #inviters = new Map<string, Map<Device, number>>()
   /** Each MLS group with each node that has been its sequencer. */
   readonly #sequencers = new Set<string>()
+  /** The home nodes of each name, as of the last check at which a node was off. */
+  readonly #homeNodes = new Map<string, readonly Uint8Array[]>()
   readonly #arrivals = new Map<string, Arrival[]>()
 
   constructor(
@@ -100,10 +106,15 @@ export class Facts {
   /** Returns whether the sequencer is off that a device uses for a group now. */
   isPresentSequencerOff(device: Device, origin: string): boolean {
     const row = this.viewOf(device).groups.get(this.chatOn(device, origin)?.key ?? '')
-    const { nodes } = this.simulation.town
-    return (
-      row !== undefined && nodes.some(({ isOn, key }) => !isOn && key === bytesToHex(row.sequencer))
-    )
+    if (row === undefined) return false
+    // Once the creator has left the sequencer, another of her home nodes gives out the slots.
+    const homes = this.#homeNodes.get(row.creator) ?? []
+    const standby = standbyNodesOf(homes, row.key, row.sequencer)
+    const keys = [
+      row.sequencer,
+      ...(standby.length === homes.length ? standby.slice(0, 1) : []),
+    ].map(bytesToHex)
+    return this.simulation.town.nodes.some(({ isOn, key }) => !isOn && keys.includes(key))
   }
 
   /** Returns whether a device has been back for less than a day at `atMs`, from an absence in which envelopes expire. */
@@ -292,6 +303,7 @@ export class Facts {
   /** Reads the lists of chats and contacts from every open device. */
   async refresh(): Promise<void> {
     this.#recordWhoIsOnline()
+    await this.#lookUpHomeNodes()
     for (const device of this.devices) {
       if (!device.isOpen || device.disk !== 'works') continue
       const view = this.viewOf(device)
@@ -299,6 +311,19 @@ export class Facts {
         view.chats = await rookery.conversations()
         view.contacts = await rookery.contacts.list()
       })
+    }
+  }
+
+  async #lookUpHomeNodes(): Promise<void> {
+    const { nodes, time } = this.simulation.town
+    const running = nodes.find(({ isOn }) => isOn)?.running
+    if (running === undefined || nodes.every(({ isOn }) => isOn)) return
+    for (const { name } of this.simulation.people) {
+      const request = encodeRequest({ id: randomBytes(16), body: { kind: 'lookup', name } })
+      const response = await time.outcome(running.handle(request, 'judge' as SenderTag))
+      const body = response && decodeResponse(response).body
+      if (body?.kind === 'lookup' && body.outcome === 'found')
+        this.#homeNodes.set(name, body.certificate.registration.homeNodes)
     }
   }
 
