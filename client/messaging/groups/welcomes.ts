@@ -8,6 +8,7 @@ import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage, clampedArrivalTimeMs } from '../conversations/history.js'
 import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { pruneLeafUpdates } from '../legacy/missed-leaf-updates.js'
+import { askIfSuccessor } from '../legacy/missed-successors.js'
 import { resendInNewDirectGroup } from '../legacy/resend-to-new-devices.js'
 import {
   dropUnsettledCommitRows,
@@ -280,6 +281,7 @@ async function acceptWelcome(
     addSystemMessage(deps, transaction, { ...noted, note: 'unknown-members' })
   }
   await refreshReaders(deps, transaction, group)
+  askIfSuccessor(transaction, conversation)
   resyncIfWelcomeIsOld(deps, transaction, group, storedAtMs)
   // This device may have missed contents of its earlier time in the conversation.
   if (before && !isBrought) probeAllMembers(deps, transaction, conversation.key)

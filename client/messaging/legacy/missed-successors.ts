@@ -18,6 +18,7 @@ import { hasPermission } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { scheduleReceipt } from '../send/receipts.js'
 import { unansweredAbsences } from '../store/group-records.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../streams/streams.js'
@@ -117,4 +118,16 @@ export function seemsReplaced(reading: RowReader, { key, upkeep }: GroupRow): bo
   return joinedUnreplacedGroups(reading).some(
     (other) => other.key !== key && reading.find('conversations', other.key)?.title === row.title,
   )
+}
+
+/** Asks again at once in the stale groups that a newly joined one may have replaced. Until the answer, the user sees both. */
+export function askIfSuccessor(transaction: Transaction, joined: ConversationRow): void {
+  if (joined.kind !== 'group') return
+  for (const resync of transaction.list('resyncs')) {
+    const { key } = resync
+    const isNamesake =
+      key !== joined.key && transaction.find('conversations', key)?.title === joined.title
+    if (isNamesake && !transaction.find('groups', key)?.upkeep)
+      transaction.put('resyncs', { ...resync, dueAtMs: 0 })
+  }
 }

@@ -71,9 +71,9 @@ export const resendsMax = 2
 export const changesPerGroupMax = 64
 /**
  * The maximum number of a group's commits that are applied while its sequencer does not answer. A group state is stored
- * for each.
+ * for each. It covers the commits that members resend to a returning device, and those in its mailbox.
  */
-export const unprovenCommitsMax = 16
+export const unprovenCommitsMax = 48
 /** The maximum number of attempts for a change whose commit keeps losing its slot. The change is then abandoned. */
 export const commitTriesMax = 30
 /**

@@ -130,13 +130,17 @@ for (const changes of [2, unprovenCommitsMax, unprovenCommitsMax + 1]) {
       const { alice, bob, carol, mallory, key } = await four(place)
       const dave = await openUser(place, 'dave')
       await carol.messenger.close()
-      for (let i = 0; i < changes; i++) {
+      const epochOf = async ({ memory }: typeof bob) =>
+        (await memory.get('groups', key))?.epoch ?? 0
+      // The members' leaf updates count too.
+      for (let i = 0; (await epochOf(bob)) - (await epochOf(carol)) < changes; i++) {
         if (i % 2 === 0) await bob.messenger.invite(key, ['dave'])
         else await bob.messenger.remove(key, 'dave')
         await place.clock.pass(60_000)
       }
       await bob.messenger.sendGroup(key, 'Hello all')
       await place.clock.pass(60_000)
+      t.equal((await epochOf(bob)) - (await epochOf(carol)), changes)
       const bringBack = await cutFromSequencer(carol)
       await place.clock.pass(hourMs)
       t.strictSame(await carol.texts(key), changes <= unprovenCommitsMax ? ['Hello all'] : [])

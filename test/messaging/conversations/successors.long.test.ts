@@ -481,6 +481,44 @@ t.test(
   },
 )
 
+/** Makes many commits and then a message, while Carol is away. */
+async function missedByCarol(t: Parameters<typeof walks>[0], seed: number, commits: number) {
+  const group = await walks(t, seed)
+  const { clock, bob, carol, key } = group
+  await carol.messenger.close()
+  for (let i = 0; i < commits; i++) {
+    await (i % 2 ? bob.messenger.remove(key, 'dave') : bob.messenger.invite(key, ['dave']))
+    await clock.pass(60_000)
+  }
+  await bob.messenger.sendGroup(key, 'Last')
+  await clock.pass(hourMs)
+  return group
+}
+
+t.test('a returning member follows 40 commits while the sequencer is silent', async (t) => {
+  const { clock, office, carol, key } = await missedByCarol(t, 5071, 40)
+  office.silent.add('alice')
+  await carol.open()
+  await clock.pass(hourMs)
+  t.equal((await carol.texts(key)).at(-1), 'Last')
+})
+
+t.test('a member who has been behind for days finds a new successor within minutes', async (t) => {
+  const { clock, office, bob, carol, key, current } = await missedByCarol(t, 5073, 2)
+  await clock.pass(15 * dayMs)
+  await bob.messenger.sendGroup(key, 'Waiting')
+  await clock.pass(hourMs)
+  office.silent.add('alice')
+  await carol.open()
+  await clock.pass(30 * hourMs)
+  t.equal(current(bob), key)
+  await bob.messenger.invite(key, ['dave'])
+  for (let i = 0; i < 600 && current(bob) === key; i++) await clock.pass(hourMs / 12)
+  await clock.pass(hourMs / 4)
+  t.not(current(bob), key)
+  t.equal(current(carol), current(bob))
+})
+
 t.test("a user's other device supplies the expired messages of a released client", async (t) => {
   const { place, clock, office, alice, key } = await walks(t, 5035)
   office.keepCommitLog()
