@@ -71,9 +71,9 @@ t.test('a gateway with a malformed host name is reached by its address', async (
     await directory.refresh()
     return directory.gateways()[0]?.url
   }
-  t.match(await urlFor('gateway.example'), 'ws://gateway.example:')
+  t.match(await urlFor('gateway.example'), /^ws:\/\/gateway\.example:\d+\/$/)
   for (const hostname of ['a b', 'a#b', '1.2.3.999', ''])
-    t.match(await urlFor(hostname), 'ws://127.0.0.1:', hostname)
+    t.match(await urlFor(hostname), /^ws:\/\/127\.0\.0\.1:\d+\/$/, hostname)
 })
 
 t.test('while nym-api is down, messages still flow and a new transport waits for it', async (t) => {
