@@ -294,11 +294,19 @@ t.test('a killed supervisor leaves no process behind, and the next one starts', 
   }
   const { child } = await start()
   const { nodes, mixnet } = await overview()
+  t.strictSame(
+    nodes.filter(({ pid }) => pid === undefined),
+    [],
+    'every node has started',
+  )
   child.kill('SIGKILL')
   // Start immediately, while the children of the killed supervisor are still shutting down.
   const next = await start()
   matches(t, next.ready, { nodes: 4, mirrors: 1, running: 5, invite: ready.invite })
-  t.notOk([...nodes.map(({ pid }) => pid), mixnet.pid].some(isAlive))
+  t.strictSame(
+    [...nodes, mixnet].filter(({ pid }) => isAlive(pid)),
+    [],
+  )
   await done('down')
   matches(t, await run('status', '--data', data), { code: 3 })
 })
