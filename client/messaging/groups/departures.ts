@@ -10,7 +10,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { addSystemMessage } from '../conversations/history.js'
-import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
+import { hasKey, loadMlsState, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import { possibleMembersWithoutDevice, stopAwaiting } from '../membership/membership.js'
 import {
   commitEndOfMembership,
@@ -26,7 +26,7 @@ import {
 } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
 import { removedAtMs } from '../membership/removed-senders.js'
-import type { Member } from '../mls/group.js'
+import { describeGroup, type Member, type MlsGroupHandle, unchangedMembers } from '../mls/group.js'
 import { supportsAnnouncedRemovals } from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -136,14 +136,27 @@ export function handleNamesWithoutDevices(
 }
 
 /**
- * Stops adding the devices of names that a Welcome no longer lists, before it replaces the state `known`. Those names
- * may have left or been removed in the commits that this device has missed. Invitations by the user stay.
+ * Drops the automatic changes that missed commits may have outdated, before a Welcome replaces the state `known`. A name that
+ * the Welcome lacks may have left, and a leaver with new leaves may have been invited again. The user's own changes stay.
  */
-export function forgetDepartedNames(
+export async function dropOutdatedChanges(
+  deps: MessengerDeps,
   transaction: Transaction,
   known: GroupRow,
-  welcome: Pick<GroupRow, 'members'>,
-): void {
+  joined: MlsGroupHandle,
+): Promise<void> {
+  const welcome = describeGroup(joined)
+  const unchanged = unchangedMembers(await loadMlsState(deps, transaction, known.key), joined)
+  dropPendingChanges(
+    transaction,
+    known.key,
+    ({ want, name, deviceKey }) =>
+      want === 'remove' &&
+      deviceKey === undefined &&
+      isDepartureAlreadyShown(transaction, known, name) &&
+      !known.removals?.some((one) => one.name === name && one.by === deps.name) &&
+      !unchanged.some((member) => member.name === name),
+  )
   doubtMembers(transaction, known.key, known.awaited)
   for (const { group, name } of pendingChangesOf(transaction, known.key)) {
     if (memberDevicesOf(welcome, name).length === 0) dropDeviceAdditions(transaction, group, name)

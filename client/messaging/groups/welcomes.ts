@@ -36,7 +36,7 @@ import { refreshReaders } from '../streams/readers.js'
 import { retryWaitingMessages } from './commits/after-commit.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
 import { repeatChangesOfLostBranch } from './commits/sequencer-moves.js'
-import { forgetDepartedNames } from './departures.js'
+import { dropOutdatedChanges } from './departures.js'
 import { isWelcomeReplaced, supersedeFormerGroups } from './former-direct-groups.js'
 import { removeMlsGroupRows } from './group-removal.js'
 import {
@@ -228,7 +228,7 @@ async function acceptWelcome(
   if (conversation.standing === 'open') requestResendOfWithheld(deps, transaction, conversation.key)
   if (known !== undefined) {
     dropUnsettledCommitRows(transaction, key)
-    forgetDepartedNames(transaction, known, description)
+    await dropOutdatedChanges(deps, transaction, known, joined.group)
   } else if (conversation.kind === 'pair') {
     await supersedeFormerGroups(deps, transaction, conversation.key, welcome, before?.welcomedAtMs)
   }

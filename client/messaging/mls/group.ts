@@ -1,7 +1,7 @@
 /** One device's state of an MLS group: how it is created, described, serialised and wiped. */
 import type { ClientState, LeafNode } from 'ts-mls'
 import { createGroup as mlsCreateGroup } from 'ts-mls/clientState.js'
-import { concatBytes } from '../../../proto/basics/bytes.js'
+import { concatBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { expectLength } from '../../../proto/codec.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupIdBytes, keyPackageLifetimeMsMax } from '../../../proto/limits.js'
@@ -164,6 +164,19 @@ export function membersOf(tree: ClientState['ratchetTree']): Member[] {
 export function memberAt(tree: ClientState['ratchetTree'], leafIndex: number): Member | undefined {
   const node = tree[leafIndex * 2]
   return node?.nodeType === 'leaf' ? memberFromLeaf(leafIndex, node.leaf) : undefined
+}
+
+/** Returns the members whose leaves no commit has replaced between two states of a group. */
+export function unchangedMembers(before: MlsGroupHandle, after: MlsGroupHandle): Member[] {
+  const [earlier, later] = [requireUnspentState(before), requireUnspentState(after)]
+  return membersOf(later.ratchetTree).filter(({ leafIndex }) => {
+    const [a, b] = [earlier.ratchetTree[leafIndex * 2], later.ratchetTree[leafIndex * 2]]
+    return (
+      a?.nodeType === 'leaf' &&
+      b?.nodeType === 'leaf' &&
+      equalBytes(a.leaf.hpkePublicKey, b.leaf.hpkePublicKey)
+    )
+  })
 }
 
 /** Caches the name and key of each leaf. Leaves are immutable, and every message needs all of them. */
