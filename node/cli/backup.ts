@@ -10,13 +10,8 @@ import { withBackupRecord } from '../damage/records.js'
 import { dataPaths } from '../keys/data-directory.js'
 import { usableSocketPath } from '../operator/protocol.js'
 import { requireInitialisedDataPaths } from './node-directory.js'
-import {
-  type CliOptions,
-  dataDirectoryOf,
-  readExistingPassphrase,
-  readPassphraseCandidates,
-  UsageError,
-} from './options.js'
+import { type CliOptions, dataDirectoryOf, UsageError } from './options.js'
+import { readExistingPassphrase, readPassphraseCandidates } from './passphrases.js'
 import { reportWrittenFile } from './report-written-file.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 

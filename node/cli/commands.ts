@@ -1,14 +1,8 @@
 /** Declares the commands of rookery-node, with their options and handlers. */
 import type { Argv } from 'yargs'
 import { expandTilde } from '../../client/platform/files/folders.js'
-import {
-  type CliOptions,
-  environmentVariableOfOption,
-  helpPlaceholderOfOption,
-  type OptionName,
-  type OptionSpec,
-  optionSpecs,
-} from './options.js'
+import { type OptionName, type OptionSpec, optionSpecs } from './option-specs.js'
+import { type CliOptions, environmentVariableOfOption, helpPlaceholderOfOption } from './options.js'
 import type { WrapNode } from './start.js'
 import type { ExitCode, Terminal } from './terminal.js'
 

@@ -16,14 +16,10 @@ import {
 import { usableSocketPath } from '../operator/protocol.js'
 import { requireConfirmedRecovery, summariseRecovery } from './confirm-recovery.js'
 import { formatDataOption } from './node-directory.js'
-import {
-  type CliOptions,
-  dataDirectoryOf,
-  type OptionName,
-  readPassphrase,
-  UsageError,
-} from './options.js'
+import type { OptionName } from './option-specs.js'
+import { type CliOptions, dataDirectoryOf, UsageError } from './options.js'
 import { announcedAddresses } from './overlay-options.js'
+import { readPassphrase } from './passphrases.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 export function runInitCommand(

@@ -25,8 +25,9 @@ import {
   requireInitialisedDataPaths,
   withReadOnlyStore,
 } from './node-directory.js'
-import { type CliOptions, dataDirectoryOf, readExistingPassphrase, UsageError } from './options.js'
+import { type CliOptions, dataDirectoryOf, UsageError } from './options.js'
 import { orderChanges, proposeOrder, reportOrderOutcome } from './orders.js'
+import { readExistingPassphrase } from './passphrases.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 export async function printMemberCard(

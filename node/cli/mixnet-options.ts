@@ -17,7 +17,8 @@ import type { TransportName } from '../mixnet/node-transport.js'
 import type { NodeOptions } from '../start-node.js'
 import { parseListenAddress } from './http-options.js'
 import { gatewayPicksMax } from './limits.js'
-import { type CliOptions, type OptionName, UsageError } from './options.js'
+import type { OptionName } from './option-specs.js'
+import { type CliOptions, UsageError } from './options.js'
 
 /** An attempt count high enough that `pollForSuitableGateway` gives up the node's current gateway and picks another. */
 const attemptsExhausted = Number.POSITIVE_INFINITY

@@ -3,7 +3,8 @@ import { openOverlay } from '../../cluster/overlay/open-overlay.js'
 import { expectTcpMultiaddr, MultiaddrError } from '../peers/multiaddrs.js'
 import { nodeOfMultiaddr } from '../peers/peer-address.js'
 import type { OverlayConfig } from '../peers/peering.js'
-import { type CliOptions, type OptionName, UsageError } from './options.js'
+import type { OptionName } from './option-specs.js'
+import { type CliOptions, UsageError } from './options.js'
 
 /**
  * Returns the configuration of the overlay.

@@ -32,8 +32,9 @@ import {
   requireInitialisedDataPaths,
   withReadOnlyStore,
 } from './node-directory.js'
-import { type CliOptions, readExistingPassphrase, UsageError } from './options.js'
+import { type CliOptions, UsageError } from './options.js'
 import { announcedAddresses } from './overlay-options.js'
+import { readExistingPassphrase } from './passphrases.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 interface StepContext {

@@ -11,12 +11,8 @@ import { type DataPaths, dataPaths, hasEverRun } from '../keys/data-directory.js
 import { missingNodeMessage } from '../membership/new-data-directory.js'
 import { abortOnStopSignal, withAnyPassphrase, withoutVoteNotice } from './backup.js'
 import { readTrustedChain } from './init.js'
-import {
-  type CliOptions,
-  dataDirectoryOf,
-  readPassphraseCandidates,
-  UsageError,
-} from './options.js'
+import { type CliOptions, dataDirectoryOf, UsageError } from './options.js'
+import { readPassphraseCandidates } from './passphrases.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 const nextSteps = {

@@ -6,14 +6,10 @@ import { defaultSettings, type NodeSettings } from '../settings.js'
 import { type NodeOptions, type RunningNode, startNode } from '../start-node.js'
 import { parseHttpOptions } from './http-options.js'
 import { createMixnetAccess, parseNymApiAddress, parseTransportOptions } from './mixnet-options.js'
-import {
-  type CliOptions,
-  dataDirectoryOf,
-  megabyte,
-  readExistingPassphrase,
-  UsageError,
-} from './options.js'
+import { megabyte } from './option-specs.js'
+import { type CliOptions, dataDirectoryOf, UsageError } from './options.js'
 import { parseOverlayOptions } from './overlay-options.js'
+import { readExistingPassphrase } from './passphrases.js'
 import { parsePushOptions } from './push-options.js'
 import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 

@@ -1,7 +1,8 @@
 /** Creates the data for a cluster's plan: the members' keys, genesis and stores, and the mirrors. */
 
 import { existsSync, rmSync } from 'node:fs'
-import { parseCliOptions, readPassphrase } from '../../node/cli/options.js'
+import { parseCliOptions } from '../../node/cli/options.js'
+import { readPassphrase } from '../../node/cli/passphrases.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { defaultPolicy } from '../../node/membership/default-policy.js'

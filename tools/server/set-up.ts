@@ -8,10 +8,10 @@ import {
 } from '../../node/cli/confirm-recovery.js'
 import { parseTransportOptions } from '../../node/cli/mixnet-options.js'
 import { withReadOnlyStore } from '../../node/cli/node-directory.js'
+import { optionNames } from '../../node/cli/option-specs.js'
 import {
   type CliOptions,
   environmentVariableOfOption,
-  optionNames,
   parseCliOptions,
   UsageError,
 } from '../../node/cli/options.js'
