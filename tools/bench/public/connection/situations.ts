@@ -67,7 +67,7 @@ export const situations: Readonly<Record<string, Situation>> = {
       const scene = await startScene()
       const uploads = [1, 2, 3].map(() => startUpload(scene))
       await sleep(4_000)
-      // The mixnet and the node get a hundredth of their processor time, while the Nym clients' threads keep running.
+      // The mixnet and the node, with its responder, get a hundredth of their processor time. The SDK's threads keep running.
       const never = new Int32Array(new SharedArrayBuffer(4))
       const stalls = setInterval(() => Atomics.wait(never, 0, 0, 500), 505)
       await sleep(overloadMs)
