@@ -106,28 +106,26 @@ async function hasJoinedSinceAbsence(
  * Whether a group whose log is unavailable has probably been replaced during our absence. Otherwise we wait a day before we ask,
  * because being added again loses the waiting messages of older clients.
  */
-export function seemsReplaced(reading: RowReader, { key, upkeep }: GroupRow): boolean {
-  const row = reading.find('conversations', key)
-  if (
-    !row ||
-    upkeep ||
-    !isUnconfirmedAfterAbsence(reading, key) ||
-    logVerdictOf(reading, key) !== 'unavailable'
+export function seemsReplaced(reading: RowReader, { key }: GroupRow): boolean {
+  return (
+    isUnconfirmedAfterAbsence(reading, key) &&
+    logVerdictOf(reading, key) === 'unavailable' &&
+    joinedUnreplacedGroups(reading).some((other) => mayBeSuccessor(reading, key, other.key))
   )
-    return false
-  return joinedUnreplacedGroups(reading).some(
-    (other) => other.key !== key && reading.find('conversations', other.key)?.title === row.title,
-  )
+}
+
+/** Only a group with an older client gets a successor, which keeps its title. */
+function mayBeSuccessor(reading: RowReader, old: string, next: string): boolean {
+  const row = reading.find('conversations', old)
+  if (row === undefined || next === old || reading.find('groups', old)?.upkeep) return false
+  return reading.find('conversations', next)?.title === row.title
 }
 
 /** Asks again at once in the stale groups that a newly joined one may have replaced. Until the answer, the user sees both. */
 export function askIfSuccessor(transaction: Transaction, joined: ConversationRow): void {
   if (joined.kind !== 'group') return
   for (const resync of transaction.list('resyncs')) {
-    const { key } = resync
-    const isNamesake =
-      key !== joined.key && transaction.find('conversations', key)?.title === joined.title
-    if (isNamesake && !transaction.find('groups', key)?.upkeep)
+    if (mayBeSuccessor(transaction, resync.key, joined.key))
       transaction.put('resyncs', { ...resync, dueAtMs: 0 })
   }
 }

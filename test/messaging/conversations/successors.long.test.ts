@@ -1,36 +1,18 @@
 /** Tests that a group with a released client continues in a successor when its commits can no longer be ordered. */
 
-import t, { type Test } from 'tap'
-import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/missed-successors.js'
+import t from 'tap'
 import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
 import { matches } from '../../support/matches.js'
-import { takeOver } from './hostile.js'
-import { createWorld, Device, openDevices, openUser, register } from './people.js'
+import { createMixedGroup } from './mixed-group.js'
+import { createWorld, Device, openUser, register } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
-import { closeAll, createGroupOfThree, notesOf } from './three-members.js'
+import { closeAll, notesOf } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 
-/** Returns a group that alice, who runs 0.3.0, created with bob and carol. Dave is not in it. */
-async function walks(t: Test, seed: number) {
-  const place = createWorld(seed)
-  const [released] = await openReleasedDevices(
-    place,
-    'alice',
-    await loadReleasedMessenger('cc07c4f'),
-  )
-  const { alice, bob, carol, key } = await createGroupOfThree(place, released)
-  const dave = await openUser(place, 'dave')
-  t.teardown(() => closeAll([alice, bob, carol, dave].filter(({ isAlive }) => isAlive)))
-  for (const each of [alice, bob, carol]) await each.messenger.sendGroup(key, 'Hello')
-  await place.clock.pass(hourMs)
-  const current = (device: Device) => device.messenger.currentGroup(key)
-  const membersAt = (device: Device) => device.messenger.conversation(current(device))?.members
-  return { ...place, place, alice, bob, carol, dave, key, current, membersAt }
-}
-
 t.test('after a day without its sequencer, a group moves with its waiting changes', async (t) => {
-  const { clock, office, alice, bob, carol, dave, key, current, membersAt } = await walks(t, 5031)
+  const { clock, office, alice, bob, carol, dave, key, current, membersAt } =
+    await createMixedGroup(t, 5031)
   office.silent.add('alice')
   await bob.messenger.remove(key, 'carol')
   await clock.pass(12 * hourMs)
@@ -55,7 +37,7 @@ t.test('after a day without its sequencer, a group moves with its waiting change
 })
 
 t.test('a group outlives the name of its creator', async (t) => {
-  const { clock, office, alice, bob, carol, key, membersAt } = await walks(t, 5032)
+  const { clock, office, alice, bob, carol, key, membersAt } = await createMixedGroup(t, 5032)
   alice.kill()
   office.forget('alice')
   await bob.messenger.invite(key, ['dave'])
@@ -64,7 +46,7 @@ t.test('a group outlives the name of its creator', async (t) => {
 })
 
 t.test('a send that is repeated after the group has moved writes no second message', async (t) => {
-  const { clock, office, alice, bob, carol, key, current } = await walks(t, 5032)
+  const { clock, office, alice, bob, carol, key, current } = await createMixedGroup(t, 5032)
   const options = { id: 'ab'.repeat(16) }
   const first = await bob.messenger.sendGroup(key, 'Once', options)
   alice.kill()
@@ -79,7 +61,7 @@ t.test('a send that is repeated after the group has moved writes no second messa
 })
 
 t.test('recreate leaves out a retired name', async (t) => {
-  const { office, alice, bob, key } = await walks(t, 5033)
+  const { office, alice, bob, key } = await createMixedGroup(t, 5033)
   alice.kill()
   office.forget('alice')
   const next = await bob.messenger.recreate(key, '')
@@ -87,7 +69,10 @@ t.test('recreate leaves out a retired name', async (t) => {
 })
 
 t.test('a member whose key is not accepted joins the successor when it is', async (t) => {
-  const { place, clock, office, bob, carol, key, current, membersAt } = await walks(t, 5034)
+  const { place, clock, office, bob, carol, key, current, membersAt } = await createMixedGroup(
+    t,
+    5034,
+  )
   office.silent.add('alice')
   await bob.messenger.invite(key, ['dave'])
   await clock.pass(12 * hourMs)
@@ -104,7 +89,7 @@ t.test('a member whose key is not accepted joins the successor when it is', asyn
 })
 
 t.test('a commit that the sequencer never confirmed does not hold the group up', async (t) => {
-  const { clock, office, alice, bob, carol, key, membersAt } = await walks(t, 5035)
+  const { clock, office, alice, bob, carol, key, membersAt } = await createMixedGroup(t, 5035)
   await carol.messenger.close()
   await bob.messenger.invite(key, ['dave'])
   await clock.pass(hourMs)
@@ -117,7 +102,7 @@ t.test('a commit that the sequencer never confirmed does not hold the group up',
 })
 
 t.test('a member that has missed a commit creates no successor', async (t) => {
-  const { clock, office, alice, bob, carol, key, current } = await walks(t, 5036)
+  const { clock, office, alice, bob, carol, key, current } = await createMixedGroup(t, 5036)
   office.swallowed.add('bob')
   await alice.messenger.remove(key, 'carol')
   await clock.pass(hourMs)
@@ -131,7 +116,7 @@ t.test('a member that has missed a commit creates no successor', async (t) => {
 })
 
 t.test('all members choose the same one of two rival successors', async (t) => {
-  const { clock, office, alice, bob, carol, key, current } = await walks(t, 5037)
+  const { clock, office, alice, bob, carol, key, current } = await createMixedGroup(t, 5037)
   await alice.messenger.close()
   for (const { name } of [bob, carol]) office.relayed.add(name)
   const rivals = [
@@ -151,7 +136,7 @@ t.test('all members choose the same one of two rival successors', async (t) => {
 })
 
 t.test('two members who block each other choose the same rival successor', async (t) => {
-  const { clock, office, alice, bob, carol, key, current } = await walks(t, 5037)
+  const { clock, office, alice, bob, carol, key, current } = await createMixedGroup(t, 5037)
   await bob.messenger.block('carol')
   await carol.messenger.block('bob')
   for (const { name } of [bob, carol]) office.relayed.add(name)
@@ -170,7 +155,7 @@ t.test('two members who block each other choose the same rival successor', async
 })
 
 t.test('a name that was removed from the successor cannot replace it', async (t) => {
-  const { clock, alice, bob, carol, key, current } = await walks(t, 5038)
+  const { clock, alice, bob, carol, key, current } = await createMixedGroup(t, 5038)
   const before = await carol.memory.get('conversations', key)
   if (before === undefined) throw new Error('Carol is not in the group.')
   const next = await bob.messenger.recreate(key, sequencerGoneReason)
@@ -189,7 +174,7 @@ t.test('a name that was removed from the successor cannot replace it', async (t)
 })
 
 t.test('a member who never joined the old group learns which successor counts', async (t) => {
-  const { clock, office, bob, carol, dave, key, current } = await walks(t, 5039)
+  const { clock, office, bob, carol, dave, key, current } = await createMixedGroup(t, 5039)
   office.swallowed.add('dave')
   await bob.messenger.invite(key, ['dave'])
   await clock.pass(hourMs)
@@ -211,7 +196,7 @@ t.test('a member who never joined the old group learns which successor counts', 
 t.test(
   'a member who is added to a group that was just replaced learns of its successor',
   async (t) => {
-    const { clock, office, bob, carol, dave, key, current } = await walks(t, 5043)
+    const { clock, office, bob, carol, dave, key, current } = await createMixedGroup(t, 5043)
     // Carol adds dave before she hears that bob has replaced the group.
     office.relayed.add('carol')
     const next = await bob.messenger.recreate(key, sequencerGoneReason)
@@ -227,7 +212,7 @@ t.test(
 )
 
 t.test('a member who leaves a successor also leaves the group that it replaced', async (t) => {
-  const { clock, alice, bob, carol, key } = await walks(t, 5040)
+  const { clock, alice, bob, carol, key } = await createMixedGroup(t, 5040)
   const next = await bob.messenger.recreate(key, sequencerGoneReason)
   await clock.pass(hourMs)
   await carol.messenger.leave(next)
@@ -237,66 +222,11 @@ t.test('a member who leaves a successor also leaves the group that it replaced',
     t.strictSame(alice.messenger.conversation(group)?.members, ['bob'])
 })
 
-for (const outage of ['retired', 'silent'] as const) {
-  t.test(`a member who is behind finds the successor: the sequencer is ${outage}`, async (t) => {
-    const { clock, office, alice, bob, carol, dave, key, current } = await walks(t, 5041)
-    await carol.messenger.close()
-    await bob.messenger.invite(key, ['dave'])
-    await clock.pass(15 * dayMs)
-    alice.kill()
-    office.areMovesForgotten = true
-    if (outage === 'retired') office.forget('alice')
-    else office.silent.add('alice')
-    await bob.messenger.remove(key, 'dave')
-    await clock.pass(2 * dayMs)
-    t.not(current(bob), key)
-    await carol.open()
-    await clock.pass(outage === 'retired' ? 2 * hourMs : 2 * dayMs)
-    t.equal(current(carol), current(bob))
-    t.equal(dave.messenger.conversation(current(bob)), undefined)
-  })
-}
-
-t.test('a member who is no admin cannot name a successor in its answer', async (t) => {
-  const place = createWorld(5042)
-  const { alice, bob, carol } = await createGroupOfThree(place)
-  const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true })
-  const other = await carol.messenger.createGroup('Club', ['bob'])
-  await place.clock.pass(hourMs)
-  await closeAll([alice, bob])
-  const forge = await takeOver(carol, other)
-  const request = place.random(16)
-  const nowMs = place.clock.nowMs()
-  const doubt = { key, sinceMs: nowMs, asked: [request], isForgotten: true, attempts: 1 }
-  await bob.memory.commit([{ table: 'doubts', put: { ...doubt, dueAtMs: nowMs + hourMs } }])
-  await bob.open()
-  t.teardown(() => closeAll([bob]))
-  await forge(bob, {
-    kind: 'receipt',
-    ids: [groupReplacedReceiptIdOf(request)],
-    knowsReactions: true,
-  })
-  t.equal(bob.messenger.currentGroup(key), key)
-})
-
-t.test('a member who missed the successor and the removal from it is told so', async (t) => {
-  const { clock, office, alice, bob, carol, key, current } = await walks(t, 5383)
-  await carol.messenger.close()
-  office.silent.add('alice')
-  await bob.messenger.invite(key, ['dave'])
-  await clock.pass(26 * hourMs)
-  t.not(current(bob), key)
-  office.silent.clear()
-  await bob.messenger.remove(current(bob), 'carol')
-  await clock.pass(16 * dayMs)
-  await carol.open()
-  await clock.pass(dayMs)
-  t.equal(carol.messenger.conversation(key)?.standing, 'removed')
-  t.strictSame(alice.messenger.conversation(current(alice))?.members, ['bob', 'dave'])
-})
-
 t.test('a successor is the same chat, with its history, marks and join link', async (t) => {
-  const { clock, office, bob, carol, dave, key, current, membersAt } = await walks(t, 5049)
+  const { clock, office, bob, carol, dave, key, current, membersAt } = await createMixedGroup(
+    t,
+    5049,
+  )
   await bob.messenger.changeLink(key, { entry: 'anybody' })
   const link = (await bob.messenger.link(key)) ?? ''
   await carol.messenger.mark(key, { isMuted: true, isPinned: true })
@@ -326,7 +256,7 @@ t.test('a successor is the same chat, with its history, marks and join link', as
 t.test(
   'a device that could join only the successor gets the messages since its registration',
   async (t) => {
-    const { place, clock, office, bob, carol, key, current } = await walks(t, 5041)
+    const { place, clock, office, bob, carol, key, current } = await createMixedGroup(t, 5041)
     office.silent.add('alice')
     const tablet = new Device(place, 'carol')
     register(place, 'carol', [carol, tablet], 2)
@@ -340,236 +270,8 @@ t.test(
   },
 )
 
-for (const days of [0, 4]) {
-  t.test(`any member names the successor, ${days} days after a device has returned`, async (t) => {
-    const { clock, office, alice, bob, carol, dave, key, current } = await walks(t, 5391)
-    await bob.messenger.invite(key, ['dave'])
-    await clock.pass(hourMs)
-    await dave.messenger.acceptRequest(key)
-    await closeAll([carol])
-    office.silent.add('alice')
-    await bob.messenger.remove(key, 'alice')
-    await clock.pass(26 * hourMs)
-    t.equal(dave.messenger.conversation(current(dave))?.creator, 'bob')
-    await closeAll([alice])
-    // The note in the old group expires, and the invitation to the successor is repeated.
-    await clock.pass(16 * dayMs)
-    await closeAll([bob, dave])
-    await carol.open()
-    await clock.pass(days * dayMs)
-    await dave.open()
-    await clock.pass(6 * hourMs)
-    t.equal(current(carol), current(dave))
-  })
-}
-
-t.test('a member cannot name a group from before the absence as the successor', async (t) => {
-  const { clock, alice, bob, carol, key, current } = await walks(t, 5392)
-  const other = await alice.messenger.createGroup('Work', ['bob', 'carol'])
-  await clock.pass(dayMs)
-  await closeAll([alice, bob])
-  const forge = await takeOver(carol, other)
-  await clock.pass(16 * dayMs)
-  await bob.open()
-  await clock.pass(hourMs)
-  const { asked = [] } = (await bob.memory.get('doubts', key)) ?? {}
-  t.not(asked.length, 0)
-  await forge(bob, {
-    kind: 'receipt',
-    ids: asked.map(groupReplacedReceiptIdOf),
-    knowsReactions: true,
-  })
-  t.equal(current(bob), key)
-})
-
-t.test('a member gains no rights in a group by naming it as the successor', async (t) => {
-  const { clock, office, bob, carol, dave, alice, key, current } = await walks(t, 5393)
-  office.keepCommitLog()
-  office.keepsWelcomes = true
-  await bob.messenger.changeLink(key, { entry: 'anybody' })
-  await clock.pass(dayMs)
-  await closeAll([alice, bob])
-  await clock.pass(13 * dayMs)
-  const other = await dave.messenger.createGroup('Work', ['bob', 'carol'], { hasAdmins: true })
-  await clock.pass(hourMs)
-  const [inOld, inOther] = [await takeOver(carol, key), await takeOver(carol, other)]
-  await bob.open()
-  await clock.pass(hourMs)
-  const { asked = [] } = (await bob.memory.get('doubts', key)) ?? {}
-  await inOther(bob, {
-    kind: 'receipt',
-    ids: asked.map(groupReplacedReceiptIdOf),
-    knowsReactions: true,
-  })
-  t.equal(current(bob), other)
-  await inOld(bob, { kind: 'group-note', note: 'removed', text: '', name: 'dave' })
-  t.equal((await bob.memory.get('groups', other))?.removals, undefined)
-  t.equal((await bob.memory.get('conversations', other))?.door, undefined)
-})
-
-t.test(
-  'a device that has never joined the replaced group gets its messages, and one note',
-  async (t) => {
-    const { place, clock, office, alice, bob, key, current } = await walks(t, 5032)
-    const [phone, laptop] = await openDevices(place, 'erin', 2)
-    t.teardown(() => closeAll([phone, laptop]))
-    await laptop.messenger.close()
-    await alice.messenger.invite(key, ['erin'])
-    await clock.pass(hourMs)
-    await phone.messenger.acceptRequest(key)
-    await clock.pass(15 * dayMs)
-    await phone.messenger.sendGroup(key, 'Own')
-    await clock.pass(hourMs)
-    const missed = await bob.messenger.sendGroup(key, 'Mised')
-    await bob.messenger.edit(missed.key, 'Missed')
-    await bob.messenger.deleteForAll((await bob.messenger.sendGroup(key, 'Deleted')).key)
-    await clock.pass(hourMs)
-    alice.kill()
-    office.forget('alice')
-    await bob.messenger.invite(key, ['dave'])
-    await clock.pass(hourMs)
-    await laptop.open()
-    await clock.pass(dayMs)
-    for (const one of [phone, laptop])
-      t.strictSame(await one.texts(current(bob)), ['Own', 'Missed'])
-    const own = (await laptop.messenger.history(current(bob))).find(({ text }) => text === 'Own')
-    t.strictSame(Object.keys(own.deliveries), ['alice', 'bob', 'carol'], 'dave is no recipient')
-    const notes = await notesOf(laptop, current(bob))
-    t.equal(notes.filter((note) => note.includes('messages-lost')).length, 1)
-  },
-)
-
-t.test(
-  'a returning member finds the successor within minutes while the sequencer is silent',
-  async (t) => {
-    const { clock, office, bob, carol, key, current } = await walks(t, 5033)
-    await carol.messenger.close()
-    await bob.messenger.invite(key, ['dave'])
-    await clock.pass(15 * dayMs)
-    await bob.messenger.sendGroup(key, 'Behind the commit')
-    office.silent.add('alice')
-    await bob.messenger.remove(key, 'dave')
-    await clock.pass(2 * dayMs)
-    t.not(current(bob), key)
-    await carol.open()
-    await clock.pass(hourMs / 4)
-    t.equal(current(carol), current(bob))
-    t.equal((await carol.texts(current(bob))).at(-1), 'Behind the commit')
-  },
-)
-
-t.test(
-  'a returning member gets the expired messages of a replaced group after many commits',
-  async (t) => {
-    const { clock, office, bob, carol, key, current } = await walks(t, 5034)
-    await carol.messenger.close()
-    for (let i = 0; i < 10; i++) {
-      await bob.messenger.invite(key, ['dave'])
-      await clock.pass(60_000)
-      await bob.messenger.remove(key, 'dave')
-      await clock.pass(60_000)
-    }
-    await bob.messenger.sendGroup(key, 'Expired')
-    await clock.pass(15 * dayMs)
-    office.silent.add('alice')
-    await bob.messenger.invite(key, ['dave'])
-    await clock.pass(2 * dayMs)
-    t.not(current(bob), key)
-    await carol.open()
-    await clock.pass(3 * hourMs)
-    t.equal((await carol.texts(current(bob))).at(-1), 'Expired')
-  },
-)
-
-/** Makes many commits and then a message, while Carol is away. */
-async function missedByCarol(t: Parameters<typeof walks>[0], seed: number, commits: number) {
-  const group = await walks(t, seed)
-  const { clock, bob, carol, key } = group
-  await carol.messenger.close()
-  for (let i = 0; i < commits; i++) {
-    await (i % 2 ? bob.messenger.remove(key, 'dave') : bob.messenger.invite(key, ['dave']))
-    await clock.pass(60_000)
-  }
-  await bob.messenger.sendGroup(key, 'Last')
-  await clock.pass(hourMs)
-  return group
-}
-
-t.test('a returning member follows 40 commits while the sequencer is silent', async (t) => {
-  const { clock, office, carol, key } = await missedByCarol(t, 5071, 40)
-  office.silent.add('alice')
-  await carol.open()
-  await clock.pass(hourMs)
-  t.equal((await carol.texts(key)).at(-1), 'Last')
-})
-
-t.test('a member who has been behind for days finds a new successor within minutes', async (t) => {
-  const { clock, office, bob, carol, key, current } = await missedByCarol(t, 5073, 2)
-  await clock.pass(15 * dayMs)
-  await bob.messenger.sendGroup(key, 'Waiting')
-  await clock.pass(hourMs)
-  office.silent.add('alice')
-  await carol.open()
-  await clock.pass(30 * hourMs)
-  t.equal(current(bob), key)
-  await bob.messenger.invite(key, ['dave'])
-  for (let i = 0; i < 600 && current(bob) === key; i++) await clock.pass(hourMs / 12)
-  await clock.pass(hourMs / 4)
-  t.not(current(bob), key)
-  t.equal(current(carol), current(bob))
-})
-
-t.test("a user's other device supplies the expired messages of a released client", async (t) => {
-  const { place, clock, office, alice, key } = await walks(t, 5035)
-  office.keepCommitLog()
-  const [phone, laptop] = await openDevices(place, 'erin', 2)
-  t.teardown(() => closeAll([phone, laptop]))
-  await alice.messenger.invite(key, ['erin'])
-  await clock.pass(hourMs)
-  await phone.messenger.acceptRequest(key)
-  const sent = []
-  for (const text of ['Kept', 'Edited', 'Deleted'])
-    sent.push(await alice.messenger.sendGroup(key, text))
-  await clock.pass(2 * hourMs)
-  await laptop.messenger.close()
-  await alice.messenger.edit(sent[1].key, 'Changed')
-  await alice.messenger.deleteForAll(sent[2].key)
-  await alice.messenger.sendGroup(key, 'Missed')
-  await clock.pass(15 * dayMs)
-  await laptop.open()
-  await clock.pass(hourMs)
-  for (const one of [phone, laptop])
-    t.strictSame(await one.texts(key), ['Kept', 'Changed', 'Missed'])
-})
-
-t.test(
-  'a removed member cannot rename a group with a released client through an absent device',
-  async (t) => {
-    const { clock, office, alice, bob, carol, key } = await walks(t, 5060)
-    office.placesKnownMs = 400 * dayMs
-    await bob.messenger.close()
-    const forge = await takeOver(carol, key, { isPosted: true })
-    await alice.messenger.invite(key, ['dave'])
-    await clock.pass(hourMs)
-    await alice.messenger.remove(key, 'carol')
-    await clock.pass(17 * dayMs)
-    await forge(bob, { kind: 'group-note', note: 'renamed', text: 'Forged' })
-    await alice.messenger.setLifetime(key, 28 * dayMs)
-    await alice.messenger.sendGroup(key, 'Later')
-    await clock.pass(hourMs)
-    await bob.open()
-    await clock.pass(5 * 60_000)
-    const { title, lifetimeMs, members } = bob.messenger.conversation(key)
-    t.strictSame(
-      [title, lifetimeMs, members],
-      [alice.messenger.conversation(key).title, 28 * dayMs, ['alice', 'dave']],
-    )
-    t.equal((await bob.texts(key)).at(-1), 'Later')
-  },
-)
-
 t.test('a forked direct chat with a released client continues in a new group', async (t) => {
-  const { place, clock, office, alice, bob } = await walks(t, 5061)
+  const { place, clock, office, alice, bob } = await createMixedGroup(t, 5061)
   await bob.messenger.send('alice', 'Hello')
   await clock.pass(2 * dayMs)
   await alice.messenger.send('bob', 'Before')
