@@ -8,6 +8,7 @@ import { explain } from '../../../proto/reasons.js'
 import type { DeliveryState as MailState } from '../../../proto/requests/messages.js'
 import { suspensionOf } from '../contacts/suspended-names.js'
 import { recordDeliveryReport } from '../conversations/history.js'
+import { awaitsLateReceipt } from '../legacy/late-receipts.js'
 import { isLargeGroup } from '../membership/group-states.js'
 import { outboxQueuedChecksMax } from '../runtime/limits.js'
 import {
@@ -220,8 +221,11 @@ async function handleExpired(
   row: OutboxRow,
 ): Promise<void> {
   // An envelope expires early when the name has replaced the devices that it waited for, so the message is resent.
-  if (!isRetentionEndingOrOver(deps, row) && hasResendsLeft(row))
-    return resendMessage(deps, transaction, row)
+  const isEarly = !isRetentionEndingOrOver(deps, row)
+  if (isEarly && hasResendsLeft(row)) return resendMessage(deps, transaction, row)
+  // A copy that has waited for the whole retention does not use up a resend.
+  if (!isEarly && row.timesAgain && (await awaitsLateReceipt(deps, transaction, row)))
+    return resendMessage(deps, transaction, { ...row, timesAgain: row.timesAgain - 1 })
   const reason = explain({ code: 'recipient-away', name: row.recipient })
   await recordUndeliverable(deps, transaction, row, { state: 'expired', ...reason })
   await giveUpEnvelope(deps, transaction, row)
