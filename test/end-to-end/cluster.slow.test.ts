@@ -3,7 +3,7 @@
  * partitioned.
  */
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -69,6 +69,17 @@ async function until(
   }
 }
 
+/** Throws if a node is not running. The message has the end of its log, because the test removes the files. */
+function assertAllRunning({ nodes }: ClusterOverview): void {
+  const reports = nodes
+    .filter(({ state }) => state !== 'running')
+    .map(({ name, state, event, log }) => {
+      const lines = readFileSync(log, 'utf8').trimEnd().split('\n').slice(-8)
+      return `${name} (${state}) ${event}. Its log ends with: ${lines.join(' | ')}`
+    })
+  if (reports.length > 0) throw new Error(reports.join(' '))
+}
+
 function nodeIn({ nodes }: ClusterOverview, name: string): NodeOverview {
   const node = nodes.find((one) => one.name === name)
   if (node === undefined) throw new Error(`${name} is missing`)
@@ -107,6 +118,7 @@ t.test('up prints one line when it is ready, and all nodes agree', async (t) => 
     }),
   ])
   ready = JSON.parse(line)
+  assertAllRunning(await overview())
   matches(t, ready, { ready: true, pid: first.pid, nodes: 4, mirrors: 1, running: 5 })
   t.match(ready.invite, /^rookery:[0-9a-f]{64}@([^,]+,){4}[^,]+$/, 'it names all of them')
   const seen = await until('all are well', (one) => one.code === 0 && isMeshed(one))
@@ -279,6 +291,7 @@ t.test('down ends all processes, and the next up resumes with the same state', a
   const again = JSON.parse(stdout)
   t.notOk('web' in again, 'somebody has the port of the chat page, and the cluster does without')
   t.teardown(() => isAlive(again.pid) && process.kill(again.pid, 'SIGKILL'))
+  assertAllRunning(await overview())
   t.equal(again.invite, ready.invite, 'the same federation at the same addresses')
   const seen = await until('all are well', ({ code }) => code === 0)
   t.equal(namesAt(seen, 'mirror-1'), 151)
@@ -293,15 +306,13 @@ t.test('a killed supervisor leaves no process behind, and the next one starts', 
     return { child, ready: JSON.parse(line) }
   }
   const { child } = await start()
-  const { nodes, mixnet } = await overview()
-  t.strictSame(
-    nodes.filter(({ pid }) => pid === undefined),
-    [],
-    'every node has started',
-  )
+  const started = await overview()
+  assertAllRunning(started)
+  const { nodes, mixnet } = started
   child.kill('SIGKILL')
   // Start immediately, while the children of the killed supervisor are still shutting down.
   const next = await start()
+  assertAllRunning(await overview())
   matches(t, next.ready, { nodes: 4, mirrors: 1, running: 5, invite: ready.invite })
   t.strictSame(
     [...nodes, mixnet].filter(({ pid }) => isAlive(pid)),
