@@ -206,19 +206,32 @@ export class NymNodeMonitor {
         'Another member added it with a local address, which this node cannot reach.',
       )
     }
-    const host = await fetchHostInformation(asked, identity)
-    if (!isLocal()) assertPublicAddress(host)
+    const { host, endpoint } = await firstAnswerFromEndpoints(asked, (listed) =>
+      this.#identifyNode(listed, identity),
+    )
     let { details } = watched.seen
     if (details === undefined || elapsedMs() - watched.detailsMs > nymNodeDetailsIntervalMs) {
-      details = await firstAnswerFromEndpoints(
-        endpointsFromSignedHostInfo(host, asked),
-        fetchRoleAndPorts,
-      )
+      details = await fetchRoleAndPorts(endpoint)
       watched.detailsMs = elapsedMs()
     }
     const fault = await this.#checkMixPort(host, details, watched)
-    const packets = await this.#fetchPacketRates(endpointsFromSignedHostInfo(host, asked), watched)
+    const packets = await this.#fetchPacketRates(endpoint, watched)
     return { host, details, fault, packets }
+  }
+
+  /**
+   * Returns a node's host information, and an endpoint that has answered with its identity. The other documents are not
+   * signed, so they must come from that endpoint: another nym-node may answer at one that a member still lists.
+   * @throws NymNodeError
+   */
+  async #identifyNode(listed: NymNodeEndpoint, identity: Uint8Array) {
+    const host = await readHostInformation(listed)
+    assertIdentity(host, identity, listed)
+    if (!this.#deps.isLocal()) assertPublicAddress(host)
+    const endpoint = endpointFromSignedHostInfo(host, listed)
+    if (endpoint.host !== listed.host)
+      assertIdentity(await readHostInformation(endpoint), identity, endpoint)
+    return { host, endpoint }
   }
 
   /**
@@ -248,10 +261,10 @@ export class NymNodeMonitor {
   }
 
   async #fetchPacketRates(
-    places: readonly NymNodeEndpoint[],
+    endpoint: NymNodeEndpoint,
     watched: MonitoredNode,
   ): Promise<PacketRates | undefined> {
-    const reported = await firstAnswerFromEndpoints(places, readPacketCounts)
+    const reported = await readPacketCounts(endpoint)
     const counts = { ...reported, atMs: this.#deps.elapsedMs() }
     const { counts: before } = watched
     watched.counts = counts
@@ -284,29 +297,6 @@ function recordCheckAndSummarise(watched: MonitoredNode, roundTripMs: number | u
     answered: times.length,
     roundTripMs: times[times.length >> 1] ?? 0,
   }
-}
-
-/** Returns the endpoints at which the nym-node itself answers, according to its signed addresses. */
-function endpointsFromSignedHostInfo(
-  host: HostInformation,
-  places: readonly NymNodeEndpoint[],
-): readonly NymNodeEndpoint[] {
-  return places.map((endpoint) => endpointFromSignedHostInfo(host, endpoint))
-}
-
-/**
- * Returns the host information from the first endpoint that answers with the expected identity.
- * @throws NymNodeError
- */
-function fetchHostInformation(
-  places: readonly NymNodeEndpoint[],
-  identity: Uint8Array,
-): Promise<HostInformation> {
-  return firstAnswerFromEndpoints(places, async (endpoint) => {
-    const host = await readHostInformation(endpoint)
-    assertIdentity(host, identity, endpoint)
-    return host
-  })
 }
 
 /**

@@ -295,6 +295,29 @@ t.test('a failed mix loses its layer, and gets one again after it recovers', asy
   t.equal(watch.measured.length, 4)
 })
 
+t.test('a nym-node does not get the ports of another one at a listed endpoint', async (t) => {
+  const elsewhere = await startLocalnet()
+  t.teardown(() => elsewhere.close())
+  const net = await startLocalnet({ nymApi: [elsewhere.apiUrl], mixesPerLayer: 1, gateways: 2 })
+  t.teardown(() => net.close())
+  const [other, gateway] = await Promise.all(net.nymNodes.slice(-2).map(knownNode))
+  if (other === undefined || gateway === undefined) throw new RangeError('two gateways')
+  const monitor = new NymNodeMonitor({
+    timers: { after: () => () => {} },
+    elapsedMs: () => 0,
+    // The gateway has moved, and the first member still lists its former endpoint.
+    nodes: () => [{ ...gateway, places: [...other.places, ...gateway.places] }],
+    isLocal: () => true,
+    isComplete: () => true,
+    onChanged: () => {},
+  })
+  await monitor.waitForRunningChecks()
+  matches(t, monitor.healthOf(gateway.key).details, {
+    mixPort: gateway.places[0]?.httpPort,
+    entry: { port: Number(new URL(`${net.gateways[1]?.url}`).port) },
+  })
+})
+
 /** Retries a request until the nym-node answers. It is silent until it has learned the epoch. */
 async function untilAnswered<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
   for (;;) {
