@@ -30,6 +30,7 @@ export class NetworkView {
   #toSelf: RoutePlan | undefined
   /** Since when the downloads have had no route to our own address. The last usable routes stay in use. */
   #unroutableSinceMs: number | undefined
+  #probesLostSinceMs: number | undefined
 
   constructor(deps: NetworkViewDeps) {
     this.#deps = deps
@@ -75,10 +76,11 @@ export class NetworkView {
     return Math.min(nextRotationMs + oldKeysEpochs * epochMs, nowMs + replyBlockMsMax)
   }
 
-  /** Downloads more often than usual while no route leads to our own address. */
-  refreshIfUnroutable(): void {
-    if (this.#unroutableSinceMs !== undefined)
-      this.#directory.refreshDuringOutage(this.#unroutableSinceMs)
+  /** Downloads more often than usual while no route to our own address is listed, or the listed ones do not work. */
+  refreshIfUnroutable({ areProbesLost }: { readonly areProbesLost: boolean }): void {
+    this.#probesLostSinceMs = areProbesLost ? (this.#probesLostSinceMs ?? Date.now()) : undefined
+    const sinceMs = this.#unroutableSinceMs ?? this.#probesLostSinceMs
+    if (sinceMs !== undefined) this.#directory.refreshDuringOutage(sinceMs)
   }
 
   /** Catches up on a download that has failed while the network was gone. */

@@ -217,7 +217,7 @@ export class Responder implements ServerTransport {
   }
 
   #tick(): void {
-    this.#network.refreshIfUnroutable()
+    this.#network.refreshIfUnroutable({ areProbesLost: this.#endpoint.queue.areProbesLost })
     this.#endpoint.queue.handleTimeouts()
     if (performance.now() - this.#sweptAtMs < this.#network.keyPhase.epochMs / sweepsPerEpoch)
       return

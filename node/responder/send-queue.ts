@@ -5,6 +5,7 @@
 import type { NymAddress } from '../../client/mixnet/address.js'
 import { retransmissionsMax } from '../../client/mixnet/settings.js'
 import { CarrierError, type SenderTag } from '../../client/mixnet/transport.js'
+import { equalBytes } from '../../proto/basics/bytes.js'
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { SmoothedRoundTrip } from '../../proto/basics/smoothed-round-trip.js'
 import { RecentEntries } from '../limits/recent-entries.js'
@@ -25,6 +26,8 @@ import type { ReplyBlockTable } from './reply-block-table.js'
 
 /** The longest wait for an ack, as a multiple of the shortest. */
 const backoffMax = 8
+/** Ordinary packet loss rarely hits this many packets in a row. */
+const lostProbesMax = 4
 
 export interface PacketLink {
   /** Whether the gateway can take a packet, and an ack is prepared for it. */
@@ -75,6 +78,8 @@ export class SendQueue {
   readonly #roundTrip = new SmoothedRoundTrip()
   readonly #senderRoundTrips = new RecentEntries<SenderTag, SmoothedRoundTrip>(roundTripsMax)
   readonly #counts = { sent: 0, retransmitted: 0, abandoned: 0, blockRequests: 0 }
+  /** The packets to our own address that have timed out since the last ack of any packet. */
+  #lostProbes = 0
 
   constructor(deps: SendQueueDeps) {
     this.#deps = deps
@@ -102,6 +107,11 @@ export class SendQueue {
     return this.#ready.size >= readyPacketsMax
   }
 
+  /** Whether our routes seem broken. Packets to others do not count, because their blocks or gateways may be at fault. */
+  get areProbesLost(): boolean {
+    return this.#lostProbes >= lostProbesMax
+  }
+
   /** Queues a request for more blocks, unless one is under way or no block is left to carry it. */
   askForBlocks(senderTag: SenderTag): void {
     const canAsk = !this.#askedAtMs.has(senderTag) && this.#deps.table.count(senderTag) > 0
@@ -121,6 +131,7 @@ export class SendQueue {
   handleAck(id: string): void {
     const sent = this.#byAck.get(id)
     if (sent === undefined) return
+    this.#lostProbes = 0
     const { to } = sent.packet
     // A single late ack must not delay later retransmissions for long.
     const sampleMs = Math.min(this.#deps.nowMs() - sent.sentAtMs, this.#timeoutMs(to, 1))
@@ -139,6 +150,7 @@ export class SendQueue {
       if (packet.dueAtMs > nowMs) continue
       if (packet.ackIds.length > retransmissionsMax.node) this.#abandon(packet)
       else if (this.#hasRoomToResume(packet.to)) {
+        if (this.#isOwnAddress(packet.to)) this.#lostProbes += 1
         this.#deleteUnacked(packet)
         this.#addReady(packet)
       }
@@ -162,6 +174,10 @@ export class SendQueue {
       if (typeof next === 'string') this.#sendBlockRequest(next)
       else this.#sendOrBlock(next)
     }
+  }
+
+  #isOwnAddress(to: Packet['to']): boolean {
+    return typeof to !== 'string' && equalBytes(to.identity, this.#deps.ownAddress.identity)
   }
 
   #isStranger(to: Packet['to']): boolean {

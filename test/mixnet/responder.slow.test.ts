@@ -83,3 +83,19 @@ t.test(
     await reasonAtStart(/cannot be reached/)
   },
 )
+
+t.test('the responder downloads the topology when packets to itself are lost', async (t) => {
+  // With epochs of a day, no regular download happens during the test.
+  const network = await startTestNetwork({ gateways: 1, epochSeconds: 86_400 })
+  t.teardown(() => network.close())
+  const inbox = new Inbox()
+  const identityStore = createInMemoryIdentityStore()
+  const transport = await openResponder(
+    { apiUrl: network.apiUrl, coverTraffic: false, averageHopDelayMs: 0, identityStore },
+    inbox,
+  )
+  t.teardown(() => transport.close())
+  network.faults.rotateKeys()
+  network.faults.rotateKeys()
+  await t.resolves(sendUntilReceived(transport, transport.address, inbox, 'with the new keys'))
+})

@@ -353,3 +353,17 @@ t.test('the SDK, which has no such limits, is restarted above a memory limit', a
   pass(10_000)
   t.strictSame(reasons, ['the Nym client uses more than 512 MiB of memory, and is restarted'])
 })
+
+t.test('only lost packets to the own address count against the routes, until an ack', async (t) => {
+  const rig = new ResponderRig()
+  const { endpoint } = rig
+  rig.supply(1, createBlocks(20))
+  endpoint.reply(tagOf(1), new Uint8Array(1))
+  rig.pass(20_000)
+  t.notOk(endpoint.queue.areProbesLost, 'a sender cannot cause downloads with broken blocks')
+  endpoint.send(rig.address, new Uint8Array(1), 0)
+  rig.pass(20_000)
+  t.ok(endpoint.queue.areProbesLost)
+  rig.sent.findLast(({ block }) => block === undefined)?.acknowledge()
+  t.notOk(endpoint.queue.areProbesLost)
+})
