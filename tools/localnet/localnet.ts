@@ -263,8 +263,11 @@ async function startNodeInformationServers(
   }
 }
 
-/** The range of mix ports. It lies below the ports of a cluster's nodes, which must be able to keep theirs. */
-const mixPorts = { from: 10_000, to: 20_000 }
+/**
+ * The range of replacement mix ports. It lies below the ports of a cluster's nodes, which must be able to keep theirs, and
+ * above 10080, which `fetch` refuses.
+ */
+const mixPorts = { from: 10_081, to: 20_000 }
 const mixPortAttempts = 50
 
 /**
