@@ -372,7 +372,7 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
     keyPackages: createKeyPackageSupply(deps),
     words: createOwnTokenStore(deps),
     positions: createReadPositions(deps),
-    onRead: (node, atMs) => recordMailboxRead(deps, node, atMs),
+    onRead: (node, atMs, emptiedAtMs) => recordMailboxRead(deps, node, atMs, emptiedAtMs),
   })
   mailbox = opened
   const homes = watchHomeNodes(deps, opened, emit)

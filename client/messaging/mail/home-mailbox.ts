@@ -6,6 +6,7 @@ import type { RequestBody } from '../../../proto/requests/requests.js'
 import { type Deadline, deadlineIn } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { AnswerTo } from '../../core/nodes/verified-answers.js'
+import { certainTimeMs } from './arrival-floor.js'
 import { FetchWaiters } from './fetch-waiters.js'
 import { HomeSession, type HomeSessionDeps, type LoginAnswer } from './home-session.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
@@ -72,6 +73,9 @@ export class HomeMailbox {
   #readAtMs: number | undefined
   /** The login has just found the mailbox empty, and nothing has suggested otherwise since. */
   #isEmpty = false
+  /** The times before the last login, and before the last fetch that took every envelope. See `arrival-floor.ts`. */
+  #loginStartedAtMs = 0
+  #emptiedAtMs: number
   #reloginsAtMs: number[] = []
 
   constructor(node: Uint8Array, deps: HomeMailboxDeps) {
@@ -80,7 +84,9 @@ export class HomeMailbox {
     this.#published = new PublishedKeyPackages(node, deps.keyPackages, deps.context.clock)
     this.#contactTokens = new PublishedContactTokens(deps.words, node, deps.timings.wordsMs)
     this.#position = deps.positions && new QueuePosition(node, deps.positions, deps.onGap)
+    this.#emptiedAtMs = deps.positions?.emptiedAtMs?.(node) ?? 0
     this.#reader = new MailboxReader({
+      emptiedAtMs: () => this.#emptiedAtMs,
       position: this.#position,
       incoming: deps.incoming,
       fetch: (request, check, isFirstPage) =>
@@ -109,6 +115,7 @@ export class HomeMailbox {
         onLoginAttempt: ({ isAfterFailure }) => {
           // After a failure, only a real fetch shows that the session works.
           this.#isEmpty = !isAfterFailure
+          this.#loginStartedAtMs = certainTimeMs(deps.context)
         },
         tokensForLogin: () => this.#contactTokens.tokensForLogin(deps.isOnlyDevice),
         onLoggedIn: (answer) => this.#scheduleTasksAfterLogin(answer),
@@ -118,6 +125,10 @@ export class HomeMailbox {
       },
     )
     this.#session.start()
+  }
+
+  get emptiedAtMs(): number {
+    return this.#emptiedAtMs
   }
 
   get state(): HomeState {
@@ -369,8 +380,12 @@ export class HomeMailbox {
       await this.#waiters.runFetchForWaiters(async () => {
         const isEmpty = this.#isEmpty
         this.#isEmpty = false
+        const startedAtMs = isEmpty ? this.#loginStartedAtMs : certainTimeMs(this.#deps.context)
         const { taken, rejected, isMore } = await this.#reader.fetchAndAcknowledge(isEmpty)
-        this.#isRead ||= !isMore && rejected === 0
+        if (!isMore && rejected === 0) {
+          this.#isRead = true
+          this.#emptiedAtMs = startedAtMs
+        }
         await this.#reportMailboxReadTime()
         // Key packages are published before the fetch resolves, so that a client that fetches and exits can be
         // contacted by strangers afterwards.
@@ -396,7 +411,7 @@ export class HomeMailbox {
     this.#reportedReadMs = this.#nowMs
     this.#readAtMs = this.#nowMs + this.#clockOffsetMs
     try {
-      await onRead(this.node, this.#readAtMs)
+      await onRead(this.node, this.#readAtMs, this.#emptiedAtMs)
       await this.#position?.save()
     } catch (error) {
       // A failure of the store is reported when the next envelope is processed.

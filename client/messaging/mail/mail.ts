@@ -232,6 +232,8 @@ export interface OwnContactTokens {
 export interface ReadPositions {
   /** Returns the position of the last envelope from a node, if one was saved. */
   lastAt(node: Uint8Array): number | undefined
+  /** Returns the last `emptiedAtMs` that `onRead` has reported for a node, if any. */
+  emptiedAtMs?(node: Uint8Array): number | undefined
   /** Saves a position durably. `hasGap` says that the node has dropped envelopes since the previous one. */
   save(node: Uint8Array, position: number, state: { readonly hasGap: boolean }): Promise<void>
 }
@@ -248,8 +250,9 @@ export interface MailboxOptions {
   /**
    * Called when everything that a home node held for us has been fetched: once per run, and then every hour.
    * @param atMs The time by that node's clock.
+   * @param emptiedAtMs A time, independent of that clock, before which the node has stored no unfetched envelope.
    */
-  readonly onRead?: (node: Uint8Array, atMs: number) => Promise<void>
+  readonly onRead?: (node: Uint8Array, atMs: number, emptiedAtMs?: number) => Promise<void>
 }
 
 /** The state of the connection to one of our home nodes, which store our messages until we fetch them. */

@@ -13,6 +13,7 @@ import {
 } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { mostInformativeError } from '../../core/requests/failures.js'
+import { toReceivedEnvelope } from './arrival-floor.js'
 import { readDirectEnvelope } from './direct-envelope.js'
 import { HomeMailbox, type HomeMailboxDeps } from './home-mailbox.js'
 import { createIncomingEnvelopes, type EnvelopeOutcome } from './incoming-envelopes.js'
@@ -149,9 +150,13 @@ class OpenMailbox implements Mailbox {
         if (changed === name) for (const home of this.#homeMailboxes) home.onSuspensionChanged()
       }),
       context.onPushed('arrived', ({ message }) => {
+        // Anybody can push. A true push is recent, or it would have come before the answer to any later fetch.
+        const emptiedAtMs = Math.max(0, ...this.#homeMailboxes.map((home) => home.emptiedAtMs))
         const isOffered =
           message !== undefined &&
-          incoming.offer(message, (outcome) => this.#arrangePushAcknowledgement(message, outcome))
+          incoming.offer(toReceivedEnvelope(message, emptiedAtMs), (outcome) =>
+            this.#arrangePushAcknowledgement(message, outcome),
+          )
         if (!isOffered) for (const home of this.#homeMailboxes) home.scheduleFetch()
       }),
       context.onPushed('decided', ({ certificate: { registration } }) => {

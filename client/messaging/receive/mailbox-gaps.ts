@@ -23,6 +23,7 @@ export function createReadPositions(deps: MessengerDeps): ReadPositions {
   const { transactions, timeMs } = deps
   return {
     lastAt: (node) => transactions.find('homeNodes', bytesToHex(node))?.last?.position,
+    emptiedAtMs: (node) => transactions.find('homeNodes', bytesToHex(node))?.emptiedAtMs,
     async save(node, position, { hasGap }) {
       try {
         await transactions.step(async (transaction) => {

@@ -75,6 +75,7 @@ export async function recordMailboxRead(
   deps: MessengerDeps,
   node: Uint8Array,
   atMs: number,
+  emptiedAtMs?: number,
 ): Promise<void> {
   const recordedAgoMs =
     atMs - (deps.transactions.find('homeNodes', bytesToHex(node))?.readAtMs ?? 0)
@@ -91,6 +92,7 @@ export async function recordMailboxRead(
       key,
       readAtMs: atMs,
       readAtOwnMs,
+      ...(emptiedAtMs !== undefined && { emptiedAtMs }),
       ...(isResumed && { resumedAtMs: atMs }),
     }
     transaction.put('homeNodes', home)

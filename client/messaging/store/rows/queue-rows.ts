@@ -143,6 +143,8 @@ export interface HomeNodeRow extends Row {
   readonly readAtMs: number
   /** The same time by our own clock. Absent if it was not recorded. */
   readonly readAtOwnMs?: number
+  /** The earliest time at which the node can have stored an envelope that this device has not fetched. */
+  readonly emptiedAtMs?: number
   /** When a read of this node last followed a pause of some hours, by the node's clock. */
   readonly resumedAtMs?: number
   /** The value of `readAtMs` when the node's silence last made this device ask its chats for missed contents. */
