@@ -7,7 +7,7 @@ import { countGapNotes } from './gaps.js'
 import { takeOver } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
 import { createWorld, openDevices } from './people.js'
-import { closeAll, createGroupOfThree, notesOf } from './three-members.js'
+import { closeAll, createGroupOfThree, notesOf, updateLeaf } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 
@@ -230,6 +230,24 @@ t.test('a member who has missed more commits than are kept sees a note', async (
   await clock.pass(3 * hourMs)
   t.not(current(carol), key)
   t.equal(await countGapNotes(carol, current(bob)), 1)
+})
+
+t.test('a returning member who writes does not wait a day for a silent sequencer', async (t) => {
+  const { clock, office, alice, bob, carol, key } = await createMixedGroup(t, 5074)
+  await clock.pass(dayMs)
+  await carol.messenger.close()
+  await updateLeaf(bob, 7)
+  await alice.messenger.sendGroup(key, 'Expired')
+  await clock.pass(15 * dayMs)
+  await bob.messenger.sendGroup(key, 'Waiting')
+  await clock.pass(hourMs)
+  office.silent.add('alice')
+  await carol.open()
+  await clock.pass(hourMs / 6)
+  await carol.messenger.sendGroup(key, 'I am back')
+  await clock.pass(2 * hourMs)
+  t.equal((await bob.texts(key)).at(-1), 'I am back')
+  t.ok((await carol.texts(key)).includes('Waiting'))
 })
 
 t.test('a returning member follows 40 commits while the sequencer is silent', async (t) => {

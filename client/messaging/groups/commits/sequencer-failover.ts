@@ -22,7 +22,7 @@ import { lookUpIfRegistered, stepWithLookups } from '../../runtime/step-with-loo
 import { goneForDevicesMs, recreateTurnMs } from '../../runtime/timings.js'
 import { logReads } from '../../store/group-records.js'
 import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
-import type { WaitingRow } from '../../store/rows/queue-rows.js'
+import type { OutboxRow, WaitingRow } from '../../store/rows/queue-rows.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence, needsMemberHelp } from '../resync/resync-state.js'
@@ -159,8 +159,22 @@ function hasWaitedForNode({ earliestTimeMs }: MessengerDeps, sinceMs = Infinity)
   return earliestTimeMs() - sinceMs > goneForDevicesMs
 }
 
-function isReturning({ transactions }: MessengerDeps, { key, upkeep }: GroupRow): boolean {
-  return upkeep !== undefined && isUnconfirmedAfterAbsence(transactions, key)
+/**
+ * Whether this device is back after a long absence, and should not wait for the sequencer. Being added again can lose the waiting
+ * messages of older clients, so in their groups it takes that risk only for a message of the user, which nobody could read.
+ */
+function isReturning(
+  { transactions }: MessengerDeps,
+  { key, upkeep, conversation }: GroupRow,
+): boolean {
+  if (!isUnconfirmedAfterAbsence(transactions, key)) return false
+  const { sinceMs = Infinity } = transactions.find('resyncs', key) ?? {}
+  const isWrittenSinceReturn = ({ group, text, timesAgain, madeAtMs }: OutboxRow): boolean =>
+    group === conversation &&
+    text !== undefined &&
+    !timesAgain &&
+    madeAtMs > sinceMs - goneForDevicesMs
+  return upkeep !== undefined || transactions.list('outbox').some(isWrittenSinceReturn)
 }
 
 async function mustRecreateDirect(
