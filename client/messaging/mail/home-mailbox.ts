@@ -6,7 +6,7 @@ import type { RequestBody } from '../../../proto/requests/requests.js'
 import { type Deadline, deadlineIn } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import type { AnswerTo } from '../../core/nodes/verified-answers.js'
-import { certainTimeMs } from './arrival-floor.js'
+import { arrivalFloorMs, certainTimeMs } from './arrival-floor.js'
 import { FetchWaiters } from './fetch-waiters.js'
 import { HomeSession, type HomeSessionDeps, type LoginAnswer } from './home-session.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
@@ -86,7 +86,7 @@ export class HomeMailbox {
     this.#position = deps.positions && new QueuePosition(node, deps.positions, deps.onGap)
     this.#emptiedAtMs = deps.positions?.emptiedAtMs?.(node) ?? 0
     this.#reader = new MailboxReader({
-      emptiedAtMs: () => this.#emptiedAtMs,
+      arrivalFloorMs: () => this.arrivalFloorMs,
       position: this.#position,
       incoming: deps.incoming,
       fetch: (request, check, isFirstPage) =>
@@ -127,8 +127,8 @@ export class HomeMailbox {
     this.#session.start()
   }
 
-  get emptiedAtMs(): number {
-    return this.#emptiedAtMs
+  get arrivalFloorMs(): number {
+    return arrivalFloorMs(this.#deps.context, this.#emptiedAtMs)
   }
 
   get state(): HomeState {

@@ -6,8 +6,8 @@ import type { RequestBody } from '../../../proto/requests/requests.js'
 import type { Deadline } from '../../core/deadlines.js'
 import { misbehaviour } from '../../core/errors.js'
 import type { AnswerTo } from '../../core/nodes/verified-answers.js'
-import { toReceivedEnvelope } from './arrival-floor.js'
 import type { IncomingEnvelopes } from './incoming-envelopes.js'
+import type { ReceivedEnvelope } from './mail.js'
 import type { QueuePosition } from './queue-position.js'
 import { acknowledgementsMax, firstPageBytes, laterPageBytes, pagesMax } from './timings.js'
 
@@ -16,7 +16,7 @@ type Fetch = Extract<RequestBody, { kind: 'fetch' }>
 export interface MailboxReaderDeps {
   readonly incoming: IncomingEnvelopes
   readonly position: QueuePosition | undefined
-  readonly emptiedAtMs: () => number
+  readonly arrivalFloorMs: () => number
   /** Sends a Fetch. `check` throws if the answer is invalid. */
   readonly fetch: (
     request: Fetch,
@@ -110,7 +110,7 @@ export class MailboxReader {
         this.#expected.delete(bytesToHex(message.messageId))
         this.#deps.position?.recordFetched(message.place)
         const outcome = await this.#deps.incoming.take(
-          toReceivedEnvelope(message, this.#deps.emptiedAtMs()),
+          toReceivedEnvelope(message, this.#deps.arrivalFloorMs()),
         )
         if (outcome !== 'known') counts[outcome] += 1
         if (outcome !== 'rejected')
@@ -153,4 +153,11 @@ function expectPageAdvances(
   if (more && first === undefined) {
     throw misbehaviour(node, 'answer', 'it promises more envelopes and gives none.')
   }
+}
+
+function toReceivedEnvelope(
+  { messageId, envelope, storedAtMs }: WaitingMessage,
+  floorMs: number,
+): ReceivedEnvelope {
+  return { messageId, envelope, storedAtMs: Math.max(storedAtMs, floorMs) }
 }

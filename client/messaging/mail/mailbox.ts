@@ -13,7 +13,6 @@ import {
 } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
 import { mostInformativeError } from '../../core/requests/failures.js'
-import { toReceivedEnvelope } from './arrival-floor.js'
 import { readDirectEnvelope } from './direct-envelope.js'
 import { HomeMailbox, type HomeMailboxDeps } from './home-mailbox.js'
 import { createIncomingEnvelopes, type EnvelopeOutcome } from './incoming-envelopes.js'
@@ -150,13 +149,11 @@ class OpenMailbox implements Mailbox {
         if (changed === name) for (const home of this.#homeMailboxes) home.onSuspensionChanged()
       }),
       context.onPushed('arrived', ({ message }) => {
-        // Anybody can push. A true push is recent, or it would have come before the answer to any later fetch.
-        const emptiedAtMs = Math.max(0, ...this.#homeMailboxes.map((home) => home.emptiedAtMs))
+        // Anybody can push, so the age of an old envelope is believed only if its home node states it in a fetch.
         const isOffered =
           message !== undefined &&
-          incoming.offer(toReceivedEnvelope(message, emptiedAtMs), (outcome) =>
-            this.#arrangePushAcknowledgement(message, outcome),
-          )
+          this.#homeMailboxes.every((home) => message.storedAtMs >= home.arrivalFloorMs) &&
+          incoming.offer(message, (outcome) => this.#arrangePushAcknowledgement(message, outcome))
         if (!isOffered) for (const home of this.#homeMailboxes) home.scheduleFetch()
       }),
       context.onPushed('decided', ({ certificate: { registration } }) => {

@@ -35,8 +35,8 @@ for (const way of ['fetch', 'push']) {
     const box = await office.open(bob, 'bob', device)
     await office.clock.settle()
     const message = { ...testEnvelope('bob', 1), place: 1, storedAtMs }
-    if (way === 'fetch') store()
-    else await office.place.at(0).push({ kind: 'arrived', message, waiting: 1 })
+    store()
+    if (way === 'push') await office.place.at(0).push({ kind: 'arrived', message, waiting: 1 })
     await office.clock.run(3 * minute)
     t.strictSame(agesInMinutes(box), [10])
   })
@@ -45,6 +45,8 @@ for (const way of ['fetch', 'push']) {
 for (const [days, age] of [
   [1, day + 10 * minute],
   [5, 3 * day],
+  // The clocks were ahead at the last fetch.
+  [-60, 3 * day],
 ]) {
   t.test(`a device believes an age only within its absence of ${days} days`, async (t) => {
     const { office, device, bob, nowMs, store, agesInMinutes } = await startBackdatingNode(t)
