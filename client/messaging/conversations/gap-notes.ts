@@ -11,7 +11,7 @@ import { isKnownUnregistered, type MessengerDeps, messageKeyOf } from '../runtim
 import { gapNoteDelayMs } from '../runtime/timings.js'
 import type { Transaction } from '../store/transactions.js'
 import { probeAfterSignOfLoss, scheduleRequest } from '../streams/gap-requests.js'
-import { hasExpectedGap } from '../streams/gaps.js'
+import { hasExpectedGap, hasGap } from '../streams/gaps.js'
 import { readJournal } from '../streams/journal.js'
 import { doTagsAgree } from '../streams/number-ranges.js'
 import { areOwnContentsReturned } from '../streams/orphans.js'
@@ -30,8 +30,8 @@ export async function reviewGaps(
 ): Promise<void> {
   const { streams, readers, note, noteDueAtMs, unreadable } = streamsRowOf(transaction, key)
   const isNoted = note !== undefined || noteDueAtMs !== undefined
-  const hasGap = streams.some(hasExpectedGap)
-  if (hasGap && !isNoted)
+  const isMissing = streams.some(hasExpectedGap)
+  if (isMissing && !isNoted)
     updateStreamsRow(transaction, key, { noteDueAtMs: deps.clock.nowMs() + gapNoteDelayMs })
   // The device of a retired name can stay in a group, but will never answer.
   const mayAnswer = (device: Uint8Array): boolean => {
@@ -42,12 +42,12 @@ export async function reviewGaps(
   }
   const isAnswered = unreadable !== undefined && !unreadable.devices.some(mayAnswer)
   // A gap may stay for ever. Once it has its own note, the other notes do not wait for it.
-  if (hasGap ? !isAnswered || note === undefined : !isNoted && !isAnswered) return
+  if (isMissing ? !isAnswered || note === undefined : !isNoted && !isAnswered) return
   const obsolete = new Set(isAnswered ? unreadable.notes : [])
-  if (note !== undefined && hasGap) obsolete.delete(note)
+  if (note !== undefined && isMissing) obsolete.delete(note)
   else if (note !== undefined && !unreadable?.notes.includes(note)) obsolete.add(note)
   updateStreamsRow(transaction, key, {
-    ...(!hasGap && { note: undefined, noteDueAtMs: undefined }),
+    ...(!isMissing && { note: undefined, noteDueAtMs: undefined }),
     ...(isAnswered && { unreadable: undefined }),
   })
   const rows = await Promise.all([...obsolete].map((one) => transaction.get('history', one)))
@@ -129,6 +129,31 @@ export async function noteIfNumberWasReused(
   const others = (row.unreadable?.devices ?? []).filter((one) => !equalBytes(one, device))
   scheduleRequest(deps, transaction, key, sender.name, { isProbe: true })
   await noteUntilAnswered(deps, transaction, key, arrivedAtMs, [...others, device])
+}
+
+/**
+ * Keeps a note until a device has sent the rest of its answer. That is needed for a stream that it only passes on, because only
+ * the author states which numbers were meant for us.
+ */
+export async function noteIncompleteAnswer(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  { name, deviceKey }: Member,
+): Promise<void> {
+  const { streams, note, unreadable } = streamsRowOf(transaction, key)
+  const { notes = [], devices = [] } = unreadable ?? {}
+  const isNeeded = streams.some(
+    (one) => one.name === name && one.expectedFrom === undefined && hasGap(one),
+  )
+  if (!isNeeded || hasKey(devices, deviceKey) || !transaction.find('conversations', key)) return
+  const shown =
+    notes.length > 0
+      ? notes
+      : [note ?? (await findOrAddNote(deps, transaction, key, deps.timeMs())).key]
+  updateStreamsRow(transaction, key, {
+    unreadable: { notes: shown, devices: [...devices, deviceKey] },
+  })
 }
 
 /** Shows a note until these devices have answered our request, and returns whether it is new. */

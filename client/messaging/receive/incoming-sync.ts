@@ -14,7 +14,11 @@ import type {
   StreamEntry,
   StreamPart,
 } from '../content/sync-content.js'
-import { recordCompleteAnswer, reviewOwnLoss } from '../conversations/gap-notes.js'
+import {
+  noteIncompleteAnswer,
+  recordCompleteAnswer,
+  reviewOwnLoss,
+} from '../conversations/gap-notes.js'
 import { confirmLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { confirmDoubtedMembers, recordReportedDepartures } from '../groups/departures.js'
 import { isStateCurrent } from '../groups/resync/resync-state.js'
@@ -139,6 +143,8 @@ export async function handleGapAnswer(
   const hasProgressed = row.streams.some(
     ({ device, received }) => received !== findByDevice(before.streams, device)?.received,
   )
+  if (hasMore && hasProgressed && !isOwn && isWelcome)
+    await noteIncompleteAnswer(deps, transaction, key, sender)
   const isMissing =
     hasUnansweredProbe(row, sender.name) ||
     row.streams.some(

@@ -167,3 +167,20 @@ t.test(
     t.strictSame(await laptop.texts('@alice'), ['Hello', 'Withheld'])
   },
 )
+
+t.test("a large gap has a note while the author's other device supplies it", async (t) => {
+  const { clock, alice, bob, phone, laptop, key } = await createWalks(t)
+  for (const one of [alice, bob]) await one.messenger.close()
+  for (let i = 0; i < 90; i++) await laptop.messenger.sendGroup(key, `${i}`.padEnd(15_000, '.'))
+  await clock.pass(hour)
+  for (const one of [phone, laptop]) await one.messenger.close()
+  await clock.pass(20 * day)
+  for (const one of [phone, bob]) await one.open()
+  await clock.pass(4 * hour)
+  const { length } = await bob.texts(key)
+  t.ok(length > 0 && length < 90, `${length} messages`)
+  t.equal(await countGapNotes(bob, key), 1)
+  await clock.pass(4 * day)
+  t.equal((await bob.texts(key)).length, 90)
+  t.equal(await countGapNotes(bob, key), 0)
+})
