@@ -10,7 +10,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { addSystemMessage } from '../conversations/history.js'
-import { hasKey, loadMlsState, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
+import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import { possibleMembersWithoutDevice, stopAwaiting } from '../membership/membership.js'
 import {
   commitEndOfMembership,
@@ -19,14 +19,13 @@ import {
   joinedUnreplacedGroups,
   ownTurnIndex,
   pendingChangeRowKey,
-  pendingChangesOf,
   queueGroupChange,
   syncGroupsWithRegistration,
   unseenSequence,
 } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
 import { removedAtMs } from '../membership/removed-senders.js'
-import { describeGroup, type Member, type MlsGroupHandle, unchangedMembers } from '../mls/group.js'
+import type { Member } from '../mls/group.js'
 import { supportsAnnouncedRemovals } from '../mls/leaf-capabilities.js'
 import type { ReceiveResult } from '../mls/messages.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -60,7 +59,11 @@ function isRemovalAnnouncedOrQueued(reading: RowReader, group: GroupRow, name: s
 }
 
 /** Whether the chat already shows that the name has left or was removed. */
-function isDepartureAlreadyShown(reading: RowReader, group: GroupRow, name: string): boolean {
+export function isDepartureAlreadyShown(
+  reading: RowReader,
+  group: GroupRow,
+  name: string,
+): boolean {
   return group.members.some(
     (leaf) => leaf.name === name && removedAtMs(reading, group, leaf) !== undefined,
   )
@@ -133,34 +136,6 @@ export function handleNamesWithoutDevices(
     } else if (mayReturn && wasMember) keepAsMemberWithoutDevice(deps, transaction, after.key, name)
   }
   return explained
-}
-
-/**
- * Drops the automatic changes that missed commits may have outdated, before a Welcome replaces the state `known`. A name that
- * the Welcome lacks may have left, and a leaver with new leaves may have been invited again. The user's own changes stay.
- */
-export async function dropOutdatedChanges(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  known: GroupRow,
-  joined: MlsGroupHandle,
-): Promise<void> {
-  const welcome = describeGroup(joined)
-  const unchanged = unchangedMembers(await loadMlsState(deps, transaction, known.key), joined)
-  dropPendingChanges(
-    transaction,
-    known.key,
-    ({ want, name, deviceKey }) =>
-      want === 'remove' &&
-      deviceKey === undefined &&
-      isDepartureAlreadyShown(transaction, known, name) &&
-      !known.removals?.some((one) => one.name === name && one.by === deps.name) &&
-      !unchanged.some((member) => member.name === name),
-  )
-  doubtMembers(transaction, known.key, known.awaited)
-  for (const { group, name } of pendingChangesOf(transaction, known.key)) {
-    if (memberDevicesOf(welcome, name).length === 0) dropDeviceAdditions(transaction, group, name)
-  }
 }
 
 /**

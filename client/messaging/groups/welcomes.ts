@@ -36,7 +36,6 @@ import { refreshReaders } from '../streams/readers.js'
 import { retryWaitingMessages } from './commits/after-commit.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
 import { repeatChangesOfLostBranch } from './commits/sequencer-moves.js'
-import { dropOutdatedChanges } from './departures.js'
 import { isWelcomeReplaced, supersedeFormerGroups } from './former-direct-groups.js'
 import { removeMlsGroupRows } from './group-removal.js'
 import {
@@ -48,6 +47,7 @@ import { consumeKeyPackage } from './key-packages.js'
 import { queueLeaveNote } from './leave-notes.js'
 import { requestAnotherWelcome } from './resync/lost-welcomes.js'
 import { resyncIfWelcomeIsOld } from './resync/old-welcomes.js'
+import { dropOutdatedChanges } from './resync/outdated-changes.js'
 import { isUnconfirmedAfterAbsence, resyncStateOf } from './resync/resync-state.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
 import { requestFurtherSnapshots } from './shared-settings.js'
@@ -246,7 +246,7 @@ async function acceptWelcome(
     believedInviters.put(transaction, key, { atMs: arrivedAtMs, inviter })
   else if (known === undefined && group.roles)
     unvouchedJoins.put(transaction, key, { atMs: arrivedAtMs })
-  clearRemovalsOfMembers(transaction, group)
+  if (known === undefined) clearRemovalsOfMembers(transaction, group)
   // Commits from before the Welcome may belong to another branch.
   pruneLeafUpdates(transaction, key, 0)
   if (before !== undefined && inviter !== deps.name)
@@ -301,7 +301,11 @@ async function acceptWelcome(
   }
   transaction.emitAfterCommit({
     kind: 'group-changed',
-    conversation: conversationOf(transaction, conversation, deps.name),
+    conversation: conversationOf(
+      transaction,
+      transaction.find('conversations', conversation.key) ?? conversation,
+      deps.name,
+    ),
   })
 }
 

@@ -113,7 +113,10 @@ export function updateRemovalsAfterCommit(
  * Clears the removal records of a group's members after a Welcome has replaced a stale state. They may have been
  * removed and added again meanwhile.
  */
-export function clearRemovalsOfMembers(transaction: Transaction, { key, members }: GroupRow): void {
+export function clearRemovalsOfMembers(
+  transaction: Transaction,
+  { key, members }: Pick<GroupRow, 'key' | 'members'>,
+): void {
   for (const member of members) {
     removedDevices.remove(transaction, key, idOf(member))
   }

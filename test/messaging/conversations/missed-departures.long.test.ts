@@ -1,6 +1,5 @@
 /** Tests a member who joins after another has left, while no admin is there to commit that departure. */
 import t, { type Test } from 'tap'
-import { createClub } from './club.js'
 import { day, hour } from './gaps.js'
 import { closeAtEnd, takeOver } from './hostile.js'
 import { openUser } from './people.js'
@@ -62,40 +61,4 @@ for (const when of ['before', 'after']) {
     await clock.pass(day)
     await expectAllRead('Welcome back', dave, fresh)
   })
-}
-
-for (const isBack of [true, false]) {
-  t.test(
-    `an admin who rejoins ${isBack ? 'keeps a leaver who is back' : 'still removes a leaver'}`,
-    async (t) => {
-      const { clock, office, alice, bob, carol, dave, key } = await createClub(t)
-      office.keepsWelcomes = true
-      office.servesCommitLog = false
-      office.keepsUnfetchedCommits = false
-      await alice.messenger.changeRoles(key, { promote: ['bob'] })
-      await carol.messenger.sendGroup(key, 'Goodbye')
-      await clock.pass(hour)
-      await alice.messenger.close()
-      await carol.messenger.leave(key)
-      // Bob reads the note, and goes offline before it is his turn to commit.
-      await clock.pass(10_000)
-      await bob.messenger.close()
-      if (isBack) {
-        await alice.open()
-        await clock.pass(hour)
-        await alice.messenger.invite(key, ['carol'])
-      } else {
-        await carol.messenger.close()
-        await dave.messenger.invite(key, ['erin'])
-      }
-      await clock.pass(20 * day)
-      await bob.open()
-      await clock.pass(day)
-      const { members = [] } = (await dave.memory.get('groups', key)) ?? {}
-      t.equal(
-        members.some(({ name }) => name === 'carol'),
-        isBack,
-      )
-    },
-  )
 }

@@ -18,9 +18,11 @@ import { loadMlsState } from '../../membership/group-states.js'
 import {
   dropPendingAdditions,
   dropPendingChanges,
+  isRemovalQueued,
   joinedUnreplacedGroups,
   pendingChangesOf,
 } from '../../membership/pending-changes.js'
+import { hasPermission } from '../../membership/permissions.js'
 import { isOwnSignedCommit } from '../../mls/messages.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { decryptTriesMax } from '../../runtime/limits.js'
@@ -194,9 +196,15 @@ export async function completeRejoin(
   const sinceMs = behindSinceMs(transaction, key, deps.timeMs())
   const joinedAtMs = Math.max(sinceMs, lastSkippedCommitAtMs(transaction, group))
   await recordMissedMembers(deps, transaction, stale, group, joinedAtMs)
-  // The commits that we missed may have removed these names and added them again.
-  const { removals: _, ...rejoined } = group
-  transaction.put('groups', rejoined)
+  // The commits that we missed may have removed these names and added them again. The user's own removal is still to be made.
+  const { removals: announced = [], ...rejoined } = group
+  const removals = announced.filter(
+    ({ name, by }) =>
+      by === deps.name &&
+      hasPermission(group, by, 'manage') &&
+      isRemovalQueued(transaction, key, name),
+  )
+  transaction.put('groups', { ...rejoined, ...(removals.length > 0 && { removals }) })
   // We have judged the rejoin requests of others by the state that was stale.
   for (const member of group.members) dropRequestedRenewal(transaction, key, member)
   await resendOutdatedSettings(deps, transaction, key, sinceMs)

@@ -5,6 +5,7 @@ import { addSystemMessage } from '../../conversations/history.js'
 import { hasKey, memberNamesOf } from '../../membership/group-states.js'
 import { isBackAfterAbsence } from '../../membership/own-absence.js'
 import {
+  dropPendingChanges,
   pendingChangesOf,
   queueGroupChange,
   syncGroupsWithRegistration,
@@ -19,6 +20,7 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
+import { isRoleChange, isRoleChangeDone } from './role-changes.js'
 
 /** Adds notes about changed roles. A new admin catches up on the changes that only admins may make. */
 export function applyRoleEffects(
@@ -30,6 +32,15 @@ export function applyRoleEffects(
 ): void {
   const { roles, conversation } = after
   if (roles === undefined) return
+  // Our own wish for the same change is fulfilled, and must not undo a later commit.
+  dropPendingChanges(
+    transaction,
+    after.key,
+    (change) =>
+      isRoleChange(change) &&
+      isRoleChangeDone(after, deps.name, change) &&
+      !isRoleChangeDone(before, deps.name, change),
+  )
   const changed = memberNamesOf(after).filter(
     (name) => isAdmin(before, name) !== isAdmin(after, name),
   )
