@@ -9,6 +9,7 @@ import { hasKey } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
 import { isKnownUnregistered, type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs } from '../runtime/timings.js'
+import type { Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { probeAfterSignOfLoss, scheduleRequest } from '../streams/gap-requests.js'
 import { hasExpectedGap, hasGap } from '../streams/gaps.js'
@@ -40,7 +41,12 @@ export async function reviewGaps(
     const removals = transaction.find('contacts', reader.name)?.earliestRemovalMs
     return removals?.[bytesToHex(device)] === undefined
   }
-  const isAnswered = unreadable !== undefined && !unreadable.devices.some(mayAnswer)
+  const hasMoreToSupply = (device: Uint8Array): boolean =>
+    mayAnswer(device) && hasGapOfUnknownStart(streams, findByDevice(readers, device)?.name)
+  const isAnswered =
+    unreadable !== undefined &&
+    !unreadable.devices.some(mayAnswer) &&
+    !unreadable.suppliers?.some(hasMoreToSupply)
   // A gap may stay for ever. Once it has its own note, the other notes do not wait for it.
   if (isMissing ? !isAnswered || note === undefined : !isNoted && !isAnswered) return
   const obsolete = new Set(isAnswered ? unreadable.notes : [])
@@ -76,8 +82,11 @@ export function recordCompleteAnswer(
 ): void {
   const { unreadable } = streamsRowOf(transaction, key)
   if (unreadable === undefined) return
-  const devices = unreadable.devices.filter((one) => !equalBytes(one, device))
-  updateStreamsRow(transaction, key, { unreadable: { ...unreadable, devices } })
+  const isOther = (one: Uint8Array): boolean => !equalBytes(one, device)
+  const { notes, devices, suppliers = [] } = unreadable
+  updateStreamsRow(transaction, key, {
+    unreadable: { notes, devices: devices.filter(isOther), suppliers: suppliers.filter(isOther) },
+  })
 }
 
 /**
@@ -142,18 +151,20 @@ export async function noteIncompleteAnswer(
   { name, deviceKey }: Member,
 ): Promise<void> {
   const { streams, note, unreadable } = streamsRowOf(transaction, key)
-  const { notes = [], devices = [] } = unreadable ?? {}
-  const isNeeded = streams.some(
-    (one) => one.name === name && one.expectedFrom === undefined && hasGap(one),
-  )
-  if (!isNeeded || hasKey(devices, deviceKey) || !transaction.find('conversations', key)) return
+  const { notes = [], devices = [], suppliers = [] } = unreadable ?? {}
+  const isNeeded = hasGapOfUnknownStart(streams, name)
+  if (!isNeeded || hasKey(suppliers, deviceKey) || !transaction.find('conversations', key)) return
   const shown =
     notes.length > 0
       ? notes
       : [note ?? (await findOrAddNote(deps, transaction, key, deps.timeMs())).key]
   updateStreamsRow(transaction, key, {
-    unreadable: { notes: shown, devices: [...devices, deviceKey] },
+    unreadable: { notes: shown, devices, suppliers: [...suppliers, deviceKey] },
   })
+}
+
+function hasGapOfUnknownStart(streams: readonly Stream[], name: string | undefined): boolean {
+  return streams.some((one) => one.name === name && one.expectedFrom === undefined && hasGap(one))
 }
 
 /** Shows a note until these devices have answered our request, and returns whether it is new. */
@@ -165,9 +176,10 @@ async function noteUntilAnswered(
   devices: readonly Uint8Array[],
 ): Promise<boolean> {
   const { key, isNew } = await findOrAddNote(deps, transaction, conversation, atMs)
-  const { notes: earlier = [] } = streamsRowOf(transaction, conversation).unreadable ?? {}
+  const { notes: earlier = [], suppliers = [] } =
+    streamsRowOf(transaction, conversation).unreadable ?? {}
   const notes = [...new Set([...earlier, key])].slice(-removableNotesMax)
-  updateStreamsRow(transaction, conversation, { unreadable: { notes, devices } })
+  updateStreamsRow(transaction, conversation, { unreadable: { notes, devices, suppliers } })
   return isNew
 }
 

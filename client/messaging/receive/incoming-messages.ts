@@ -148,13 +148,16 @@ export async function handleApplicationMessage(
   } else if (position) {
     const { number, tag, previousTag } = position
     const isShown = outcome === 'accepted' && wasShown(deps, transaction, key, sender, content)
+    // With a journal row, this device can answer for the number of a setting while its author is away.
+    const isOwnSetting =
+      outcome === 'accepted' && sender.name === deps.name && isSettingChange(content)
     const range = { first: number, last: number, tag }
     if (isShown) await noteIfNumberWasReused(deps, transaction, key, context, position)
     recordHead(deps, transaction, key, sender, position, true)
     recordArrival(deps, transaction, key, sender, {
       range,
       previousTag,
-      content: isShown ? content : undefined,
+      content: isShown || isOwnSetting ? content : undefined,
       isWithheld: !isShown && targetOf(sender.name, content) !== undefined,
       atMs: arrivedAtMs,
     })

@@ -168,19 +168,45 @@ t.test(
   },
 )
 
-t.test("a large gap has a note while the author's other device supplies it", async (t) => {
-  const { clock, alice, bob, phone, laptop, key } = await createWalks(t)
-  for (const one of [alice, bob]) await one.messenger.close()
-  for (let i = 0; i < 90; i++) await laptop.messenger.sendGroup(key, `${i}`.padEnd(15_000, '.'))
+for (const last of ['that device', 'the author']) {
+  t.test(
+    `a large gap that the author's other device supplies has a note until ${last} fills it`,
+    async (t) => {
+      const { clock, alice, bob, phone, laptop, key } = await createWalks(t)
+      for (const one of [alice, bob]) await one.messenger.close()
+      for (let i = 0; i < 90; i++) await laptop.messenger.sendGroup(key, `${i}`.padEnd(15_000, '.'))
+      await clock.pass(hour)
+      for (const one of [phone, laptop]) await one.messenger.close()
+      await clock.pass(20 * day)
+      for (const one of [phone, bob]) await one.open()
+      await clock.pass(4 * hour)
+      const { length } = await bob.texts(key)
+      t.ok(length > 0 && length < 90, `${length} messages`)
+      t.equal(await countGapNotes(bob, key), 1)
+      if (last === 'the author') {
+        await phone.messenger.close()
+        await laptop.open()
+      }
+      await clock.pass(4 * day)
+      t.equal((await bob.texts(key)).length, 90)
+      t.equal(await countGapNotes(bob, key), 0)
+    },
+  )
+}
+
+t.test("a missed title leaves no note once the author's other device has answered", async (t) => {
+  const { clock, bob, laptop, key } = await createWalks(t)
+  await laptop.messenger.sendGroup(key, 'One')
   await clock.pass(hour)
-  for (const one of [phone, laptop]) await one.messenger.close()
+  await bob.messenger.close()
+  await laptop.messenger.rename(key, 'Hikes')
+  await laptop.messenger.sendGroup(key, 'Two')
+  await clock.pass(hour)
+  await laptop.messenger.close()
   await clock.pass(20 * day)
-  for (const one of [phone, bob]) await one.open()
+  await bob.open()
   await clock.pass(4 * hour)
-  const { length } = await bob.texts(key)
-  t.ok(length > 0 && length < 90, `${length} messages`)
-  t.equal(await countGapNotes(bob, key), 1)
-  await clock.pass(4 * day)
-  t.equal((await bob.texts(key)).length, 90)
+  t.strictSame(await bob.texts(key), ['One', 'Two'])
+  t.equal(bob.messenger.conversation(key)?.title, 'Hikes')
   t.equal(await countGapNotes(bob, key), 0)
 })

@@ -105,7 +105,12 @@ export interface StreamsRow extends Row {
   readonly note?: string | undefined
   /** The notes for unreadable messages, and the devices that may have written those and have not answered our request. */
   readonly unreadable?:
-    | { readonly notes: readonly string[]; readonly devices: readonly Uint8Array[] }
+    | {
+        readonly notes: readonly string[]
+        readonly devices: readonly Uint8Array[]
+        /** The devices whose answers have so far supplied only a part of another device's stream. */
+        readonly suppliers?: readonly Uint8Array[]
+      }
     | undefined
   readonly ownLoss?: OwnLoss | undefined
   /** When an unreadable message last made this device ask all members. */
