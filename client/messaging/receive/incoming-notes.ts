@@ -14,7 +14,11 @@ import {
   ownTurnIndex,
   queueGroupChange,
 } from '../membership/pending-changes.js'
-import { recordRemovedDevices, removedAtMs } from '../membership/removed-senders.js'
+import {
+  hasLeftWithoutCommit,
+  recordRemovedDevices,
+  removedAtMs,
+} from '../membership/removed-senders.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { failMessagesToLeaver } from '../send/resend.js'
 import { removedDevices } from '../store/group-records.js'
@@ -72,13 +76,18 @@ export async function handleGroupNote(
     name: sender.name,
     deviceKey,
   }))
+  const isRepeat = hasLeftWithoutCommit(transaction, group, sender.name)
   recordRemovedDevices(transaction, group.key, devices, context.arrivedAtMs)
   const delayMs = ownTurnIndex(group, '', gone) * deps.timings.turnMs
-  dropPendingAdditions(transaction, group.key, sender.name)
+  // The user may have invited the name again since its first note.
+  if (!isRepeat) dropPendingAdditions(transaction, group.key, sender.name)
   stopAwaiting(transaction, group.key, sender.name)
   commitEndOfMembership(deps, transaction, group.key, sender.name)
   endRecovery(transaction, group.conversation, sender.name)
-  queueGroupChange(deps, transaction, group.key, { want: 'remove', name: sender.name, delayMs })
+  // With nothing left to remove, the change would only hit a later membership.
+  const { added = [] } = transaction.find('pendingCommits', group.key) ?? {}
+  if (gone.length > 0 || added.some(({ name }) => name === sender.name))
+    queueGroupChange(deps, transaction, group.key, { want: 'remove', name: sender.name, delayMs })
 }
 
 function conversationAfterGroupNote(

@@ -62,3 +62,16 @@ for (const when of ['before', 'after']) {
     await expectAllRead('Welcome back', dave, fresh)
   })
 }
+
+t.test('the invitation of a leaver waits until an admin has committed his departure', async (t) => {
+  const { clock, alice, bob, phone, key } = await createWalks(t)
+  await alice.messenger.close()
+  await bob.messenger.leave(key)
+  await clock.pass(hour)
+  await phone.messenger.invite(key, ['bob'])
+  await clock.pass(day)
+  await alice.open()
+  await clock.pass(hour)
+  t.strictSame(alice.messenger.conversation(key)?.members, ['bob', 'carol'])
+  t.strictSame(phone.warnings(), [])
+})

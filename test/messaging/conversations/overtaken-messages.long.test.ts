@@ -179,3 +179,15 @@ t.test('a member who has left is not shown as removed if the commit is read firs
   await endOutage()
   t.strictSame(await notes(), ['bob left'])
 })
+
+t.test('a leave note that is read after its commit does not remove the member again', async (t) => {
+  const { alice, bob, carol, key, clock, divert, endOutage } = await groupWithOutage(t)
+  await alice.messenger.close()
+  await divert(() => bob.messenger.leave(key))
+  await alice.open()
+  await clock.pass(10 * minuteMs)
+  await endOutage()
+  await alice.messenger.invite(key, ['bob'])
+  await clock.pass(hourMs)
+  t.strictSame(carol.messenger.conversation(key)?.members, ['alice', 'bob'])
+})

@@ -9,6 +9,7 @@ import { ClientError } from '../../../core/errors.js'
 import { mayProbe } from '../../legacy/probes.js'
 import { hasUncommittedRemoval } from '../../membership/membership.js'
 import { giveUpChange } from '../../membership/pending-changes.js'
+import { hasLeftWithoutCommit } from '../../membership/removed-senders.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
@@ -53,13 +54,16 @@ export function groupChangeDueTimes(deps: MessengerDeps): WorkQueue[] {
 }
 
 /**
- * Returns the pending changes that can be committed. The invitation of a name whose removal is announced waits until
- * that removal is committed.
+ * Returns the pending changes that can be committed. The invitation of a name that has left, or whose removal is
+ * announced, waits until that removal is committed.
  */
 function committableChanges({ transactions }: MessengerDeps): GroupChangeRow[] {
-  return transactions.list('pendingChanges').filter(({ group, want, name }) => {
+  return transactions.list('pendingChanges').filter(({ group, want, name, deviceKey }) => {
     const row = transactions.find('groups', group)
-    return want === 'remove' || row === undefined || !hasUncommittedRemoval(row, name)
+    if (want === 'remove' || row === undefined) return true
+    const invitesLeaver =
+      want === 'add' && !deviceKey && hasLeftWithoutCommit(transactions, row, name)
+    return !invitesLeaver && !hasUncommittedRemoval(row, name)
   })
 }
 

@@ -7,7 +7,12 @@ import { putConversationAndEmit } from '../../conversations/conversation-view.js
 import { hasKey, loadMlsState, memberDevicesOf } from '../../membership/group-states.js'
 import { dropPendingAdditions, dropPendingChanges } from '../../membership/pending-changes.js'
 import { clearRemovalsOfMembers } from '../../membership/removed-senders.js'
-import { describeGroup, type MlsGroupHandle, unchangedMembers } from '../../mls/group.js'
+import {
+  describeGroup,
+  type Member,
+  type MlsGroupHandle,
+  unchangedMembers,
+} from '../../mls/group.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { unprovenDepartures } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
@@ -26,6 +31,8 @@ export async function dropOutdatedChanges(
   const welcome = describeGroup(joined)
   const unchanged = unchangedMembers(await loadMlsState(deps, transaction, key), joined)
   const mayBeBack = (name: string): boolean => !unchanged.some((member) => member.name === name)
+  const isNew = ({ name, deviceKey }: Member): boolean =>
+    !hasKey(memberDevicesOf(known, name), deviceKey)
   dropPendingChanges(transaction, key, ({ want, name, deviceKey }) =>
     deviceKey === undefined
       ? want === 'remove' &&
@@ -36,12 +43,10 @@ export async function dropOutdatedChanges(
   )
   clearRemovalsOfMembers(transaction, {
     key,
-    members: welcome.members.filter(({ name }) => mayBeBack(name)),
+    members: welcome.members.filter((member) => mayBeBack(member.name) || isNew(member)),
   })
-  for (const { name, deviceKey } of welcome.members) {
-    if (!hasKey(memberDevicesOf(known, name), deviceKey))
-      unprovenDepartures.remove(transaction, key, name)
-  }
+  for (const { name } of welcome.members.filter(isNew))
+    unprovenDepartures.remove(transaction, key, name)
   doubtMembers(transaction, key, known.awaited)
   if (isUnconfirmedAfterAbsence(transaction, key))
     withdrawAutomaticAdmissions(deps, transaction, known)
