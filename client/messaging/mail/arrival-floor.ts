@@ -1,3 +1,7 @@
+/**
+ * Limits how far back a node can date an envelope. The time of arrival decides whether a removed device still had its rights, and
+ * a new envelope cannot have arrived before this device last emptied the mailbox.
+ */
 import type { Context } from '../../core/context.js'
 
 /** Covers the usual differences between clocks. */
