@@ -70,7 +70,10 @@ export async function showGapNote(
   transaction: Transaction,
   conversation: string,
 ): Promise<void> {
-  const { key: note } = await findOrAddNote(deps, transaction, conversation, deps.timeMs())
+  const { note: earlier } = streamsRowOf(transaction, conversation)
+  const shown = earlier === undefined ? undefined : await transaction.get('history', earlier)
+  const { key: note } =
+    shown ?? (await findOrAddNote(deps, transaction, conversation, deps.timeMs()))
   updateStreamsRow(transaction, conversation, { note, noteDueAtMs: undefined })
 }
 

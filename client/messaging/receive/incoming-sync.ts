@@ -25,6 +25,7 @@ import { isStateCurrent } from '../groups/resync/resync-state.js'
 import { hasKey } from '../membership/group-states.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
 import { hasPermission, isAdmin } from '../membership/permissions.js'
+import { mayBeLost } from '../membership/removed-senders.js'
 import { senderRightsOf } from '../membership/sender-rights.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -35,11 +36,17 @@ import { isReceiptPending } from '../send/receipts.js'
 import { unvouchedJoins } from '../store/group-records.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hastenRequest, hasUnansweredProbe, scheduleRequest } from '../streams/gap-requests.js'
-import { hasExpectedGap, hasGap, recordArrival } from '../streams/gaps.js'
+import { expectNumbersBetween, hasExpectedGap, hasGap, recordArrival } from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
 import { containsRange, withoutRanges } from '../streams/number-ranges.js'
 import { resetStream } from '../streams/orphans.js'
-import { findByDevice, streamOf, streamsRowOf, updateStreamsRow } from '../streams/streams.js'
+import {
+  findByDevice,
+  streamOf,
+  streamsRowOf,
+  supportingDevicesOf,
+  updateStreamsRow,
+} from '../streams/streams.js'
 import { scheduleAnswer } from '../sync/reports.js'
 import { requestUnknownGroups } from '../sync/shared-groups.js'
 import { isSetting } from '../sync/snapshot.js'
@@ -124,6 +131,7 @@ export async function handleGapAnswer(
     else if (part.name === sender.name && isStreamOfItsName(transaction, key, part)) {
       const author = { ...context, sender: { ...sender, deviceKey: part.device } }
       await applyPart(deps, transaction, author, { ...part, isReset: false }, apply)
+      expectNumbersBetween(deps, transaction, key, part)
     }
   }
   const isWelcome =
@@ -287,7 +295,8 @@ async function applyEntry(
       isWithheld,
       atMs,
     })
-  if (bytes === undefined) return record(undefined)
+  if (bytes === undefined)
+    return record(undefined, arrivedAtMs, mayBeOnOwnDevice(deps, transaction, context, last))
   const content = tryDecodeContent(bytes)
   if (typeof content === 'string') {
     // The user is warned, and the author is told.
@@ -312,6 +321,25 @@ async function applyEntry(
     await confirmDelivery(deps, transaction, messageKeyOf(key, deps.name, target.id), name)
   const isShown = isAccepted && wasShown(deps, transaction, key, sender, content)
   record(isShown ? content : undefined, sentAtMs, !isShown && !context.isBrought)
+}
+
+/** Whether another of our devices may have the content of a number that its author's name has answered as empty. */
+function mayBeOnOwnDevice(
+  deps: MessengerDeps,
+  reading: RowReader,
+  { sender, group: { conversation: key }, isBrought }: Omit<MessageContext, 'conversation'>,
+  number: number,
+): boolean {
+  const row = streamsRowOf(reading, key)
+  return (
+    !isBrought &&
+    sender.name !== deps.name &&
+    // We would ask the name of a lost device for that number again and again.
+    !mayBeLost(reading, sender) &&
+    reading.find('conversations', key)?.standing === 'open' &&
+    supportingDevicesOf(row, deps.name).length > 0 &&
+    number >= (streamOf(row, sender).expectedFrom ?? 0)
+  )
 }
 
 /** Whether a content that has just been handled took effect. Its handler has then scheduled the receipt for it. */

@@ -4,6 +4,7 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { Content } from '../content/content.js'
 import type { NumberRange, StreamPosition } from '../content/content-extensions.js'
 import { reportedRangesMax } from '../content/content-extensions.js'
+import type { StreamPart } from '../content/sync-content.js'
 import type { Member } from '../mls/group.js'
 import { storedRangesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -29,7 +30,7 @@ export interface Arrival {
   readonly previousTag: number
   /** The content, if this device has accepted it. */
   readonly content: Content | undefined
-  /** True if a message or its update was held back. */
+  /** True if a message or its update was held back, or if its author may have deleted it locally. */
   readonly isWithheld?: boolean
   readonly atMs: number
 }
@@ -101,8 +102,24 @@ export function recordHead(
     expectedFrom: stream.expectedFrom ?? (hasSeenJoin || mayBeMoved ? 1 : first),
   })
   if (number <= stream.highest + (isArriving ? 1 : 0)) return
+  // The user may have deleted the note of an earlier gap that is still open.
+  if (row.note !== undefined && row.noteDueAtMs === undefined)
+    updateStreamsRow(transaction, key, { noteDueAtMs: deps.clock.nowMs() + gapNoteDelayMs })
   for (const name of new Set([deps.name, author.name]))
     scheduleRequest(deps, transaction, key, name)
+}
+
+/** Expects the numbers between the contents that their author's other device has passed on. That device lacks them too. */
+export function expectNumbersBetween(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  { name, device: deviceKey, entries }: StreamPart,
+): void {
+  const stream = streamOf(streamsRowOf(transaction, key), { name, deviceKey })
+  const expectedFrom = entries.find(({ content }) => content)?.first
+  if (stream.expectedFrom === undefined && expectedFrom && hasGap(stream, expectedFrom))
+    putStream(deps, transaction, key, { ...stream, expectedFrom })
 }
 
 export function hasGap({ received, highest }: Stream, from = 1): boolean {

@@ -5,7 +5,7 @@ import type { Row } from './row.js'
 
 /** The numbered contents of one device in one conversation, as far as this device has them. */
 export interface Stream extends StreamProgress {
-  /** The received numbers whose contents were held back, as from a blocked name. Our other devices may get them later. */
+  /** The received numbers whose contents were held back, as from a blocked name, or answered as empty. Our other devices may have them. */
   readonly withheld?: readonly NumberRange[]
   readonly name: string
   /** The highest number that is known to exist. */
