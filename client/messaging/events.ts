@@ -299,7 +299,7 @@ export type WarningCode =
   | 'unreadable'
   /** This device did not join a group to which it was invited. The warning says why. */
   | 'not-joined'
-  /** Messages were dropped after waiting too long for what they depend on, such as a commit. */
+  /** Messages were dropped after waiting too long for what they depend on, such as a commit, or group changes after a restore. */
   | 'given-up'
   /** A home node deleted envelopes before this device fetched them. Their conversations are unknown. */
   | 'mailbox-gap'

@@ -260,7 +260,11 @@ function takeoverAtMs(deps: MessengerDeps, group: GroupRow, { dueAtMs }: Announc
  * a while the other members try, one after the other.
  */
 export function removalTakeoverDueTimes(deps: MessengerDeps): WorkQueue[] {
-  const queues = joinedUnreplacedGroups(deps.transactions).flatMap((group) =>
+  // A restored device may have committed these removals itself. The Welcome that it waits for will tell.
+  const groups = joinedUnreplacedGroups(deps.transactions).filter(
+    ({ key }) => !deps.transactions.find('resyncs', key)?.hasLostOwnCommit,
+  )
+  const queues = groups.flatMap((group) =>
     (group.removals ?? []).map((removal) => {
       return { queue: group.key, dueAtMs: takeoverAtMs(deps, group, removal) }
     }),

@@ -80,10 +80,10 @@ export async function sendLeaveNoteToNewDevices(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
-  added: readonly Member[],
+  added: readonly Pick<Member, 'name' | 'deviceKey'>[],
 ): Promise<void> {
   const group = transaction.find('groups', key)
-  if (!group?.roles || !hasLeftOrDeclined(transaction, group)) return
+  if (added.length === 0 || !group?.roles || !hasLeftOrDeclined(transaction, group)) return
   await encryptAndQueueContent(deps, transaction, group, leaveNote, {
     isLasting: true,
     names: [...new Set(added.map(({ name }) => name))],

@@ -70,6 +70,7 @@ export function queueGroupChange(
     name,
     ...(deviceKey && { deviceKey }),
     ...(request && { request }),
+    queuedAtMs: deps.timeMs(),
     attempts: 0,
     dueAtMs: deps.clock.nowMs() + delayMs,
   })

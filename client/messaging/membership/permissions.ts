@@ -42,7 +42,7 @@ export function isAdmin(
 
 /** Whether a member may perform an action. In a group without admins, every member may do everything. */
 export function hasPermission(
-  group: Pick<GroupRow, 'roles'>,
+  group: { readonly roles?: Roles | undefined },
   name: string,
   action: Action,
 ): boolean {

@@ -106,6 +106,13 @@ export function updateRemovalsAfterCommit(
   }
   for (const added of after.members.filter(missingFrom(before))) {
     removedDevices.remove(transaction, after.key, idOf(added))
+    // A commit that has crossed a leave note does not bring the name back.
+    const sibling = before.members.find(
+      (leaf) => leaf.name === added.name && current.has(idOf(leaf)),
+    )
+    const departure = sibling && removedDevices.find(transaction, after.key, idOf(sibling))
+    if (departure && hasLeftWithoutCommit(transaction, before, added.name))
+      recordRemovedDevices(transaction, after.key, [added], departure.atMs)
   }
 }
 

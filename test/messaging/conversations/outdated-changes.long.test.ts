@@ -1,8 +1,9 @@
 /** Tests that what a device knew or had queued before an absence neither undoes later changes, nor is forgotten without reason. */
 import t, { type Test } from 'tap'
 import { createClub } from './club.js'
-import { day, hour, minute } from './gaps.js'
+import { backUpWithPositions, day, hour, minute } from './gaps.js'
 import { closeAll } from './three-members.js'
+import { createWalks } from './walks.js'
 
 /** Creates the club at nodes from which a device cannot catch up after weeks, so that it needs a Welcome. */
 async function createClubWithoutLog(t: Test) {
@@ -108,3 +109,59 @@ for (const isBack of [true, false]) {
     },
   )
 }
+
+t.test("a member who rejoins keeps an admin's announced removal", async (t) => {
+  const { clock, office, alice, bob, carol, dave, key } = await createClubWithoutLog(t)
+  await carol.messenger.close()
+  office.silent.add('alice')
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(minute)
+  await closeAll([alice, bob])
+  office.silent.clear()
+  await dave.messenger.invite(key, ['erin'])
+  await clock.pass(20 * day)
+  await bob.open()
+  await clock.pass(day)
+  const { deliveries } = await bob.messenger.sendGroup(key, 'Not for Carol')
+  t.strictSame(Object.keys(deliveries), ['alice', 'dave', 'erin'])
+})
+
+t.test('a restored folder does not repeat the changes that were waiting in it', async (t) => {
+  const { clock, office, alice, bob, key } = await createClub(t)
+  office.silent.add('alice')
+  await alice.messenger.invite(key, ['erin'])
+  await clock.pass(minute)
+  await alice.messenger.changeRoles(key, { promote: ['carol'] })
+  await alice.messenger.remove(key, 'dave')
+  const restore = await backUpWithPositions(alice)
+  office.silent.clear()
+  await clock.pass(hour)
+  await alice.messenger.changeRoles(key, { demote: ['carol'] })
+  await alice.messenger.remove(key, 'erin')
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(day)
+  await restore()
+  await alice.messenger.changeRoles(key, { promote: ['bob'] })
+  await clock.pass(3 * day)
+  t.strictSame(bob.messenger.conversation(key)?.members, ['alice', 'carol', 'dave'])
+  t.strictSame(bob.messenger.conversation(key)?.roles?.admins, ['alice', 'bob'])
+  t.match(alice.warnings().join(), /given-up: This device was restored/)
+})
+
+t.test('a leaver stays out although his last commit adds his new device', async (t) => {
+  const { clock, office, alice, bob, phone, key, addDevice } = await createWalks(t)
+  await alice.messenger.close()
+  office.silent.add('alice')
+  const tablet = await addDevice('bob', bob)
+  await bob.messenger.close()
+  await bob.open()
+  await clock.pass(10 * minute)
+  t.equal((await bob.memory.all('pendings')).length, 1)
+  await bob.messenger.leave(key)
+  await clock.pass(minute)
+  office.silent.clear()
+  await clock.pass(hour)
+  const { deliveries } = await phone.messenger.sendGroup(key, 'Not for Bob')
+  t.strictSame(Object.keys(deliveries), ['alice'])
+  t.equal(tablet.messenger.conversation(key)?.standing, 'left')
+})

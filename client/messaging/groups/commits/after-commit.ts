@@ -35,6 +35,7 @@ import { type DeviceRemovalReason, handleNamesWithoutDevices } from '../departur
 import type { Admission } from '../join-links/admissions.js'
 import { announceAdmissions, fulfilledJoinRequestsOf } from '../join-links/admissions.js'
 import { settleJoinRequests } from '../join-links/incoming-join-requests.js'
+import { sendLeaveNoteToNewDevices } from '../leave-notes.js'
 import { dropRequestedRenewal, markRejoinRequestsDone } from '../resync/rejoin-requests.js'
 import { applyRoleEffects } from '../roles/role-effects.js'
 import { hasChangedRecently, sendSharedSettings } from '../shared-settings.js'
@@ -134,6 +135,7 @@ export async function runStepsAfterCommit(
   dropRequestedRenewal(transaction, key, committer)
   recordAddedDevices(transaction, commit)
   await repeatSuccessorAnnouncement(deps, transaction, key, added)
+  await sendLeaveNoteToNewDevices(deps, transaction, key, added)
   await repeatAnnouncements(deps, transaction, key)
   retryWaitingMessages(transaction, key)
 }

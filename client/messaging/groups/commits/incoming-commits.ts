@@ -34,7 +34,7 @@ import { scheduleRequest } from '../../streams/gap-requests.js'
 import { streamsRowOf } from '../../streams/streams.js'
 import { deviceRemovalReasonOf } from '../departures.js'
 import { removeMlsGroupRows } from '../group-removal.js'
-import { repeatLeaveNote, sendLeaveNoteToNewDevices } from '../leave-notes.js'
+import { repeatLeaveNote } from '../leave-notes.js'
 import { applyOwnRemoval } from '../own-removal.js'
 import { isExpiredCommit, recordRemovalsOfCommit } from '../resync/missed-removals.js'
 import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
@@ -152,8 +152,6 @@ export async function applyCommit(
   if (isFromLog || deps.timeMs() - arrivedAtMs > deps.timings.awayMs)
     for (const { name } of received.added)
       scheduleRequest(deps, transaction, after.conversation, name, { isProbe: true })
-  if (received.added.length > 0)
-    await sendLeaveNoteToNewDevices(deps, transaction, after.key, received.added)
   await repeatLeaveNote(deps, transaction, after.key, arrivedAtMs)
 }
 
@@ -238,5 +236,5 @@ export async function handleCommitConflict(
   // The winner is either our own commit, whose resulting state we have lost, or belongs to another branch. In both
   // cases a member must add this device again.
   markStateStale(deps, transaction, row.key)
-  await resyncIfRestored(deps, transaction, row.key, winner)
+  await resyncIfRestored(deps, transaction, row.key, winner, pending.before)
 }

@@ -5,7 +5,12 @@
 
 import { putConversationAndEmit } from '../../conversations/conversation-view.js'
 import { hasKey, loadMlsState, memberDevicesOf } from '../../membership/group-states.js'
-import { dropPendingAdditions, dropPendingChanges } from '../../membership/pending-changes.js'
+import {
+  dropPendingAdditions,
+  dropPendingChanges,
+  isRemovalQueued,
+} from '../../membership/pending-changes.js'
+import { hasPermission } from '../../membership/permissions.js'
 import { clearRemovalsOfMembers } from '../../membership/removed-senders.js'
 import {
   describeGroup,
@@ -13,9 +18,10 @@ import {
   type MlsGroupHandle,
   unchangedMembers,
 } from '../../mls/group.js'
+import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { unprovenDepartures } from '../../store/group-records.js'
-import type { GroupRow } from '../../store/rows/group-rows.js'
+import type { AnnouncedRemoval, GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { doubtMembers, isDepartureAlreadyShown } from '../departures.js'
 import { isUnconfirmedAfterAbsence } from './resync-state.js'
@@ -41,6 +47,16 @@ export async function dropOutdatedChanges(
         !removals.some((one) => one.name === name && one.by === deps.name)
       : want === 'add' && memberDevicesOf(welcome, name).length === 0,
   )
+  // `repeatChangesOfLostBranch` handles the announcements of another branch.
+  const isStillToBeMade = ({ name, by }: AnnouncedRemoval): boolean =>
+    memberDevicesOf(welcome, by).length > 0 &&
+    hasPermission(welcome, by, 'manage') &&
+    ((by === deps.name && isRemovalQueued(transaction, key, name)) ||
+      !(mayBeBack(name) || isOnLaterBranch(welcome.epoch, known.epoch)))
+  transaction.put('groups', {
+    ...(transaction.find('groups', key) ?? known),
+    removals: removals.filter(isStillToBeMade),
+  })
   clearRemovalsOfMembers(transaction, {
     key,
     members: welcome.members.filter((member) => mayBeBack(member.name) || isNew(member)),

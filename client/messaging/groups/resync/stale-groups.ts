@@ -18,11 +18,10 @@ import { loadMlsState } from '../../membership/group-states.js'
 import {
   dropPendingAdditions,
   dropPendingChanges,
-  isRemovalQueued,
   joinedUnreplacedGroups,
   pendingChangesOf,
 } from '../../membership/pending-changes.js'
-import { hasPermission } from '../../membership/permissions.js'
+import { decodeGroup } from '../../mls/group.js'
 import { isOwnSignedCommit } from '../../mls/messages.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { decryptTriesMax } from '../../runtime/limits.js'
@@ -60,6 +59,7 @@ import { dueAfterFetch } from './fetch-progress.js'
 import { isLaterStateLost } from './last-device.js'
 import { isMissingCommits, lastSkippedCommitAtMs, recordFalseAlarm } from './missed-commits.js'
 import { dropRequestedRenewal } from './rejoin-requests.js'
+import { dropRestoredChanges } from './restored-changes.js'
 import { isStateCurrent, logVerdictOf, needsMemberHelp, resyncStateOf } from './resync-state.js'
 
 /**
@@ -196,15 +196,6 @@ export async function completeRejoin(
   const sinceMs = behindSinceMs(transaction, key, deps.timeMs())
   const joinedAtMs = Math.max(sinceMs, lastSkippedCommitAtMs(transaction, group))
   await recordMissedMembers(deps, transaction, stale, group, joinedAtMs)
-  // The commits that we missed may have removed these names and added them again. The user's own removal is still to be made.
-  const { removals: announced = [], ...rejoined } = group
-  const removals = announced.filter(
-    ({ name, by }) =>
-      by === deps.name &&
-      hasPermission(group, by, 'manage') &&
-      isRemovalQueued(transaction, key, name),
-  )
-  transaction.put('groups', { ...rejoined, ...(removals.length > 0 && { removals }) })
   // We have judged the rejoin requests of others by the state that was stale.
   for (const member of group.members) dropRequestedRenewal(transaction, key, member)
   await resendOutdatedSettings(deps, transaction, key, sinceMs)
@@ -370,16 +361,22 @@ async function awaitMemberAnswer(
 /**
  * Starts a resync as after an absence if the commit in our epoch's slot is our own. This device was then restored from an
  * older copy, and anything may have changed since. No member can fake that, because the commit is signed.
+ * @param before The state from before a pending commit, which has used the same key.
  */
 export async function resyncIfRestored(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   commit: Uint8Array | undefined,
+  before?: Uint8Array,
 ): Promise<void> {
   if (commit === undefined) return
-  const state = await loadMlsState(deps, transaction, key)
+  const state = before
+    ? decodeGroup(deps.engine, before)
+    : await loadMlsState(deps, transaction, key)
   if (!(await isOwnSignedCommit(deps.engine, state, commit))) return
+  if (!transaction.find('resyncs', key)?.hasLostOwnCommit)
+    dropRestoredChanges(deps, transaction, key)
   markStateStale(deps, transaction, key, { isAfterAbsence: true, hasLostOwnCommit: true })
 }
 

@@ -1,0 +1,41 @@
+/** Keeps a device that was restored from a copy from repeating the changes that waited in it. They may have been undone since. */
+
+import { pendingChangesOf } from '../../membership/pending-changes.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
+
+/** Returns the pending invitations, removals and role changes that a user has asked for before this run. */
+export function changesOfEarlierRuns(
+  { clock, timeMs, openedAtMs }: MessengerDeps,
+  reading: RowReader,
+  { key, removals = [] }: GroupRow,
+): GroupChangeRow[] {
+  const runStartMs = timeMs() - (clock.elapsedMs() - openedAtMs)
+  return pendingChangesOf(reading, key).filter(({ want, name, deviceKey, queuedAtMs = 0 }) => {
+    if (deviceKey !== undefined || want === 'refresh' || want === 'succeed') return false
+    // A removal is dated by its announcement, because an overdue one is queued anew.
+    const announcedAtMs = removals.findLast((one) => one.name === name)?.atMs ?? Infinity
+    return (want === 'remove' ? announcedAtMs : queuedAtMs) < runStartMs
+  })
+}
+
+/** Drops those changes with a warning, because this device has made a commit that it does not remember. */
+export function dropRestoredChanges(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): void {
+  const group = transaction.find('groups', key)
+  if (group === undefined) return
+  const changes = changesOfEarlierRuns(deps, transaction, group)
+  if (changes.length === 0) return
+  for (const change of changes) transaction.remove('pendingChanges', change.key)
+  transaction.emitAfterCommit({
+    kind: 'warning',
+    code: 'given-up',
+    sentence:
+      "This device was restored from a copy, and does not repeat the changes that were waiting in it. Check the group's members and admins.",
+    conversation: group.conversation,
+  })
+}
