@@ -70,10 +70,7 @@ export async function showGapNote(
   transaction: Transaction,
   conversation: string,
 ): Promise<void> {
-  const { note: earlier } = streamsRowOf(transaction, conversation)
-  const shown = earlier === undefined ? undefined : await transaction.get('history', earlier)
-  const { key: note } =
-    shown ?? (await findOrAddNote(deps, transaction, conversation, deps.timeMs()))
+  const { key: note } = await findOrAddNote(deps, transaction, conversation, deps.timeMs())
   updateStreamsRow(transaction, conversation, { note, noteDueAtMs: undefined })
 }
 

@@ -5,7 +5,7 @@ import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { updatedMessageKeyOf, updatesPartitionOf } from '../store/update-rows.js'
-import { clearJournal } from '../streams/streams.js'
+import { clearJournal, dismissGapNote } from '../streams/streams.js'
 
 const allPositions = Number.MAX_SAFE_INTEGER
 const positionsPerMs = 1_000
@@ -71,6 +71,7 @@ export async function removeMessages(
   for (const row of rows) {
     keys.add(row.key)
     removeRowsWithMessageKey(transaction, row.key)
+    dismissGapNote(transaction, row.conversation, (note) => note === row.key)
     emitRemoved(transaction, row)
   }
   dropDraftsAndOutboxRows(transaction, (key) => keys.has(key))
@@ -116,6 +117,7 @@ export async function clearHistory(
     transaction.removeBelowPosition(table, conversation, allPositions)
     for (const row of rows) if (row !== undefined) transaction.put(table, row)
   }
+  dismissGapNote(transaction, conversation, isGone)
   dropDraftsAndOutboxRows(transaction, isGone)
 }
 

@@ -57,7 +57,12 @@ export function queueGroupChange(
 ): void {
   const { want, name, deviceKey, request, delayMs = 0 } = requested
   const key = pendingChangeRowKey(group, requested)
-  if (transaction.find('pendingChanges', key) !== undefined) return
+  const queued = transaction.find('pendingChanges', key)
+  if (queued !== undefined) {
+    if (deviceKey === undefined)
+      transaction.put('pendingChanges', { ...queued, queuedAtMs: deps.timeMs() })
+    return
+  }
   const waiting = pendingChangesOf(transaction, group).filter((change) => isLimited(change))
   if (isLimited(requested) && waiting.length >= changesPerGroupMax) {
     throw new ClientError('refused', { code: 'too-many-group-changes' })

@@ -131,7 +131,7 @@ export async function handleGapAnswer(
     else if (part.name === sender.name && isStreamOfItsName(transaction, key, part)) {
       const author = { ...context, sender: { ...sender, deviceKey: part.device } }
       await applyPart(deps, transaction, author, { ...part, isReset: false }, apply)
-      expectNumbersBetween(deps, transaction, key, part)
+      if (report && !hasMore) expectNumbersBetween(deps, transaction, key, part)
     }
   }
   const isWelcome =

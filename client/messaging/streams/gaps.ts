@@ -102,9 +102,6 @@ export function recordHead(
     expectedFrom: stream.expectedFrom ?? (hasSeenJoin || mayBeMoved ? 1 : first),
   })
   if (number <= stream.highest + (isArriving ? 1 : 0)) return
-  // The user may have deleted the note of an earlier gap that is still open.
-  if (row.note !== undefined && row.noteDueAtMs === undefined)
-    updateStreamsRow(transaction, key, { noteDueAtMs: deps.clock.nowMs() + gapNoteDelayMs })
   for (const name of new Set([deps.name, author.name]))
     scheduleRequest(deps, transaction, key, name)
 }

@@ -94,6 +94,22 @@ export function clearJournal(transaction: Transaction, key: string): void {
     )
 }
 
+/** Forgets the note for the present gaps if the user has deleted it. Only a later gap then gets a new one. */
+export function dismissGapNote(
+  transaction: Transaction,
+  key: string,
+  isDeleted: (note: string) => boolean,
+): void {
+  const { note, streams } = streamsRowOf(transaction, key)
+  if (note === undefined || !isDeleted(note)) return
+  updateStreamsRow(transaction, key, {
+    note: undefined,
+    streams: streams.map((one) =>
+      one.expectedFrom === undefined ? one : { ...one, expectedFrom: one.highest + 1 },
+    ),
+  })
+}
+
 /**
  * Ends the streams of a conversation that this device is no longer in. While its history stays, so does the journal, for a return.
  * Our own last number always stays, because starting again would look like a restore.

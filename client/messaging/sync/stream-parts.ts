@@ -10,6 +10,7 @@ import { reportedRangesMax } from '../content/content-extensions.js'
 import type { StreamEntry, StreamPart } from '../content/sync-content.js'
 import { answerEntriesMax } from '../content/sync-content.js'
 import { hasReceipt } from '../conversations/delivery-states.js'
+import { findEarlyUpdates } from '../conversations/early-message-updates.js'
 import { deliveryTo } from '../conversations/history.js'
 import { hasExpired } from '../conversations/message-expiry.js'
 import { answerBytesMax, journalRowsMax } from '../runtime/limits.js'
@@ -165,8 +166,7 @@ async function forwardedPart(
       const message = await findTarget(selection, row)
       // The message would arrive without its mark.
       if (message?.isAfterRemoval || (message?.isDoubtful && !isOwn)) continue
-      // The reaction still waits for its message here.
-      if (message === undefined && row.target?.what === 'reaction') continue
+      if (message === undefined && (await isEarlyReaction(selection, row))) continue
       const arrivedAtMs = Math.floor(message?.arrivedAtMs ?? row.atMs)
       const changedAtMs = Math.ceil(
         Math.max(arrivedAtMs, ...Object.values(message?.arrivals ?? {})),
@@ -185,6 +185,16 @@ async function forwardedPart(
   }
   if (entries.length > 0) selection.bytes += framingBytes + stream.name.length
   return { name: stream.name, device: stream.device, entries, isReset: false }
+}
+
+/** Whether a content is a reaction that still waits for its message, given that the history lacks that message. */
+async function isEarlyReaction(
+  { transaction, key }: Selection,
+  { target }: JournalRow,
+): Promise<boolean> {
+  if (target?.what !== 'reaction') return false
+  return !(await findEarlyUpdates(transaction, messageKeyOf(key, target.writer, target.id)))
+    .isDeleted
 }
 
 /** Whether a content changes a recent message of its stream that was written before the reader joined. */

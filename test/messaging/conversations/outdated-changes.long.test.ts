@@ -145,7 +145,10 @@ t.test('a restored folder does not repeat the changes that were waiting in it', 
   await clock.pass(3 * day)
   t.strictSame(bob.messenger.conversation(key)?.members, ['alice', 'carol', 'dave'])
   t.strictSame(bob.messenger.conversation(key)?.roles?.admins, ['alice', 'bob'])
-  t.match(alice.warnings().join(), /given-up: This device was restored/)
+  t.match(
+    alice.warnings().join(),
+    /given-up: This device was restored.*promote 'carol', remove 'dave'/,
+  )
 })
 
 t.test('a leaver stays out although his last commit adds his new device', async (t) => {

@@ -118,7 +118,7 @@ export async function createPendingCommit(
     createdAtMs: creationTimes.find(transaction, key)?.atMs,
     madeAtMs: Math.floor(deps.timeMs()),
   }
-  const before = changesOfEarlierRuns(deps, transaction, row).length > 0 && encodeGroup(group)
+  const stateBefore = changesOfEarlierRuns(deps, transaction, row).length > 0 && encodeGroup(group)
   const made = await createPendingMlsCommit(deps.engine, group, contents)
   for (const { name } of added) pinOwnerKeyIfNewContact(deps, transaction, name)
   saveMlsStateAndRow(transaction, made.current, row)
@@ -127,7 +127,7 @@ export async function createPendingCommit(
     epoch: row.epoch,
     commit: made.commit,
     next: encodeGroup(made.next),
-    ...(before && { before }),
+    ...(stateBefore && { stateBefore }),
     ...(made.welcome && { welcome: made.welcome }),
     ...(await sealForSequencer(deps, transaction, row, made.current, made.commit)),
     added: added.map(({ name, deviceKey }) => ({ name, deviceKey })),

@@ -52,7 +52,7 @@ export async function dropOutdatedChanges(
     memberDevicesOf(welcome, by).length > 0 &&
     hasPermission(welcome, by, 'manage') &&
     ((by === deps.name && isRemovalQueued(transaction, key, name)) ||
-      !(mayBeBack(name) || isOnLaterBranch(welcome.epoch, known.epoch)))
+      !(mayBeBack(name) || mayBeBack(by) || isOnLaterBranch(welcome.epoch, known.epoch)))
   transaction.put('groups', {
     ...(transaction.find('groups', key) ?? known),
     removals: removals.filter(isStillToBeMade),

@@ -31,11 +31,11 @@ export function dropRestoredChanges(
   const changes = changesOfEarlierRuns(deps, transaction, group)
   if (changes.length === 0) return
   for (const change of changes) transaction.remove('pendingChanges', change.key)
+  const list = changes.map(({ want, name }) => `${want} '${name}'`).join(', ')
   transaction.emitAfterCommit({
     kind: 'warning',
     code: 'given-up',
-    sentence:
-      "This device was restored from a copy, and does not repeat the changes that were waiting in it. Check the group's members and admins.",
+    sentence: `This device was restored from a copy, so it has dropped these waiting changes: ${list}. Repeat those that are still needed.`,
     conversation: group.conversation,
   })
 }

@@ -93,7 +93,7 @@ export interface PendingCommitRow extends Row, StoredCommitEnvelope {
   /** The secret state of the group after the commit, which is used if the commit wins. */
   readonly next: Uint8Array
   /** The secret state before the commit, if its changes may come from a restored copy. It can verify a winner as our own. */
-  readonly before?: Uint8Array
+  readonly stateBefore?: Uint8Array
   readonly added: readonly { readonly name: string; readonly deviceKey: Uint8Array }[]
   /** The indices of the leaves that the commit removes only because their names no longer list them. */
   readonly unlisted?: readonly number[]
@@ -158,7 +158,7 @@ export interface GroupChangeRow extends Row {
   readonly request?: Uint8Array
   /** The device that the change applies to. Absent if it applies to every device of the name. */
   readonly deviceKey?: Uint8Array
-  /** When the change was queued, by the nodes' clocks. Absent in rows of earlier versions. */
+  /** When the change was last asked for, by the nodes' clocks. Absent in rows of earlier versions. */
   readonly queuedAtMs?: number
   readonly attempts: number
   readonly dueAtMs: number
