@@ -23,10 +23,11 @@ export function createOutageWatcher({
   onOver,
 }: OutageDeps): (isUp: boolean, waitMs?: number) => void {
   let timer: ReturnType<typeof setTimeout> | undefined
-  const check = async () => {
+  const check = async (failures = 0): Promise<void> => {
     const timerAtStart = timer
+    const asksApi = mayLeave()
     const shouldLeave =
-      mayLeave() &&
+      asksApi &&
       (await directory.refresh().then(
         () => true,
         () => false,
@@ -35,7 +36,10 @@ export function createOutageWatcher({
     if (timer !== timerAtStart) return
     // If nym-api is unreachable too, our own connection is at fault, and another gateway would not help.
     if (shouldLeave) onOver()
-    else timer = setTimeout(check, msMax)
+    else {
+      const delayMs = retryDelayMs(failures, { firstMs: msMax, longestMs: 10 * msMax })
+      timer = setTimeout(() => check(asksApi ? failures + 1 : 0), delayMs)
+    }
   }
   return (isUp, waitMs = msMax) => {
     if (!isUp) {

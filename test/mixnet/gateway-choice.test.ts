@@ -7,6 +7,7 @@ import { createGatewayUrlResolver } from '../../client/mixnet/gateway-url.js'
 import { NetworkDirectory } from '../../client/mixnet/network-directory.js'
 import { isMissingWssReason } from '../../client/web/page/account/connection-status.js'
 import { matches } from '../support/matches.js'
+import { mockAsyncTime } from './mock-time.js'
 import { type NymApi, startNymApi } from './nym-api.js'
 
 const nobody = () => {}
@@ -183,4 +184,20 @@ t.test('a gateway is abandoned only while the rest of the network is reachable',
   while (looks === before) await new Promise((resolve) => setTimeout(resolve, 1))
   await new Promise((resolve) => setImmediate(resolve))
   t.equal(overs, 1, 'it came back while we looked')
+})
+
+t.test('nym-api is asked less and less often while it and the gateway are down', async (t) => {
+  const pass = mockAsyncTime(t, 10_000)
+  const seconds: number[] = []
+  const refresh = async () => {
+    seconds.push(Date.now() / 1_000)
+    throw new Error('no answer')
+  }
+  createOutageWatcher({
+    directory: { refresh },
+    mayLeave: () => true,
+    onOver: () => t.fail('moved'),
+  })(false)
+  await pass(1_100_000)
+  t.strictSame(seconds, [30, 60, 120, 240, 480, 780, 1_080])
 })
