@@ -2,8 +2,8 @@ import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } fro
 import { type ExitCode, exitCodes } from './cluster-error.js'
 import { printToStderr, printToStdout, runAndSetExitCode } from './command-output.js'
 import { type FaultJson, injectMixnetFault } from './mixnet-faults.js'
+import { sleepThroughKeyChange, starveProcess } from './process-faults.js'
 import { jsonOption } from './shared-options.js'
-import { sleepThroughKeyChange } from './sleep-fault.js'
 
 const options = {
   api: {
@@ -24,7 +24,8 @@ const positionals = {
   on: { choices: ['on', 'off'], describe: 'off to undo it (default: on)' },
   aheadSeconds: { type: 'number', describe: 'Seconds ahead; a negative number sets it behind' },
   port: { type: 'number', describe: 'New port (default: any free one)' },
-  pid: { type: 'number', describe: 'Process id of a client on this machine' },
+  pid: { type: 'number', describe: 'Id of a process on this machine' },
+  seconds: { type: 'number', describe: 'How long the fault lasts' },
   kbits: { type: 'number', describe: 'Speed in kbit/s; 0 for no limit' },
   part: { type: 'number', describe: 'Fraction of packets, 0 to below 1: 0.05 is 5 %' },
   performance: { type: 'number', describe: 'From 0 to 1; clients need 0.5' },
@@ -134,6 +135,12 @@ const faults: readonly FaultCommandDefinition[] = [
       'Create new keys, and suspend a client for one epoch, until the old ones have expired',
     inject: sleepThroughKeyChange,
     tell: ({ pid }) => `Process ${pid} is awake, and the keys that it knew have expired.`,
+  },
+  {
+    command: 'overload <pid> <seconds>',
+    describe: 'Let a client, a node or the mixnet run for only a hundredth of the time',
+    inject: (_, request) => starveProcess(request),
+    tell: ({ pid }) => `Process ${pid} runs at full speed again.`,
   },
   {
     command: 'keep-epochs',

@@ -1,4 +1,4 @@
-/** Simulates a device that sleeps through a change of the mix keys. */
+/** Simulates a device that sleeps, or is short of processor time, by suspending its process. */
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { NymApiDocuments } from '../../client/mixnet/directory-download.js'
@@ -15,11 +15,7 @@ const answerMsMax = 30_000
  * @throws ClusterError
  */
 export async function sleepThroughKeyChange(api: string, request: FaultJson): Promise<FaultJson> {
-  if (process.platform === 'win32') throw usageError('This fault does not work on Windows.')
-  const pid = Number(request.pid)
-  // Zero and negative numbers would mean whole groups of processes.
-  if (!Number.isInteger(pid) || pid < 1 || !trySignal(pid, 0))
-    throw usageError(`You have no process with the id ${request.pid}.`)
+  const pid = requireProcess(request)
   await injectMixnetFault(api, { fault: 'rotate-keys' })
   const signal = createInterruptSignal()
   trySignal(pid, 'SIGSTOP')
@@ -40,6 +36,36 @@ export async function sleepThroughKeyChange(api: string, request: FaultJson): Pr
     trySignal(pid, 'SIGCONT')
   }
   throw new ClusterError(`Process ${pid} has ended.`)
+}
+
+/**
+ * Lets a process run for only a hundredth of the time.
+ * @throws ClusterError
+ */
+export async function starveProcess(request: FaultJson): Promise<FaultJson> {
+  const pid = requireProcess(request)
+  const seconds = Number(request.seconds)
+  if (!(seconds > 0)) throw usageError('The number of seconds must be above 0.')
+  const signal = createInterruptSignal()
+  printToStderr(`Process ${pid} is overloaded for ${seconds} s. Press Ctrl-C to end that earlier.`)
+  const endMs = performance.now() + seconds * 1_000
+  while (performance.now() < endMs) {
+    if (signal.aborted) throw new ClusterError(`The overload of process ${pid} has ended early.`)
+    if (!trySignal(pid, 'SIGSTOP')) throw new ClusterError(`Process ${pid} has ended.`)
+    await sleep(495)
+    trySignal(pid, 'SIGCONT')
+    await sleep(5)
+  }
+  return request
+}
+
+function requireProcess(request: FaultJson): number {
+  if (process.platform === 'win32') throw usageError('This fault does not work on Windows.')
+  const pid = Number(request.pid)
+  // Zero and negative numbers would mean whole groups of processes.
+  if (!Number.isInteger(pid) || pid < 1 || !trySignal(pid, 0))
+    throw usageError(`You have no process with the id ${request.pid}.`)
+  return pid
 }
 
 async function fetchEpochSeconds(api: string, interrupted: AbortSignal): Promise<number> {
