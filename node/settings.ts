@@ -84,7 +84,7 @@ export const defaultSettings: NodeSettings = {
   // A busy program may send 200 requests a second. A person never will.
   requestsPerMinute: 12_000,
   requestBurst: 400,
-  // About a fifth of what two cores can answer, so that a flood leaves processor time for the transport.
+  // This protects only the processor. The transport carries less, and the node limits its answers to the rate that it measures.
   nodeRequestsPerSecond: 4_000,
   nodeRequestBurst: 8_000,
   challengeMs: 120_000,

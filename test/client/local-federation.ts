@@ -2,7 +2,7 @@
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { openCarrier } from '../../client/mixnet/open-carrier.js'
+import { createMixnetAccess } from '../../node/cli/mixnet-options.js'
 import { createLoggers } from '../../node/loggers.js'
 import { foundSingleMemberFederation } from '../../node/membership/new-data-directory.js'
 import { defaultSettings } from '../../node/settings.js'
@@ -37,7 +37,7 @@ export async function startLocalFederation(
       settings: defaultSettings,
       loggers: createLoggers('silent', { write: () => undefined }),
       clock,
-      openCarrier: (events, identity) => openCarrier({ kind: 'local', apiUrl }, events, identity),
+      ...createMixnetAccess({ kind: 'local', apiUrl }),
     })
     const close = async () => {
       await node.close()

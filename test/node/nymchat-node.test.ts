@@ -35,6 +35,7 @@ import {
   Caller,
   expectKind,
   memoryIdentity,
+  newOwner,
   startTestNode,
   type TestNodeOptions,
   testClock,
@@ -397,4 +398,28 @@ t.test('drops a flood from one sender without affecting others', async (t) => {
   await alice.say(one.server, query)
   await until(() => alice.heard.length > answers, 'and later alice is, too')
   t.equal(one.node.status().state, 'serving')
+})
+
+t.test("the transport can tell the senders with a session, native or nymCHAT's", async (t) => {
+  const network = createMemoryNetwork()
+  let hasRoute = (_: SenderTag): boolean | undefined => undefined
+  let lastTag: SenderTag | undefined
+  const { node, clock, server, user } = await town(t, {
+    network,
+    openCarrier(events) {
+      hasRoute = events.hasRoute
+      const onFrame = (frame) => {
+        lastTag = frame.senderTag ?? lastTag
+        events.onFrame(frame)
+      }
+      return network.open({ ...events, onFrame }, memoryIdentity())
+    },
+  })
+  const [caller, owner] = [new Caller(node, clock), newOwner()]
+  await caller.claim('ada', owner)
+  t.equal(hasRoute(caller.tag), false)
+  await caller.session('login', 'ada', owner)
+  t.equal(hasRoute(caller.tag), true)
+  await (await user('bob')).login(server)
+  t.equal(hasRoute(lastTag), true)
 })

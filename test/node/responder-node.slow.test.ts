@@ -4,6 +4,7 @@ import t from 'tap'
 import { connect } from '../../client/core/connect.js'
 import { openCarrier } from '../../client/mixnet/open-carrier.js'
 import { createMixnetAccess } from '../../node/cli/mixnet-options.js'
+import { mixnetConnectionResponse } from '../../node/http/responses.js'
 import { openNode } from '../../node/library.js'
 import { mixnetSilentMsMax } from '../../node/mixnet/limits.js'
 import { startNode } from '../../node/start-node.js'
@@ -36,6 +37,10 @@ t.test(
     t.teardown(() => second.close())
     await register(invite, 'alice')
     t.ok(second.status().responder?.replyBlocks?.used)
+    t.ok(
+      mixnetConnectionResponse({ status: second.status() }).replyBlocks?.used,
+      'the dashboard gets the totals',
+    )
     await second.close()
 
     network.faults.isolateGateway(0, true)

@@ -12,6 +12,7 @@ import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
 import type { ClusterOverview } from '../../tools/cluster/cluster.js'
 import { clusterPaths } from '../../tools/cluster/cluster-plan.js'
 import { askCluster } from '../../tools/cluster/control-client.js'
+import { fetchNodeStatus } from '../../tools/cluster/node-status.js'
 import { rookeryInProcess } from '../client/rookery-in-process.js'
 import { clusterUp } from '../support/attached-cluster.js'
 import { chromiumLaunchOptions, skip as noBrowser } from '../support/chromium.js'
@@ -203,10 +204,15 @@ async function numberedTexts(t: Test, user: ChatUser): Promise<string[]> {
 for (const version of storedVersions) {
   t.test(`the stored cluster of ${version} starts with the current build`, async (t) => {
     const data = unpack(t, version)
+    const node = data.path('fed', 'node-1')
+    const address = version === 'cc07c4f' && readFileSync(`${node}/mixnet-address`, 'utf8').trim()
     const { mixnet, web = '' } = await startCluster(t, data)
     await t.test('users with data on disk continue to chat', (t) =>
       checkHomes(t, version, data, mixnet.apiUrl),
     )
+    const status = await fetchNodeStatus(node)
+    t.ok(status?.responder?.replyBlocks, 'the node runs on the responder')
+    if (address) t.equal(status?.mixnetAddress, address, 'it keeps its address')
     if (version === 'cc96a1a') return
     await t.test('users with data in a browser continue to chat', { skip: noBrowser }, (t) =>
       checkPages(t, version, data, web),
