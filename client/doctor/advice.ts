@@ -16,7 +16,7 @@ const correctApi: Remedy = {
 
 function changeGateway(firstStep = ''): Readonly<Record<Program, string>> {
   return {
-    command: `${firstStep}Without --gateway, other commands try another gateway by themselves.`,
+    command: `${firstStep}Other commands move to another gateway by themselves. Leave out --gateway, which would bring them back.`,
     node: `${firstStep}If this lasts, run: rookery-node move --gateway best`,
     page: `${firstStep}The page tries another gateway by itself. Check again in a minute.`,
   }

@@ -5,17 +5,18 @@ import { runModel } from '../../tools/bench/public/groups/index.js'
 
 const folder = fileURLToPath(new URL('../../..', import.meta.url))
 
-t.test('a group of 20 keeps up with five quick messages', async (t) => {
-  const { joinInUse, burst } = await runModel({
+t.test('a group of 20 keeps up with five quick messages and a lively chat', async (t) => {
+  const { joinInUse, burst, lively } = await runModel({
     folder,
     people: 20,
-    scenes: ['joinInUse', 'burst'],
+    scenes: ['joinInUse', 'burst', 'lively'],
   })
   t.ok(
     joinInUse.storedSeconds < 25,
     `a newcomer's message is stored after ${joinInUse.storedSeconds} s`,
   )
   t.ok(burst.lastSeconds < 15, `the fifth message is shown after ${burst.lastSeconds} s`)
+  t.ok(lively.medianSeconds < 10, `half of a lively chat is shown after ${lively.medianSeconds} s`)
 })
 
 t.test('a group of 10 needs few packets, and recovers quickly', async (t) => {

@@ -134,21 +134,24 @@ t.test('the transport works in Chromium', { skip }, async (t) => {
     t.strictSame(states, ['connected', 'reconnecting', 'connected', 'closed'])
   })
 
-  await t.test(
-    'a return to the page reveals a dead socket, although nothing is sent',
-    async (t) => {
+  const signs = {
+    'a return to the page': () => document.dispatchEvent(new Event('visibilitychange')),
+    'going online': () => dispatchEvent(new Event('online')),
+    'a change of the network': () => navigator.connection.dispatchEvent(new Event('change')),
+  }
+  for (const [sign, dispatch] of Object.entries(signs))
+    await t.test(`${sign} reveals a dead socket, although nothing is sent`, async (t) => {
       await page.evaluate((given) => pageApi.keepOpen(given), {
         ...options,
         trafficMode: 'save-data',
         preferredGateway: pagesGateway.identity,
       })
       network.faults.freezeConnections(1)
-      await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
+      await page.evaluate(dispatch)
       await page.evaluate(() => pageApi.untilState('reconnecting', 1))
       t.equal(await asked(page, options, 'on a new socket'), 'on a new socket')
       await page.evaluate(() => pageApi.closeKept())
-    },
-  )
+    })
   await t.test('a registration that was interrupted is repeated', async (t) => {
     await page.evaluate(async () => {
       const request = indexedDB.open('wasm-client-storage-rookery')

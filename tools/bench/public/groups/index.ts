@@ -27,7 +27,10 @@ type GroupFigures = Record<
   | 'packetsFromNodes'
   | 'joinInUseSeconds'
   | 'joinIdleSeconds'
-  | 'restartSeconds',
+  | 'restartSeconds'
+  | 'returnMedianSeconds'
+  | 'returnLastSeconds'
+  | keyof SceneFigures['outage'],
   number
 >
 
@@ -39,14 +42,18 @@ export async function runModel<Name extends SceneName>(
   return JSON.parse(stdout)
 }
 
-/** Measures a group of 50, and the restart of a home node in a group of 12, where the writer's own delay is small. */
+/** Measures a group of 50, and outages in a group of 12, where the writer's own delay is small. */
 async function measureGroups({ folder }: { readonly folder: string }): Promise<GroupFigures> {
   const { joinInUse, join, burst, lively, packets } = await runModel({
     folder,
     people: 50,
     scenes: ['joinInUse', 'join', 'burst', 'lively', 'packets'],
   })
-  const { restart } = await runModel({ folder, people: 12, scenes: ['restart'] })
+  const { restart, reconnect, outage } = await runModel({
+    folder,
+    people: 12,
+    scenes: ['restart', 'reconnect', 'outage'],
+  })
   return {
     fifthMessageSeconds: burst.lastSeconds,
     livelyMedianSeconds: lively.medianSeconds,
@@ -55,6 +62,9 @@ async function measureGroups({ folder }: { readonly folder: string }): Promise<G
     joinInUseSeconds: joinInUse.storedSeconds,
     joinIdleSeconds: join.storedSeconds,
     restartSeconds: restart.medianSeconds,
+    returnMedianSeconds: reconnect.received.medianSeconds,
+    returnLastSeconds: reconnect.received.lastSeconds,
+    ...outage,
   }
 }
 
@@ -66,13 +76,18 @@ export async function benchGroups(current: { readonly folder: string }): Promise
     measureGroups(current),
     folder === undefined ? undefined : measureGroups({ folder }),
   ])
-  const row = (what: string, key: keyof GroupFigures, atMost: number, unit = 's'): Row =>
+  const row = (what: string, key: keyof GroupFigures, atMost?: number, unit = 's'): Row =>
     createResultRow(what, figures[key], unit, {
-      target: { of: 'value', atMost },
+      ...(atMost !== undefined && { target: { of: 'value', atMost } }),
       ...(release && { beside: { what: 'with cc07c4f', value: release[key] } }),
     })
   return [
     row('A home node restarts, until a message is shown, p50', 'restartSeconds', 20),
+    row('A return at another gateway, until a message is shown, p50', 'returnMedianSeconds'),
+    row('  the last one', 'returnLastSeconds'),
+    row('12 people in 40 minutes', 'normal', undefined, 'packets'),
+    row('  with one node down', 'oneDown', figures.normal, 'packets'),
+    row('  with all nodes down', 'allDown', figures.normal, 'packets'),
     row('50 people: the last of five quick messages is shown to all', 'fifthMessageSeconds', 20),
     row('  a lively chat, p50', 'livelyMedianSeconds', 10),
     row('  its slowest message', 'livelyLastSeconds', 20),
