@@ -11,6 +11,7 @@ import { findEarlyUpdates, storeEarlyUpdates } from '../conversations/early-mess
 import { putChangedMessage } from '../conversations/history.js'
 import { eraseDeletedMessage } from '../conversations/message-removal.js'
 import { mergeReactionIfNewer } from '../conversations/reactions.js'
+import { findMessageKey } from '../legacy/message-keys.js'
 import { mayAdminsDelete } from '../membership/permissions.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { scheduleReceipt } from '../send/receipts.js'
@@ -25,7 +26,7 @@ export async function handleReaction(
 ): Promise<void> {
   if (!acceptOrWithholdUpdate(deps, transaction, scene, id, emoji)) return
   const { conversation, sender } = scene
-  const key = messageKeyOf(conversation.key, writer, of)
+  const key = await findMessageKey(transaction, conversation.key, writer, of)
   const row = await transaction.get('history', key)
   const before = row ?? (await findEarlyUpdates(transaction, key))
   const reaction = { emoji, atMs: sentAtMs }
@@ -56,7 +57,10 @@ export async function handleDeletion(
   const isByWriter = writer === sender.name
   if (isByWriter && writer !== deps.name)
     scheduleReceipt(deps, transaction, receiptTargetOf(conversation.key, scene, of))
-  const key = messageKeyOf(conversation.key, writer, of)
+  // An admin's right covers only this group.
+  const key = isByWriter
+    ? await findMessageKey(transaction, conversation.key, writer, of)
+    : messageKeyOf(conversation.key, writer, of)
   const row = await transaction.get('history', key)
   // The record of a message that the user has deleted must not be replaced by one that is pruned later.
   if (row === undefined && (await findEarlyUpdates(transaction, key)).isDeleted) return

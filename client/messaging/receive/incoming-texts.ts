@@ -23,6 +23,7 @@ import {
 } from '../conversations/history.js'
 import { applicableLifetime, copyExpiryMs } from '../conversations/message-expiry.js'
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
+import { findMessageKey } from '../legacy/message-keys.js'
 import { startExpiryOnReply } from '../legacy/read-by-reply.js'
 import { isBackAfterAbsence } from '../membership/own-absence.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
@@ -49,7 +50,7 @@ export async function handleText(
   const isEdit = content.kind === 'edit'
   const { id, text } = content
   const textId = isEdit ? content.of : id
-  const key = messageKeyOf(conversation.key, sender.name, textId)
+  const key = await findMessageKey(transaction, conversation.key, sender.name, textId)
   const version = { id, text, atMs: isEdit ? content.editedAtMs : content.sentAtMs }
   const before = await transaction.get('history', key)
   if (before !== undefined && context.isAfterRemoval) return

@@ -13,6 +13,7 @@ import { hasReceipt } from '../conversations/delivery-states.js'
 import { findEarlyUpdates } from '../conversations/early-message-updates.js'
 import { deliveryTo } from '../conversations/history.js'
 import { hasExpired } from '../conversations/message-expiry.js'
+import { findMessageKey } from '../legacy/message-keys.js'
 import { answerBytesMax, journalRowsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
@@ -262,7 +263,11 @@ async function findTarget(
   { target }: JournalRow,
 ): Promise<HistoryRow | undefined> {
   const message =
-    target && (await transaction.get('history', messageKeyOf(key, target.writer, target.id)))
+    target &&
+    (await transaction.get(
+      'history',
+      await findMessageKey(transaction, key, target.writer, target.id),
+    ))
   return message && !hasExpired(message, deps.timeMs()) ? message : undefined
 }
 
