@@ -16,7 +16,7 @@ import { joinRequestDueTimes, runJoinRequest } from './groups/join-links/incomin
 import { joinTimeoutDueTimes, runJoinTimeout } from './groups/join-links/outgoing-join-requests.js'
 import { draftDueTimes, ensureGroupAndEncryptDrafts } from './groups/new-direct-conversation.js'
 import { commitLogDueTimes, runCommitLogRead } from './groups/resync/commit-log.js'
-import { dueAfterCatchingUp } from './groups/resync/fetch-progress.js'
+import { dueAfterCatchingUp, isCatchingUp } from './groups/resync/fetch-progress.js'
 import { resyncDueTimes, runResync } from './groups/resync/stale-groups.js'
 import { adminSuccessionDueTimes, runAdminSuccession } from './groups/roles/role-changes.js'
 import { acceptJoinedSuccessors, successorOfferDueTimes } from './legacy/successors.js'
@@ -48,7 +48,11 @@ interface WorkKind {
 
 const workKinds: readonly WorkKind[] = [
   // Twelve short envelopes fill the slots of a burst.
-  { runningMax: 12, due: outboxDueTimes, run: processNextOutboxRow },
+  {
+    runningMax: 12,
+    due: (deps) => outboxDueTimes(deps, (key) => isCatchingUp(deps, key)),
+    run: processNextOutboxRow,
+  },
   { runningMax: 4, due: draftDueTimes, run: ensureGroupAndEncryptDrafts },
   { runningMax: 4, due: groupChangeDueTimes, run: runGroupChanges },
   { runningMax: 1, due: removalTakeoverDueTimes, run: queueOverdueRemovals },

@@ -61,20 +61,28 @@ import {
 const rowQueuePrefix = 'row '
 const directCopyQueue = 'direct copies'
 
-export function outboxDueTimes(deps: MessengerDeps): WorkQueue[] {
+/** @param isCatchingUp Whether a group's commits are being fetched, so that a resend would be encrypted for an old epoch. */
+export function outboxDueTimes(
+  deps: MessengerDeps,
+  isCatchingUp?: (group: string) => boolean,
+): WorkQueue[] {
   const { timings } = deps
   const delayMsMax = {
     direct: timings.directPatienceMs,
     fetched: timings.confirmMs * 2 ** resendsMax,
     unfetched: timings.inviteAgainMs,
   }
+  const nowMs = deps.clock.nowMs()
   const heads = new Map<string, OutboxRow>()
   const queues: WorkQueue[] = []
   for (const row of withoutRedundantChecks(deps, deps.transactions.list('outbox'))) {
     if (row.stage !== 'waiting') {
       const longestMs =
         row.stage === 'taken' ? longestCheckIntervalMs(deps, row) : delayMsMax[row.stage]
-      const dueAtMs = clampDueTime(deps, row.dueAtMs, longestMs)
+      const mustWait = nowMs - row.dueAtMs > timings.awayMs && isCatchingUp?.(row.group)
+      const dueAtMs = mustWait
+        ? nowMs + timings.repeatFromMs
+        : clampDueTime(deps, row.dueAtMs, longestMs)
       // The check of an envelope that a home node has stored can be delayed. Any other envelope may turn out to need
       // resending.
       const extraDelayMs = row.envelope.length === 0 ? timings.loginPatienceMs : 0
@@ -89,8 +97,7 @@ export function outboxDueTimes(deps: MessengerDeps): WorkQueue[] {
   const first = inOrder.flatMap((row) => {
     const dueAtMs = isWaitingCopy(row) ? copyDueAtOf(deps, row) : retryDueAtOf(deps, row)
     const isLargeSpare = row.alreadyAt !== undefined && row.envelope.length > largeSpare.bytesMin
-    if (isLargeSpare && dueAtMs <= deps.clock.nowMs() && ++largeSpares > largeSpare.atOnce)
-      return []
+    if (isLargeSpare && dueAtMs <= nowMs && ++largeSpares > largeSpare.atOnce) return []
     return { queue: row.lane, dueAtMs }
   })
   if (findDirectCopy(deps)) first.push({ queue: directCopyQueue, dueAtMs: 0 })

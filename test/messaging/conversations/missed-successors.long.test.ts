@@ -322,3 +322,52 @@ t.test(
     t.equal((await bob.texts(key)).at(-1), 'Later')
   },
 )
+
+t.test('a message that arrives in both a group and its successor is one message', async (t) => {
+  const { clock, office, bob, carol, key, current } = await createMixedGroup(t, 5080)
+  const sent = await bob.messenger.sendGroup(key, 'Once')
+  await clock.pass(hourMs)
+  office.silent.add('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(2 * dayMs)
+  const next = current(carol)
+  t.not(next, key)
+  const { id, sentAtMs } = await bob.memory.get('history', sent.key)
+  const resend = await takeOver(bob, next)
+  await resend(carol, { kind: 'text', id, text: 'Once', sentAtMs })
+  await clock.pass(hourMs)
+  const count = async () => (await carol.texts(next)).filter((text) => text === 'Once').length
+  t.equal(await count(), 1)
+  await resend(carol, { kind: 'deletion', id: id.toReversed(), of: id })
+  await clock.pass(hourMs)
+  t.equal(await count(), 0)
+})
+
+t.test('a returning member catches up before she resends a message', async (t) => {
+  const { clock, office, bob, carol, key } = await createMixedGroup(t, 5081)
+  office.keepCommitLog()
+  await bob.messenger.close()
+  await carol.messenger.sendGroup(key, 'Missed')
+  await clock.pass(60_000)
+  await carol.messenger.close()
+  await clock.pass(15 * dayMs)
+  await bob.open()
+  await clock.pass(dayMs)
+  await updateLeaf(bob, 7)
+  await clock.pass(40 * dayMs)
+  const { memory } = carol
+  const epochs = new Set()
+  carol.memory = {
+    ...memory,
+    commit(changes) {
+      for (const { table, put } of changes)
+        if (table === 'outbox' && put?.timesAgain) epochs.add(put.epoch)
+      return memory.commit(changes)
+    },
+  }
+  const { epoch } = await bob.memory.get('groups', key)
+  await carol.open()
+  await clock.pass(5 * 60_000)
+  t.ok(epochs.size > 0 && Math.min(...epochs) >= epoch, `resent in ${[...epochs]} of ${epoch}`)
+  t.ok((await bob.texts(key)).includes('Missed'))
+})

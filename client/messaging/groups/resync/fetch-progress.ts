@@ -59,25 +59,31 @@ export function dueAfterFetch(deps: MessengerDeps, dueAtMs: number): number {
  * @param queues Their names begin with the key of a conversation.
  */
 export function dueAfterCatchingUp(deps: MessengerDeps, queues: readonly WorkQueue[]): WorkQueue[] {
-  const { transactions, clock, timings } = deps
+  const { clock, timings } = deps
   const nowMs = clock.nowMs()
+  return queues.map(({ queue, dueAtMs }) => ({
+    queue,
+    dueAtMs:
+      dueAtMs <= nowMs && isCatchingUp(deps, queue.split('/')[0] ?? '')
+        ? nowMs + timings.repeatFromMs
+        : dueAtMs,
+  }))
+}
+
+/** Whether the commits of a group are being fetched. */
+export function isCatchingUp(deps: MessengerDeps, key: string): boolean {
+  const { transactions, clock } = deps
   const mayLogIn = clock.elapsedMs() - deps.openedAtMs < loginAfterOpeningMs
   const isAboutToBeConfirmed = ({ group, why }: WaitingRow): boolean =>
     why === 'unproven' && transactions.find('unconfirmedCommits', group)?.attempts === 0
-  const isCatchingUp = (key: string): boolean =>
+  return (
     transactions.find('groups', key) !== undefined &&
     ((mayLogIn ? !isUpToDate(deps) : isBeforeFirstRead(deps)) ||
       resyncStateOf(transactions, key) === 'reading-log' ||
       transactions
         .list('waiting')
         .some((row) => row.group === key && (isAboutToBeRead(row) || isAboutToBeConfirmed(row))))
-  return queues.map(({ queue, dueAtMs }) => ({
-    queue,
-    dueAtMs:
-      dueAtMs <= nowMs && isCatchingUp(queue.split('/')[0] ?? '')
-        ? nowMs + timings.repeatFromMs
-        : dueAtMs,
-  }))
+  )
 }
 
 /** Whether a message waits only for its turn, or for its first lookup. */
