@@ -1,21 +1,31 @@
 /** A group and its successors are one chat, and a message can reach a device in two of them (`resend-in-successor.ts`). */
 
 import { latestSuccessorKeyOf, predecessorsOf } from '../membership/membership.js'
+import { readerNamesOf } from '../membership/removed-senders.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { earlyUpdates } from '../store/seen-records.js'
 import type { Transaction } from '../store/transactions.js'
 
-/** Returns the key under which a message of the chat is stored or was deleted, or else its key in `conversation`. */
+/**
+ * Returns the key under which a message of the chat is stored or was deleted, or else its key in `conversation`.
+ * @param sender The name that wants to change the message. Groups that it is no longer in are not searched.
+ */
 export async function findMessageKey(
   transaction: Transaction,
   conversation: string,
   writer: string,
   id: Uint8Array,
+  sender?: string,
 ): Promise<string> {
   const latest = latestSuccessorKeyOf(transaction, conversation)
   const earlier = conversation.startsWith('@') ? [] : predecessorsOf(transaction, latest)
   const chat = earlier.length === 0 ? [] : [conversation, latest, ...earlier.map(({ key }) => key)]
-  const keys = [...new Set(chat)].map((one) => messageKeyOf(one, writer, id))
+  const mayChange = (key: string): boolean => {
+    if (sender === undefined || key === conversation) return true
+    const group = transaction.find('groups', key)
+    return group !== undefined && readerNamesOf(transaction, group).includes(sender)
+  }
+  const keys = [...new Set(chat)].filter(mayChange).map((one) => messageKeyOf(one, writer, id))
   for (const key of keys) if (await transaction.get('history', key)) return key
   for (const key of keys) if ((await earlyUpdates.get(transaction, key))?.isDeleted) return key
   return messageKeyOf(conversation, writer, id)

@@ -26,7 +26,7 @@ export async function handleReaction(
 ): Promise<void> {
   if (!acceptOrWithholdUpdate(deps, transaction, scene, id, emoji)) return
   const { conversation, sender } = scene
-  const key = await findMessageKey(transaction, conversation.key, writer, of)
+  const key = await findMessageKey(transaction, conversation.key, writer, of, sender.name)
   const row = await transaction.get('history', key)
   const before = row ?? (await findEarlyUpdates(transaction, key))
   const reaction = { emoji, atMs: sentAtMs }
@@ -59,7 +59,7 @@ export async function handleDeletion(
     scheduleReceipt(deps, transaction, receiptTargetOf(conversation.key, scene, of))
   // An admin's right covers only this group.
   const key = isByWriter
-    ? await findMessageKey(transaction, conversation.key, writer, of)
+    ? await findMessageKey(transaction, conversation.key, writer, of, sender.name)
     : messageKeyOf(conversation.key, writer, of)
   const row = await transaction.get('history', key)
   // The record of a message that the user has deleted must not be replaced by one that is pruned later.

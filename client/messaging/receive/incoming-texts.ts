@@ -50,7 +50,7 @@ export async function handleText(
   const isEdit = content.kind === 'edit'
   const { id, text } = content
   const textId = isEdit ? content.of : id
-  const key = await findMessageKey(transaction, conversation.key, sender.name, textId)
+  const key = await findMessageKey(transaction, conversation.key, sender.name, textId, sender.name)
   const version = { id, text, atMs: isEdit ? content.editedAtMs : content.sentAtMs }
   const before = await transaction.get('history', key)
   if (before !== undefined && context.isAfterRemoval) return

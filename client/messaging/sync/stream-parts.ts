@@ -194,8 +194,8 @@ async function isEarlyReaction(
   { target }: JournalRow,
 ): Promise<boolean> {
   if (target?.what !== 'reaction') return false
-  return !(await findEarlyUpdates(transaction, messageKeyOf(key, target.writer, target.id)))
-    .isDeleted
+  const message = await findMessageKey(transaction, key, target.writer, target.id)
+  return !(await findEarlyUpdates(transaction, message)).isDeleted
 }
 
 /** Whether a content changes a recent message of its stream that was written before the reader joined. */

@@ -371,3 +371,25 @@ t.test('a returning member catches up before she resends a message', async (t) =
   t.ok(epochs.size > 0 && Math.min(...epochs) >= epoch, `resent in ${[...epochs]} of ${epoch}`)
   t.ok((await bob.texts(key)).includes('Missed'))
 })
+
+t.test(
+  "a removed member cannot reach the successor's messages through the old group",
+  async (t) => {
+    const { clock, office, bob, carol, key, current } = await createMixedGroup(t, 5082)
+    office.silent.add('alice')
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(2 * dayMs)
+    const next = current(bob)
+    const sent = await carol.messenger.sendGroup(next, 'Evidence')
+    await clock.pass(hourMs)
+    const { id } = await carol.memory.get('history', sent.key)
+    const forge = await takeOver(carol, key)
+    // The removal is only announced, because the successor's sequencer is silent too.
+    office.silent.add('bob')
+    await bob.messenger.remove(next, 'carol')
+    await clock.pass(hourMs)
+    await forge(bob, { kind: 'deletion', id: id.toReversed(), of: id })
+    await clock.pass(hourMs)
+    t.ok((await bob.texts(next)).includes('Evidence'))
+  },
+)
