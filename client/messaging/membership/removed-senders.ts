@@ -8,12 +8,16 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { removalRecordLifetimeMs } from '../runtime/timings.js'
-import { type RemovalDoubts, removedDevices } from '../store/group-records.js'
+import { earlierRemovals, type RemovalDoubts, removedDevices } from '../store/group-records.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from './group-states.js'
-import { isMemberWithoutDevice, recipientNamesWithOwn } from './membership.js'
+import {
+  isMemberWithoutDevice,
+  possibleMembersWithoutDevice,
+  recipientNamesWithOwn,
+} from './membership.js'
 import { unseenSequence } from './pending-changes.js'
 
 type Device = Pick<Member, 'deviceKey'>
@@ -83,12 +87,14 @@ export function readerNamesOf(reading: RowReader, group: GroupRow): string[] {
 
 /**
  * Records the devices that a commit removed, clears the records of those that it added, and deletes expired records.
+ * @param origin The group that the commit was made for. A removal that it has undone never counted.
  */
 export function updateRemovalsAfterCommit(
   deps: MessengerDeps,
   transaction: Transaction,
   before: GroupRow,
   after: GroupRow,
+  origin: GroupRow,
 ): void {
   const nowMs = deps.timeMs()
   const missingFrom = ({ members }: GroupRow) => {
@@ -98,13 +104,21 @@ export function updateRemovalsAfterCommit(
   const current = new Set(after.members.map(idOf))
   for (const { group, id, atMs } of removedDevices.list(transaction)) {
     const isExpired = nowMs - atMs > removalRecordLifetimeMs && !current.has(id)
-    if (isExpired && group === after.key) removedDevices.remove(transaction, group, id)
+    if (isExpired && group === after.key)
+      for (const records of [removedDevices, earlierRemovals])
+        records.remove(transaction, group, id)
   }
   for (const removed of before.members.filter(missingFrom(after))) {
     const announcedMs = before.removals?.find(({ name }) => name === removed.name)?.atMs
     recordRemovedDevices(transaction, after.key, [removed], announcedMs ?? nowMs)
   }
   for (const added of after.members.filter(missingFrom(before))) {
+    const { atMs } = removedDevices.find(transaction, after.key, idOf(added)) ?? {}
+    const wasOut = ![...memberNamesOf(origin), ...possibleMembersWithoutDevice(before)].includes(
+      added.name,
+    )
+    if (atMs !== undefined && wasOut)
+      earlierRemovals.put(transaction, after.key, { atMs, rejoinedEpoch: after.epoch }, idOf(added))
     removedDevices.remove(transaction, after.key, idOf(added))
     // A commit that has crossed a leave note does not bring the name back.
     const sibling = before.members.find(
@@ -210,6 +224,17 @@ export function removedAtMs(
     key = successor?.successor
   }
   return undefined
+}
+
+/** Returns when the membership ended in which a device has written, if its name was invited again after that epoch. */
+export function earlierRemovalAtMs(
+  reading: RowReader,
+  { key }: GroupRow,
+  sender: Device,
+  epoch: number,
+): number | undefined {
+  const record = earlierRemovals.find(reading, key, idOf(sender))
+  return record && epoch < record.rejoinedEpoch ? record.atMs : undefined
 }
 
 /** Whether a message for a name can still be delivered in a group, now or when the name has a device there again. */

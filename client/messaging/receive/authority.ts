@@ -13,6 +13,7 @@ import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { hasPermission, mayRecreateGroup } from '../membership/permissions.js'
 import { verifyRelayedSetting } from '../membership/relayed-settings.js'
 import {
+  earlierRemovalAtMs,
   mayBeLost,
   removalDoubtsOf,
   removedAtMs,
@@ -71,6 +72,8 @@ export interface ReceivedContent {
   readonly sender: Member
   readonly senderRights: readonly SenderRight[]
   readonly content: Content
+  /** The epoch in which the content was encrypted. */
+  readonly epoch: number
   /** The time at which the envelope reached our mailbox, by the clock of our home node. */
   readonly arrivedAtMs: number
 }
@@ -120,11 +123,12 @@ export function checkSenderOfUnreadable(
 function authorityEndMs(
   deps: MessengerDeps,
   reading: RowReader,
-  { group, sender }: Omit<ReceivedContent, 'content'>,
+  { group, sender, epoch }: Omit<ReceivedContent, 'content'>,
 ): number {
   return Math.min(
     unlistedAtMs(deps, reading, sender) ?? Number.POSITIVE_INFINITY,
     removedAtMs(reading, group, sender) ?? Number.POSITIVE_INFINITY,
+    earlierRemovalAtMs(reading, group, sender, epoch) ?? Number.POSITIVE_INFINITY,
   )
 }
 

@@ -130,7 +130,8 @@ export async function handleApplicationMessage(
   if (!(position || report || content.kind === 'gap-answer')) return
   if (outcome === 'accepted' && ['text', 'gap-request'].includes(content.kind))
     await repeatSuccessorAnnouncement(deps, transaction, group.key, [sender])
-  if (outcome === 'ignored' || checkSenderOfUnreadable(deps, transaction, context) !== 'accepted') {
+  const arrival = { ...context, epoch: received.epoch }
+  if (outcome === 'ignored' || checkSenderOfUnreadable(deps, transaction, arrival) !== 'accepted') {
     // The device may have come and gone while we were away. Those who were there can vouch for what it has written.
     const hasWaited = deps.timeMs() - arrivedAtMs > deps.timings.catchUpMs
     for (const name of position && hasWaited ? [deps.name, sender.name] : [])
@@ -187,10 +188,11 @@ async function checkAndApplyContent(
   content: Content | string,
 ): Promise<Verdict | 'ignored'> {
   const { sender } = context
+  const arrival = { ...context, epoch: received.epoch }
   const verdict =
     typeof content === 'string'
-      ? checkSenderOfUnreadable(deps, transaction, context)
-      : checkSenderMaySendContent(deps, transaction, { ...context, content })
+      ? checkSenderOfUnreadable(deps, transaction, arrival)
+      : checkSenderMaySendContent(deps, transaction, { ...arrival, content })
   const group =
     verdict === 'accepted' ? recordMemberActive(deps, transaction, context) : context.group
   const from = { conversation: group.conversation, sender: sender.name }

@@ -58,6 +58,10 @@ export interface RemovalDoubts {
 export const removedDevices: GroupRecords<{ readonly name?: string } & RemovalDoubts> =
   recordsOfKind('removed')
 
+/** When the last membership of a device ended, and the epoch in which its name was invited again. The id is its key (hex). */
+export const earlierRemovals: GroupRecords<{ readonly rejoinedEpoch: number }> =
+  recordsOfKind('earlier-removal')
+
 /** When the messages of a replaced group were resent to a device that had never joined it. The id is its key (hex). */
 export const resentInSuccessor: GroupRecords = recordsOfKind('resent-in-successor')
 

@@ -73,3 +73,24 @@ t.test(
     t.equal(phone.messenger.conversation(key)?.title, 'Walks')
   },
 )
+
+t.test('what a removed member sends does not count although he was invited again', async (t) => {
+  const { world, clock, alice, bob, phone, key } = await createWalks(t)
+  const forge = await takeOver(bob, key)
+  const write = (text: string, atMs: number) =>
+    forge(phone, { kind: 'text', id: world.random(16), text, sentAtMs: atMs }, atMs)
+  const beforeMs = clock.nowMs()
+  await clock.pass(minute)
+  await alice.messenger.remove(key, 'bob')
+  await clock.pass(2 * day)
+  const outsideMs = clock.nowMs()
+  await clock.pass(minute)
+  await alice.messenger.invite(key, ['bob'])
+  await clock.pass(hour)
+  await write('As a member', beforeMs)
+  await write('From outside', outsideMs)
+  await forge(phone, { kind: 'group-note', note: 'renamed', text: 'Forged' }, outsideMs)
+  await clock.pass(hour)
+  t.has(phone.messenger.conversation(key), { title: 'Walks', members: ['alice', 'bob'] })
+  t.strictSame(await phone.texts(key), ['As a member'])
+})

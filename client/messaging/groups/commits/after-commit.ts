@@ -178,7 +178,7 @@ function recordMembershipChanges(
   { admissions, origin }: { admissions: readonly Admission[]; origin: GroupRow },
 ): void {
   endUnauthorizedRemovals(deps, transaction, before, sender)
-  updateRemovalsAfterCommit(deps, transaction, before, after)
+  updateRemovalsAfterCommit(deps, transaction, before, after, origin)
   const known = transaction.find('conversations', after.conversation)
   if (known === undefined) return
   const conversation = settleJoinRequests(
