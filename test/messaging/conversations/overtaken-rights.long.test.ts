@@ -91,6 +91,7 @@ t.test('what a removed member sends does not count although he was invited again
   await write('From outside', outsideMs)
   await forge(phone, { kind: 'group-note', note: 'renamed', text: 'Forged' }, outsideMs)
   await clock.pass(hour)
-  t.has(phone.messenger.conversation(key), { title: 'Walks', members: ['alice', 'bob'] })
+  const { title, members } = phone.messenger.conversation(key) ?? {}
+  t.strictSame([title, members], ['Walks', ['alice', 'bob']])
   t.strictSame(await phone.texts(key), ['As a member'])
 })
