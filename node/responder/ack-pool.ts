@@ -24,6 +24,8 @@ export interface AckPoolEvents {
 
 export class AckPool {
   readonly #workers: readonly Worker[]
+  /** Resolves when every thread has loaded its modules, or has ended. */
+  readonly #loaded: Promise<unknown>
   #acks: PreparedAck[] = []
   #plan: RoutePlan | undefined
   /** Counts the plans, so that a batch for an earlier one is recognized. */
@@ -44,8 +46,13 @@ export class AckPool {
     const options = { execArgv: [], resourceLimits: { maxYoungGenerationSizeMb: 3 } }
     this.#workers = Array.from({ length: threads }, () =>
       new Worker(new URL('./ack-worker.js', import.meta.url), options)
-        .on('message', onBatch)
+        .on('message', (message: AckBatch | 'loaded') => message === 'loaded' || onBatch(message))
         .on('error', onError),
+    )
+    this.#loaded = Promise.all(
+      this.#workers.map(
+        (worker) => new Promise((resolve) => worker.once('message', resolve).once('exit', resolve)),
+      ),
     )
   }
 
@@ -71,6 +78,8 @@ export class AckPool {
   }
 
   async close(): Promise<void> {
+    // V8 aborts the process if a thread is terminated while it evaluates the importers of a module with a top-level await.
+    await this.#loaded
     await Promise.all(this.#workers.map((worker) => worker.terminate()))
   }
 

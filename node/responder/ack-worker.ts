@@ -8,3 +8,4 @@ parentPort?.on('message', ({ generation, plan }: AckOrder) => {
   const acks = Array.from({ length: acksPerBatch }, () => buildAck(plan))
   parentPort?.postMessage({ generation, acks } satisfies AckBatch)
 })
+setImmediate(() => parentPort?.postMessage('loaded'))
