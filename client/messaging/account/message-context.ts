@@ -14,6 +14,8 @@ export interface MessageContext {
   readonly conversation: ConversationRow
   readonly sender: Member
   readonly senderRights: readonly SenderRight[]
+  /** The epoch in which the message was encrypted. */
+  readonly epoch: number
   /** Whether the sender runs an older client, which relies on quick receipts. */
   readonly isByEarlierVersion: boolean
   /** The sorted names that can decrypt the message. */

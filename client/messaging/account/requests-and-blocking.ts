@@ -198,7 +198,7 @@ export function blockName(deps: MessengerDeps, name: string): Promise<Contact> {
   return stepWithLookups(deps, async (transaction) => {
     if (isInOurGroups(transaction, name)) pinOwnerKeyIfNewContact(deps, transaction, name)
     const atMs = deps.timeMs()
-    const contact = setBlocked(transaction, name, { isBlocked: true, blockedAtMs: atMs })
+    const contact = setBlocked(deps, transaction, name, { isBlocked: true, blockedAtMs: atMs })
     await syncDecisionToOwnDevices(
       deps,
       transaction,
@@ -237,7 +237,7 @@ function isInOurGroups(reading: RowReader, name: string): boolean {
 export function unblockName(deps: MessengerDeps, name: string): Promise<Contact> {
   return deps.transactions.step(async (transaction) => {
     const atMs = deps.timeMs()
-    const contact = setBlocked(transaction, name, { isBlocked: false, blockedAtMs: atMs })
+    const contact = setBlocked(deps, transaction, name, { isBlocked: false, blockedAtMs: atMs })
     await syncDecisionToOwnDevices(
       deps,
       transaction,
@@ -273,7 +273,7 @@ export async function applyOwnDeviceDecision(
   // The latest decision wins, regardless of the order of arrival.
   if (contact === undefined || (contact.blockedAtMs ?? 0) >= atMs) return
   const isBlocked = decision === 'blocked'
-  setBlocked(transaction, name, { isBlocked, blockedAtMs: atMs })
+  setBlocked(deps, transaction, name, { isBlocked, blockedAtMs: atMs })
   if (!isBlocked) return requestResendOfWithheld(deps, transaction, key)
   pauseWithheldRequests(transaction, key)
   await discardMessageRequest(deps, transaction, key)
@@ -331,6 +331,7 @@ async function discardRequestUntil(
 }
 
 function setBlocked(
+  deps: MessengerDeps,
   transaction: Transaction,
   name: string,
   { isBlocked, blockedAtMs }: { readonly isBlocked: boolean; readonly blockedAtMs: number },
@@ -341,8 +342,22 @@ function setBlocked(
   const { isBlocked: before = false, ...others } = contact
   const after = { ...others, blockedAtMs, ...(isBlocked && { isBlocked }) }
   transaction.put('contacts', after)
-  if (isBlocked) removeRejectedContactProfile(transaction, name)
+  if (isBlocked) {
+    removeRejectedContactProfile(transaction, name)
+    dropJoinRequestsOf(deps, transaction, name)
+  }
   const shown = contactFromRow(after)
   if (before !== isBlocked) transaction.emitAfterCommit({ kind: 'contact-changed', contact: shown })
   return shown
+}
+
+/** Drops the open join requests of a blocked name, as a device does that gets them after the block. */
+function dropJoinRequestsOf(deps: MessengerDeps, transaction: Transaction, name: string): void {
+  for (const row of transaction.list('conversations')) {
+    const { door } = row
+    if (door === undefined) continue
+    const knocks = door.knocks.filter((one) => one.name !== name || one.state === 'declined')
+    if (knocks.length < door.knocks.length)
+      putConversationAndEmit(deps, transaction, { ...row, door: { ...door, knocks } })
+  }
 }

@@ -222,7 +222,7 @@ async function acceptWelcome(
       inviter,
       isTrustedInvitation,
     ),
-    ...(description.kind === 'pair' && !known && { welcomedAtMs: storedAtMs }),
+    ...(!known && { welcomedAtMs: storedAtMs }),
   }
   transaction.put('conversations', conversation)
   if (conversation.standing === 'open') requestResendOfWithheld(deps, transaction, conversation.key)

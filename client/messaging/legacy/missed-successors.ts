@@ -114,11 +114,19 @@ export function seemsReplaced(reading: RowReader, { key }: GroupRow): boolean {
   )
 }
 
-/** Only a group with an older client gets a successor, which keeps its title. */
+/**
+ * Only a group with an older client gets a successor. It keeps the title, but we may have missed a change of that. So any group
+ * counts that a member has created, and to which we were invited during or after our absence.
+ */
 function mayBeSuccessor(reading: RowReader, old: string, next: string): boolean {
+  const [group, candidate] = [reading.find('groups', old), reading.find('conversations', next)]
   const row = reading.find('conversations', old)
-  if (row === undefined || next === old || reading.find('groups', old)?.upkeep) return false
-  return reading.find('conversations', next)?.title === row.title
+  if (!row || !group || !candidate || next === old || group.upkeep) return false
+  const { absence } = streamsRowOf(reading, old)
+  const isNew = absence !== undefined && (candidate.welcomedAtMs ?? 0) >= absence.sinceMs
+  return (
+    candidate.title === row.title || (isNew && memberDevicesOf(group, candidate.creator).length > 0)
+  )
 }
 
 /** Asks again at once in the stale groups that a newly joined one may have replaced. Until the answer, the user sees both. */

@@ -111,7 +111,15 @@ export async function handleApplicationMessage(
     epoch: received.epoch,
     arrivedAtMs,
   })
-  const context = { group, sender, senderRights, arrivedAtMs, isByEarlierVersion, audience }
+  const context = {
+    group,
+    sender,
+    senderRights,
+    epoch: received.epoch,
+    arrivedAtMs,
+    isByEarlierVersion,
+    audience,
+  }
   const content = tryDecodeContent(received.content)
   const outcome = await checkAndApplyContent(deps, transaction, received, context, content)
   if (typeof content === 'string') return
@@ -130,8 +138,7 @@ export async function handleApplicationMessage(
   if (!(position || report || content.kind === 'gap-answer')) return
   if (outcome === 'accepted' && ['text', 'gap-request'].includes(content.kind))
     await repeatSuccessorAnnouncement(deps, transaction, group.key, [sender])
-  const arrival = { ...context, epoch: received.epoch }
-  if (outcome === 'ignored' || checkSenderOfUnreadable(deps, transaction, arrival) !== 'accepted') {
+  if (outcome === 'ignored' || checkSenderOfUnreadable(deps, transaction, context) !== 'accepted') {
     // The device may have come and gone while we were away. Those who were there can vouch for what it has written.
     const hasWaited = deps.timeMs() - arrivedAtMs > deps.timings.catchUpMs
     for (const name of position && hasWaited ? [deps.name, sender.name] : [])
@@ -188,11 +195,10 @@ async function checkAndApplyContent(
   content: Content | string,
 ): Promise<Verdict | 'ignored'> {
   const { sender } = context
-  const arrival = { ...context, epoch: received.epoch }
   const verdict =
     typeof content === 'string'
-      ? checkSenderOfUnreadable(deps, transaction, arrival)
-      : checkSenderMaySendContent(deps, transaction, { ...arrival, content })
+      ? checkSenderOfUnreadable(deps, transaction, context)
+      : checkSenderMaySendContent(deps, transaction, { ...context, content })
   const group =
     verdict === 'accepted' ? recordMemberActive(deps, transaction, context) : context.group
   const from = { conversation: group.conversation, sender: sender.name }

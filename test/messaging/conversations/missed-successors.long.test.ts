@@ -393,3 +393,17 @@ t.test(
     t.ok((await bob.texts(next)).includes('Evidence'))
   },
 )
+
+t.test('a returning member finds a successor whose title she has missed', async (t) => {
+  const { clock, office, bob, carol, key, current } = await missedByCarol(t, 5033, 1)
+  await bob.messenger.rename(key, 'Renamed')
+  await clock.pass(15 * dayMs)
+  await bob.messenger.sendGroup(key, 'Behind the commit')
+  office.silent.add('alice')
+  await bob.messenger.remove(key, 'dave')
+  await clock.pass(2 * dayMs)
+  t.not(current(bob), key)
+  await carol.open()
+  await clock.pass(hourMs / 4)
+  t.equal(current(carol), current(bob))
+})

@@ -132,3 +132,18 @@ t.test('a newcomer gets the settings from an admin who has them only from a memb
   const { title, lifetimeMs } = dave.messenger.conversation(key) ?? {}
   t.strictSame({ title, lifetimeMs }, settings)
 })
+
+t.test('members can pass on the settings of an admin who has left', async (t) => {
+  const { world, clock, alice, bob, phone, key, restrict, changeSettings } = await createWalks(t)
+  await restrict()
+  await changeSettings(alice)
+  await alice.messenger.leave(key)
+  await clock.pass(3 * hour)
+  t.strictSame(phone.messenger.conversation(key).roles.admins, ['bob'])
+  await bob.messenger.close()
+  const dave = await openUser(world, 'dave')
+  closeAtEnd(t, dave)
+  await phone.messenger.invite(key, ['dave'])
+  await clock.pass(8 * hour)
+  matches(t, dave.messenger.conversation(key), settings)
+})

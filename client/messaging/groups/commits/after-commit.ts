@@ -124,11 +124,10 @@ export async function runStepsAfterCommit(
   await resendToNewDevices(deps, transaction, before, after, added)
   await syncNewOwnDevices(deps, transaction, key, added)
   await sendSharedSettings(deps, transaction, key, added, mustSend)
-  // From now on, members need an admin's signature to pass on these settings.
-  const isNewlyRestricted = (setting: Setting): boolean =>
-    hasPermission(before, '', setting) && !hasPermission(after, '', setting) && setting !== 'manage'
   if (isOwn && after.upkeep)
-    await sendSharedSettings(deps, transaction, key, after.members, isNewlyRestricted)
+    await sendSharedSettings(deps, transaction, key, after.members, (setting) =>
+      needsNewSignature(commit, setting),
+    )
   probeRejoinedDevices(deps, transaction, before, added)
   await resendToRejoined(deps, transaction, before, added)
   markRejoinRequestsDone(deps, transaction, before, added, committer.name)
@@ -138,6 +137,16 @@ export async function runStepsAfterCommit(
   await sendLeaveNoteToNewDevices(deps, transaction, key, added)
   await repeatAnnouncements(deps, transaction, key)
   retryWaitingMessages(transaction, key)
+}
+
+/**
+ * Whether members need the committer's signature to pass on a setting from now on. That is so if the commit restricts the
+ * setting, or if the admin who has signed it may be gone.
+ */
+function needsNewSignature({ before, after, committer }: AppliedCommit, setting: Setting): boolean {
+  if (setting === 'manage' || hasPermission(after, '', setting)) return false
+  const hasLostAdmin = before.roles?.admins.some((name) => !isAdmin(after, name)) ?? false
+  return hasPermission(before, '', setting) || (hasLostAdmin && isAdmin(after, committer.name))
 }
 
 /** Records when devices were added, to judge later whether their Welcomes can have expired. */

@@ -38,7 +38,7 @@ export interface ConversationRow extends Row {
   readonly successorOffers?: readonly SuccessorOffer[]
   /** The number of messages that arrived while the conversation was a request, and of their characters. */
   readonly requestTexts: number
-  /** In a direct conversation, when a home node stored the Welcome to its newest MLS group. */
+  /** When a home node stored the first Welcome to the conversation's newest MLS group. */
   readonly welcomedAtMs?: number
   readonly requestCharacters?: number
   /** For a group, the member who added us. */
