@@ -38,6 +38,7 @@ export type { Suspension, SuspensionReason } from '../core/names/suspension.js'
 export type { MemberLabel } from '../core/nodes/member-labels.js'
 export type { ProfileChange } from '../messaging/account/own-profile.js'
 export type { AttachedFile } from '../messaging/content/attached-file.js'
+export type { DeviceLabel } from '../messaging/content/device-labels.js'
 export type { GroupEntry } from '../messaging/content/group-link-content.js'
 export type { AlbumPart } from '../messaging/content/message-presentation.js'
 export {

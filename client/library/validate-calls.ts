@@ -98,6 +98,9 @@ const groupsMethods: MethodSchemas<Groups> = {
   remove: { group: text, name: text, ...timed },
   changeRoles: { group: text, change: optionsSchemaOf('changingRoles'), ...timed },
   rename: { group: text, title: text, ...timed },
+  setPicture: { group: text, picture: bytes },
+  picture: { group: text },
+  notes: {},
   leave: { group: text, ...timed },
   accept: { group: text },
   dismiss: { group: text },
@@ -133,6 +136,8 @@ const profilesMethods: MethodSchemas<Profiles> = {
 
 const devicesMethods: MethodSchemas<Devices> = {
   list: timed,
+  labels: {},
+  rename: { device: bytes, name: text },
   request: { name: text },
   requests: {},
   joined: { name: text, options: optionsSchemaOf('waiting') },
@@ -197,7 +202,16 @@ const userActions = {
   ] satisfies MethodNames<Rookery>,
   groups: [
     ...(['create', 'send', 'sendFile', 'invite', 'remove', 'changeRoles', 'rename'] as const),
-    ...(['leave', 'accept', 'recreate', 'changeLink', 'join', 'letIn'] as const),
+    ...([
+      'leave',
+      'accept',
+      'recreate',
+      'changeLink',
+      'join',
+      'letIn',
+      'setPicture',
+      'notes',
+    ] as const),
   ] satisfies MethodNames<Groups>,
   contacts: [
     'check',

@@ -3,6 +3,7 @@
 import { backgroundDeadline } from '../core/deadlines.js'
 import { ClientError } from '../core/errors.js'
 import { deleteForMe } from './account/delete-for-me.js'
+import { renameDevice } from './account/device-labels.js'
 import { setArchived, setConversationMarks } from './account/marks.js'
 import type { ProfileChange } from './account/own-profile.js'
 import { recordRead } from './account/read-state.js'
@@ -32,7 +33,7 @@ import { listVisibleProfiles, readVisiblePicture } from './contacts/visible-prof
 import type { AttachedFile } from './content/attached-file.js'
 import type { AlbumPart } from './content/message-presentation.js'
 import { validateGroupTitle } from './content/sendable-text.js'
-import { conversationOf } from './conversations/conversation-view.js'
+import { conversationOf, shownPictureOf } from './conversations/conversation-view.js'
 import { messageFromRow, recordUploadState } from './conversations/history.js'
 import {
   currentTimeForExpiry,
@@ -42,6 +43,7 @@ import {
 import type { ConversationMarks, Message } from './events.js'
 import * as grouping from './groups/change-group.js'
 import { hasCurrentDevices } from './groups/check-direct-devices.js'
+import { setGroupPicture } from './groups/group-picture.js'
 import { changeLink, type LinkChange, readJoinLink } from './groups/join-links/group-link.js'
 import {
   approveJoinRequest,
@@ -54,6 +56,7 @@ import {
   parseJoinLink,
   sendJoinRequest,
 } from './groups/join-links/outgoing-join-requests.js'
+import { openNotesToSelf } from './groups/notes-to-self.js'
 import { continueInNewMlsGroup } from './groups/recreate-group.js'
 import { queueRoleChange, type RoleChange } from './groups/roles/role-changes.js'
 import { latestSuccessorKeyOf, predecessorsOf } from './membership/membership.js'
@@ -69,6 +72,7 @@ import { queryUnconfirmedDeliveries } from './send/delivery-tracking.js'
 import { makeOwnCopiesDueWithin } from './send/own-copies.js'
 import { requestCopiesFromOwnDevices } from './send/request-copies.js'
 import { resumeAfterKeyChange } from './send/resend.js'
+import { deviceLabelsOf } from './send/send-device-labels.js'
 import type { TextsOptions } from './store/bare-texts.js'
 import type { HistoryRow, Upload } from './store/rows/history-rows.js'
 import {
@@ -279,6 +283,8 @@ export function createContactMethods(deps: MessengerDeps) {
     },
     setProfile: async (change: ProfileChange) =>
       (await import('./account/own-profile.js')).saveAndSyncOwnProfile(deps, change),
+    deviceLabels: () => deviceLabelsOf(deps, deps.transactions),
+    renameDevice: (device: Uint8Array, name: string) => renameDevice(deps, device, name),
     async syncDevices() {
       await deps.nameCache.lookUpAndNotify(deps.name, newRequestDeadline(deps), { isFresh: true })
       await stepWithLookups(deps, async (transaction) => syncOwnDevices(deps, transaction))
@@ -312,6 +318,13 @@ export function createGroupMethods(deps: MessengerDeps) {
     leave: (conversation: string) => grouping.leaveGroupByKey(deps, conversation),
     rename: async (conversation: string, title: string) =>
       grouping.setGroupTitle(deps, conversation, validateGroupTitle(title)),
+    async setGroupPicture(conversation: string, picture: Uint8Array) {
+      const { validateAndStripPicture } = await import('./account/own-profile.js')
+      await setGroupPicture(deps, conversation, validateAndStripPicture(picture))
+    },
+    groupPicture: (conversation: string) =>
+      shownPictureOf(deps.transactions, conversation)?.picture.slice(),
+    openNotes: () => openNotesToSelf(deps),
     recreate: async (conversation: string, reason: string) =>
       continueInNewMlsGroup(deps, conversation, expectRecreationReason(reason)),
     currentGroup: (conversation: string) => latestSuccessorKeyOf(deps.transactions, conversation),

@@ -99,6 +99,10 @@ export interface Conversation {
   readonly kind: 'pair' | 'group'
   /** The title of a group. Empty for a direct conversation. */
   readonly title: string
+  /** An id that changes with the group's picture. Absent if there is none to show. */
+  readonly picture?: string
+  /** True for the user's notes to self: an untitled group of her own, which has no other member. */
+  readonly isNotes?: boolean
   /** The name that created the conversation. */
   readonly creator: string
   /** The member who added us, for a group that another user created. */

@@ -22,6 +22,7 @@ import {
 } from './calls.js'
 import { createOwnTokenStore } from './contacts/contact-tokens.js'
 import { applyRetirement } from './contacts/late-removals.js'
+import type { DeviceLabel } from './content/device-labels.js'
 import { makeAllExpiryChecksDue } from './conversations/message-expiry.js'
 import type {
   Contact,
@@ -94,6 +95,8 @@ export interface MessengerOptions {
    * node in between.
    */
   readonly isDirect?: boolean
+  /** The name under which the user's devices list this one, until she renames it. By default it has none. */
+  readonly deviceName?: string
   /** Overrides for the default timings. */
   readonly pace?: Partial<Timings>
 }
@@ -281,6 +284,12 @@ export interface Messenger extends HasTransfers {
   remove(conversation: string, name: string): Promise<void>
   leave(conversation: string): Promise<void>
   rename(conversation: string, title: string): Promise<void>
+  /** Sets the picture of a group to a small JPEG, or removes it if `picture` is empty. It needs the right to rename. */
+  setGroupPicture(conversation: string, picture: Uint8Array): Promise<void>
+  /** Returns the picture of a group that the user has accepted, if it has one. */
+  groupPicture(conversation: string): Uint8Array | undefined
+  /** Returns the key of the user's notes to self. The first call creates them, and contacts nodes. */
+  openNotes(): Promise<string>
   /**
    * Moves the conversation to a new group, for when the old one cannot continue. It contacts nodes.
    * @returns The key of the new conversation.
@@ -325,6 +334,13 @@ export interface Messenger extends HasTransfers {
    * nodes.
    */
   syncDevices(): Promise<void>
+  /** Returns the names and dates of our devices, as far as this one knows them. */
+  deviceLabels(): readonly DeviceLabel[]
+  /**
+   * Names one of our devices, on all of them.
+   * @throws ClientError `invalid-input`
+   */
+  renameDevice(device: Uint8Array, name: string): Promise<void>
   readonly homes: readonly HomeState[]
   /** Looks up our own registration, and switches to the home nodes that it now lists. It contacts nodes. */
   syncHomes(): Promise<void>
@@ -522,6 +538,7 @@ async function createMessengerDeps(
       return isTimeKnown
     },
     isDirect: options.isDirect ?? false,
+    deviceName: options.deviceName ?? '',
     signal,
   }
   return deps

@@ -412,7 +412,7 @@ function parseMessageLifetime(lifetime: JsonReader): MessageLifetime {
 const noteKinds: readonly NoteKind[] = [
   ...(['created', 'joined', 'joined-later', 'added', 'removed', 'left', 'renamed'] as const),
   ...(['recreated', 'messages-lost', 'key-changed', 'lifetime', 'unknown-members'] as const),
-  ...(['promoted', 'demoted', 'rights'] as const),
+  ...(['promoted', 'demoted', 'rights', 'picture'] as const),
 ]
 
 export function parseHistoryRow(row: JsonReader): HistoryRow {

@@ -6,7 +6,9 @@ export function displayTitleOf({
   kind,
   title,
   key,
-}: Pick<Conversation, 'kind' | 'title' | 'key'>): string {
+  isNotes,
+}: Pick<Conversation, 'kind' | 'title' | 'key' | 'isNotes'>): string {
+  if (isNotes) return 'Notes to self'
   return kind === 'pair' ? key.slice(1) : title
 }
 

@@ -99,6 +99,17 @@ export function createGroupsApi({
         return (group) => group.title === title
       })
     },
+    async setPicture(key, picture) {
+      const activeMessenger = await messenger()
+      const current = activeMessenger.currentGroup(key)
+      await activeMessenger.setGroupPicture(current, picture)
+      return requireGroup(activeMessenger, current)
+    },
+    picture: async (key) => (await reading()).groupPicture(key),
+    async notes() {
+      const activeMessenger = await messenger()
+      return requireGroup(activeMessenger, await activeMessenger.openNotes())
+    },
     // Unlike the other changes, this one is not redirected to a group that has replaced this one: the user may be
     // leaving the old group only to tidy up.
     leave: (key, call = {}) =>

@@ -116,6 +116,9 @@ export function createDevicesApi({
       )
       return devicesInRegistration(registration, await keys.list())
     },
+    labels: async () => (await activeName.messagingForReading()).messenger.deviceLabels(),
+    rename: async (device, name) =>
+      (await activeName.getOrOpenMessenger()).renameDevice(device, name),
     async request(text) {
       activeName.assertOpen()
       const name = normalizeName(text)

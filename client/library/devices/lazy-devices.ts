@@ -25,6 +25,8 @@ export function createLazyDevicesApi(deps: DevicesDeps): Devices {
       return transfers.list()
     },
     list: async (options) => (await load()).list(options),
+    labels: async () => (await load()).labels(),
+    rename: async (device, name) => (await load()).rename(device, name),
     request: async (name) => (await load()).request(name),
     joined: async (name, options) => (await load()).joined(name, options),
     add: async (code, options) => (await load()).add(code, options),

@@ -155,7 +155,7 @@ async function toTransferredRow(
   // The transfer format has no field to mark a message that arrived after its sender was removed.
   if (row.isAfterRemoval) return undefined
   // An older client refuses a whole part that has a system message of an unknown kind.
-  if (row.note === 'promoted' || row.note === 'demoted' || row.note === 'rights') return undefined
+  if (['promoted', 'demoted', 'rights', 'picture'].includes(row.note ?? '')) return undefined
   // This system message records when this device joined, which does not apply to the other device.
   if (row.note === 'joined-later' && row.names?.includes(name)) return undefined
   const { deliveries } = row

@@ -1,6 +1,7 @@
 /** The interface of `rookery.devices`. */
 import type { Certificate } from '../../../proto/names/certificate.js'
 import type { CallOptions } from '../../core/connect.js'
+import type { DeviceLabel } from '../../messaging/content/device-labels.js'
 import type { HistoryProgress } from '../../messaging/events.js'
 import type { BackupFile } from '../homes/read-backup.js'
 import type { NewKeyOptions, WordsOptions } from './paper-keys.js'
@@ -59,6 +60,13 @@ export interface HistorySize {
 export interface Devices {
   /** Returns the devices of the active name, according to its newest registration. */
   list(options?: CallOptions): Promise<readonly Device[]>
+  /** Returns the names and dates of the devices, as far as this one knows them. Devices exchange them in any shared conversation. */
+  labels(): Promise<readonly DeviceLabel[]>
+  /**
+   * Names a device. Neither nodes nor contacts learn the name.
+   * @throws ClientError `invalid-input` (the name is empty or too long, or the device is not listed)
+   */
+  rename(device: Uint8Array, name: string): Promise<void>
   /**
    * Prepares this home to become a device of a name that was registered elsewhere. The first call creates a device key,
    * and later calls reuse it. Makes no network request.

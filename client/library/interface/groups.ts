@@ -53,6 +53,16 @@ export interface Groups {
   changeRoles(group: string, change?: RoleChange, options?: CallOptions): Promise<Conversation>
   rename(group: string, title: string, options?: CallOptions): Promise<Conversation>
   /**
+   * Sets the group's picture, which needs the right to rename. Clients of 0.3.0 do not get it.
+   * @param picture A JPEG as `smallPicture` returns it. An empty array removes the picture.
+   * @throws ClientError `unknown-name`, `refused`, `invalid-input`
+   */
+  setPicture(group: string, picture: Uint8Array): Promise<Conversation>
+  /** Returns the picture of a group that the user has accepted, as a small JPEG. Undefined if there is none. */
+  picture(group: string): Promise<Uint8Array | undefined>
+  /** Returns the user's notes to self, a group that only her devices are in. The first call creates it. */
+  notes(): Promise<Conversation>
+  /**
    * Leaves a group. It resolves when this device has saved that, and the other members are told in the background.
    * @throws ClientError `unknown-name`, `timeout`, `aborted`
    */

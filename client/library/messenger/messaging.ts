@@ -26,6 +26,7 @@ import type { Timings } from '../../messaging/runtime/timings.js'
 import type { MessageStore } from '../../messaging/store/message-store.js'
 import type { HistoryTransfers } from '../history/history-transfers.js'
 import type { HomeStorage } from '../homes/storage-location.js'
+import { defaultDeviceName } from '../report/platform.js'
 import { recordProblem } from '../report/problems.js'
 import { createLazyMailbox } from './lazy-mailbox.js'
 import { migrateReadMarks } from './migrate-read-marks.js'
@@ -94,6 +95,7 @@ export async function openMessaging(deps: MessagingDeps): Promise<MessagingServi
     ...messengerTransportOf(deps, recipients),
     name,
     device: { signer, opener },
+    deviceName: defaultDeviceName(globalThis),
     memory: withCacheEviction(pending.memory, async () => (await files?.clearCache()) ?? false),
     federationId,
     onEvent,

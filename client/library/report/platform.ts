@@ -1,4 +1,4 @@
-/** Describes the platform for a problem report, coarsely enough that many users share the description. */
+/** Describes the platform for a problem report or a device name, coarsely enough that many users share the description. */
 
 interface PlatformGlobals {
   readonly process?: {
@@ -40,4 +40,20 @@ export function describeRuntimeAndOs({ process, navigator }: PlatformGlobals): s
   })
   const system = systems.find(([, pattern]) => pattern.test(userAgent))
   return `${browser[0] ?? 'an unknown browser'}, ${system?.[0] ?? 'an unknown system'}`
+}
+
+const nodeSystems: Readonly<Record<string, string>> = {
+  darwin: 'macOS',
+  linux: 'Linux',
+  win32: 'Windows',
+}
+
+/** Returns a name such as "Firefox (Android)", which needs no translation and stays true after an update. */
+export function defaultDeviceName({ process, navigator }: PlatformGlobals): string {
+  const { platform = '', versions } = process ?? {}
+  if (versions?.node !== undefined) return `Terminal (${nodeSystems[platform] ?? platform})`
+  const [browser = 'Browser', system] = [browsers, systems].map(
+    (list) => list.find(([, pattern]) => pattern.test(navigator?.userAgent ?? ''))?.[0],
+  )
+  return system === undefined ? browser : `${browser} (${system})`
 }

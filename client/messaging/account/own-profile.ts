@@ -92,7 +92,7 @@ function validateDisplayName(
 function describeProblem(problem: DisplayNameProblem): string {
   switch (problem.kind) {
     case 'character':
-      return `A display name cannot have ${JSON.stringify(problem.character)}. Use letters, digits, spaces, and ' - . , & and brackets.`
+      return `A display name cannot have ${JSON.stringify(problem.character)}. Use letters, digits, spaces, ' - . , & and brackets, and emoji that look like no tick, lock or letter.`
     case 'long':
       return `A display name can have up to ${displayNameLengthMax} characters.`
     case 'no-letter':
@@ -106,7 +106,8 @@ function describeProblem(problem: DisplayNameProblem): string {
   }
 }
 
-function validateAndStripPicture(given: Uint8Array): Uint8Array {
+/** @throws ClientError `invalid-input` unless the picture is empty or a small JPEG */
+export function validateAndStripPicture(given: Uint8Array): Uint8Array {
   const bare = given.length === 0 ? given : stripProfilePicture(given)
   if (bare !== undefined) return bare
   const most = `${profilePictureBytesMax} bytes and ${profilePixelsMax} pixels a side`

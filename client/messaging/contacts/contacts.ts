@@ -45,6 +45,7 @@ export function pinOwnerKeyIfNewContact(
     ...positionOf(addressee),
     devices,
     firstSeenMs: deps.clock.nowMs(),
+    ...inUseFieldOf(deps, addressee, []),
     addresses: {},
     toldUntilMs: 0,
     ...suspensionFieldsOf(deps, name),
@@ -80,6 +81,7 @@ export async function applyContactRegistration(
       ...pruneUpdateSupport(before, devices),
       ...unlistedTimesFieldAfter(before, devices, Math.min(issuedAtMs, deps.timeMs())),
       ...withLostEarlier(before, addressee),
+      ...inUseFieldOf(deps, addressee, before.devices),
       ...(await markMessagesOfRemovedDevices(deps, transaction, before, addressee)),
       ...(devicesSinceMs !== undefined && { devicesSinceMs }),
       ...(isNewDevice && { earliestListingMs: earliestListingTimes(before, addressee) }),
@@ -94,6 +96,16 @@ export async function applyContactRegistration(
     }
     syncGroupsWithRegistration(deps, transaction, after)
   })
+}
+
+/** Dates this device, if our own registration newly lists it. */
+function inUseFieldOf(
+  { name, engine: { deviceKey }, timeMs }: MessengerDeps,
+  registration: RecipientInfo,
+  listedBefore: readonly Uint8Array[],
+): Pick<ContactRow, 'inUseSinceMs'> {
+  const isNew = hasKey(registration.devices, deviceKey) && !hasKey(listedBefore, deviceKey)
+  return registration.name === name && isNew ? { inUseSinceMs: Math.floor(timeMs()) } : {}
 }
 
 /** Dates the devices of a registration. If we have missed one, a new device may be as old as our last lookup. */

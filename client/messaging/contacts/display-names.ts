@@ -5,6 +5,7 @@
 import { displayNameLengthMax } from '../../../proto/limits.js'
 import { findNameFault, widestNameGrammar } from '../../../proto/names/names.js'
 import { displayNameKeyCacheMax } from '../runtime/limits.js'
+import { changeAroundEmoji, withoutEmoji } from './display-name-emoji.js'
 import { lookAlikeFormsOf } from './look-alikes.js'
 
 /**
@@ -27,10 +28,7 @@ export type DisplayNameProblem =
   | { readonly kind: 'alphabets'; readonly word: string }
   | { readonly kind: 'long' | 'no-letter' | 'marks' | 'registered' }
 
-/**
- * Matches anything but letters with their marks, digits and separators. Emoji are refused, because a tick or a lock
- * would suggest verification. Released clients hide a name with such a character, so allowing more would not help.
- */
+/** Matches anything but letters with their marks, digits and separators. The allowed emoji are removed before this check. */
 const refusedCharacter = /[^\p{L}\p{M}\p{Nd} '’.,&()\-\u200c\u200d]/u
 /** Matches invisible characters other than joiners, such as the direction marks around a copied name. */
 const invisibleCharacters = /(?![\u200c\u200d])\p{Default_Ignorable_Code_Point}/gu
@@ -61,17 +59,19 @@ const finalLetters = new Map([
  * and trims white space. Other spellings of apostrophes, hyphens and final letters become those that all clients show.
  */
 export function normalizeDisplayName(text: string): string {
-  return text
-    .replace(/´/g, '’')
+  return changeAroundEmoji(text.replace(/´/g, '’').normalize('NFKC'), normalizeSpelling)
+    .replace(/[\s・]+/gu, ' ')
+    .trim()
     .normalize('NFKC')
+}
+
+function normalizeSpelling(text: string): string {
+  return text
     .replace(/[‘`׳]/g, '’')
     .replace(invisibleCharacters, '')
     .replace(/\p{Dash_Punctuation}/gu, '-')
     .replace(/(.\p{M})\u200d(?!\p{L})/gu, (all, stem: string) => finalLetters.get(stem) ?? all)
     .replace(loneJoiners, '')
-    .replace(/[\s・]+/gu, ' ')
-    .trim()
-    .normalize('NFKC')
 }
 
 /** Returns why a display name is not allowed, or undefined if it is. @param owner is the registered name of its user */
@@ -89,8 +89,9 @@ export function findDisplayNameProblem(
   typed: string,
   owner: string,
 ): DisplayNameProblem | undefined {
-  const text = normalizeDisplayName(typed)
-  if (text.length > displayNameLengthMax) return { kind: 'long' }
+  const normal = normalizeDisplayName(typed)
+  if (normal.length > displayNameLengthMax) return { kind: 'long' }
+  const text = withoutEmoji(normal)
   const character = refusedCharacter.exec(text)?.[0]
   if (character !== undefined) return { kind: 'character', character }
   if (!/\p{L}/u.test(text)) return { kind: 'no-letter' }

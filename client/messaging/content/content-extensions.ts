@@ -50,6 +50,8 @@ export interface StreamReport {
   readonly streams: readonly StreamProgress[]
   /** In a receipt, the time of the title that its sender shows. */
   readonly titleSetAtMs?: number
+  /** In a receipt or a request, the time of the group picture that its sender has, if any. */
+  readonly pictureSetAtMs?: number
 }
 
 export interface TitleVersion {
@@ -60,7 +62,7 @@ export interface TitleVersion {
   readonly isUnverified?: true
 }
 
-/** An admin's signature of a title or lifetime. */
+/** An admin's signature of a title, picture or lifetime. */
 export interface SettingSignature {
   readonly device: Uint8Array
   readonly signature: Uint8Array
@@ -163,10 +165,14 @@ function reportFromWire({
   head,
   streams,
   titleSetAtMs,
+  pictureSetAtMs,
 }: wire.StreamReport.$Properties): StreamReport {
   if ((streams?.length ?? 0) > streamsMax) throw malformedError('Stream report: too many streams.')
   return {
     ...(titleSetAtMs ? { titleSetAtMs: expectTimestampMs(titleSetAtMs, 'Title set at') } : {}),
+    ...(pictureSetAtMs
+      ? { pictureSetAtMs: expectTimestampMs(pictureSetAtMs, 'Picture set at') }
+      : {}),
     ...(head && { head: positionFromWire(head) }),
     streams: (streams ?? []).map(({ device, received, unshown }) => ({
       device: expectStreamDevice(device),

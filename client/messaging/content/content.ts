@@ -24,6 +24,7 @@ import { expectNormalName } from '../../../proto/names/names.js'
 import * as wire from '../../../proto/wire.js'
 import type { ContentExtensions } from './content-extensions.js'
 import { contentExtensionsFromWire, contentExtensionsToWire } from './content-extensions.js'
+import { deviceLabelsFromWire } from './device-labels.js'
 import {
   type GroupLinkContent,
   type JoinRequestContent,
@@ -32,6 +33,7 @@ import {
   writeGroupLink,
   writeJoinRequestContent,
 } from './group-link-content.js'
+import { type GroupPictureContent, groupPictureFromWire } from './group-picture.js'
 import { type HistoryContent, readHistoryStep, writeHistoryStep } from './history-content.js'
 import {
   type LifetimeContent,
@@ -182,6 +184,7 @@ type ContentBody =
   | ProfileContent
   | LifetimeContent
   | GroupLinkContent
+  | GroupPictureContent
   | JoinRequestContent
   | OwnDeviceContent
 
@@ -263,6 +266,10 @@ function toWire(content: Content): wire.Content.$Properties {
       return { gapAnswer: gapAnswerToWire(content) }
     case 'unread-list':
       return { unreadList: { ...content, messages: [...content.messages] } }
+    case 'group-picture':
+      return { groupPicture: content }
+    case 'device-labels':
+      return { deviceLabels: { labels: [...content.labels] } }
     case 'marks':
       return { marks: content }
     case 'contact-profile':
@@ -330,6 +337,8 @@ function bodyFromWire(message: wire.Content.$Properties): ContentBody {
   if (message.groupLink) return readGroupLink(message.groupLink)
   if (message.knock) return readJoinRequestContent(message.knock)
   if (message.localDeletion) return localDeletionFromWire(message.localDeletion)
+  if (message.groupPicture) return groupPictureFromWire(message.groupPicture)
+  if (message.deviceLabels) return deviceLabelsFromWire(message.deviceLabels)
   if (message.marks) return marksFromWire(message.marks)
   if (message.contactProfile) return contactProfileFromWire(message.contactProfile)
   throw malformedError('Content: of no kind that is known.')

@@ -7,7 +7,9 @@ const flag = '\\p{Regional_Indicator}{2}'
 const keycap = '[0-9#*]\\ufe0f?\\u20e3'
 const pictograph =
   '\\p{Extended_Pictographic}(?:\\ufe0f|\\p{Emoji_Modifier})?(?:[\\u{e0030}-\\u{e007a}]{3,6}\\u{e007f})?'
-const emoji = new RegExp(`^(?:${flag}|${keycap}|${pictograph}(?:\\u200d${pictograph})*)$`, 'u')
+/** The source of a Unicode regular expression that matches one emoji. */
+export const emojiPattern: string = `${flag}|${keycap}|${pictograph}(?:\\u200d${pictograph})*`
+const emoji = new RegExp(`^(?:${emojiPattern})$`, 'u')
 
 export function isSingleEmoji(text: string): boolean {
   return text.length <= emojiLengthMax && emoji.test(text)

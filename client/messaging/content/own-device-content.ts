@@ -2,6 +2,7 @@
 import { expectTimestampMs } from '../../../proto/codec.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import type * as wire from '../../../proto/wire.js'
+import type { DeviceLabelsContent } from './device-labels.js'
 import { type ProfileContent, profileFromWire } from './profile.js'
 import { expectMessageId, malformedError } from './read-fields.js'
 
@@ -53,7 +54,11 @@ export interface ContactProfileContent extends Omit<ProfileContent, 'kind'> {
   readonly kind: 'contact-profile'
 }
 
-export type OwnDeviceContent = LocalDeletionContent | MarksContent | ContactProfileContent
+export type OwnDeviceContent =
+  | LocalDeletionContent
+  | MarksContent
+  | ContactProfileContent
+  | DeviceLabelsContent
 
 export function localDeletionFromWire(
   content: wire.LocalDeletionContent.$Properties,

@@ -44,12 +44,19 @@ export function isLaterProfile(
   return at !== -1 && (profile.id[at] ?? 0) > (other.id[at] ?? 0)
 }
 
+/** @throws RefusedError `malformed` unless the picture is empty, or a small JPEG without metadata */
+export function expectStrippedPicture(
+  given: Uint8Array | null | undefined,
+  what: string,
+): Uint8Array {
+  if (!given?.length) return new Uint8Array()
+  const picture = stripProfilePicture(given)
+  if (picture !== undefined && equalBytes(picture, given)) return picture
+  throw malformedError(`${what}: with no small JPEG without notes as its picture.`)
+}
+
 export function profileFromWire(message: wire.ProfileContent.$Properties): ProfileContent {
-  const given = message.picture ?? new Uint8Array()
-  const picture = given.length === 0 ? given : stripProfilePicture(given)
-  if (picture === undefined || !equalBytes(picture, given)) {
-    throw malformedError('Profile: with no small JPEG without notes as its picture.')
-  }
+  const picture = expectStrippedPicture(message.picture, 'Profile')
   const displayName = message.displayName ?? ''
   return {
     kind: 'profile',

@@ -1,5 +1,6 @@
 /** Converts a stored conversation row to the public `Conversation`, and announces its changes. */
 
+import { ClientError } from '../../core/errors.js'
 import type { Conversation } from '../events.js'
 import {
   activeGroupOf,
@@ -8,6 +9,7 @@ import {
   namesWithOlderClients,
 } from '../membership/group-states.js'
 import { latestSuccessorKeyOf } from '../membership/membership.js'
+import { groupPictures } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
@@ -27,10 +29,24 @@ export function conversationOf(
   const knocks = (standing === 'open' ? (door?.knocks ?? []) : [])
     .filter(({ state, name }) => state === 'waiting' && !reading.find('contacts', name)?.isBlocked)
     .map(({ name, atMs }) => ({ name, atMs, isComing: isBeingAdded(name) }))
+  const picture = shownPictureOf(reading, key)?.digest
+  const isNotes =
+    kind === 'group' &&
+    title === '' &&
+    !door?.link &&
+    [
+      creator,
+      inviter ?? ownName,
+      ...members,
+      ...(group?.awaited ?? []),
+      ...changes.map(({ name }) => name),
+    ].every((name) => name === ownName)
   return {
     key,
     kind,
     title,
+    ...(picture && { picture }),
+    ...(isNotes && { isNotes }),
     creator,
     ...(inviter !== undefined && { inviter }),
     ...(row.isJoinedLate && { isJoinedLate: true }),
@@ -57,6 +73,16 @@ export function conversationOf(
   }
 }
 
+/** Returns the picture of a group, if it has one. That of a stranger's group is hidden until the user accepts the invitation. */
+export function shownPictureOf(
+  reading: RowReader,
+  key: string,
+): { readonly picture: Uint8Array; readonly digest: string } | undefined {
+  const record = groupPictures.find(reading, key)
+  const { standing = 'request' } = reading.find('conversations', key) ?? {}
+  return standing !== 'request' && record?.picture.length ? record : undefined
+}
+
 /** Saves a changed conversation, and emits `group-changed` once the transaction is committed. */
 export function putConversationAndEmit(
   deps: { readonly name: string },
@@ -66,4 +92,15 @@ export function putConversationAndEmit(
   transaction.put('conversations', row)
   const conversation = conversationOf(transaction, row, deps.name)
   transaction.emitAfterCommit({ kind: 'group-changed', conversation })
+}
+
+export function isNotesToSelf(reading: RowReader, key: string, ownName: string): boolean {
+  const row = reading.find('conversations', key)
+  return row !== undefined && conversationOf(reading, row, ownName).isNotes === true
+}
+
+/** @throws ClientError `refused` if the conversation is the user's notes to self */
+export function assertNotNotes(reading: RowReader, key: string, ownName: string): void {
+  if (isNotesToSelf(reading, key, ownName))
+    throw new ClientError('refused', 'Nobody else can join your notes. Create a group instead.')
 }

@@ -3,7 +3,7 @@
 import { ClientError } from '../../core/errors.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { assertNotSuspended } from '../contacts/suspended-names.js'
-import { conversationOf } from '../conversations/conversation-view.js'
+import { assertNotNotes, conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
 import {
   activeGroupOf,
@@ -102,6 +102,7 @@ export async function inviteMembers(
   await deps.transactions.step(async (transaction) => {
     const group = requireWritableGroup(transaction, requireGroupConversation(transaction, key))
     assertPermission(group, deps.name, 'invite', 'invite people')
+    assertNotNotes(transaction, key, deps.name)
     assertKeysTrusted(transaction, names)
     assertNotSuspended(deps)
     for (const name of names) queueGroupChange(deps, transaction, group.key, { want: 'add', name })

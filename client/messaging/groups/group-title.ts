@@ -13,8 +13,8 @@ import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 
-/** How far a title may be dated ahead. Without a limit, a member could set one that no later title replaces. */
-const titleAheadMsMax = 86_400_000
+/** How far a title or picture may be dated ahead. Without a limit, a member could set one that no later one replaces. */
+export const titleAheadMsMax = 86_400_000
 
 /** Returns the content that passes on the group's title, if it has changed. */
 export async function reportedTitleOf(

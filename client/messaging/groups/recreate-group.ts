@@ -17,6 +17,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { isRetryable, newRequestDeadline } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
+import { groupPictures } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 import { notifyNameOfRemoval } from './announced-removals.js'
@@ -92,7 +93,9 @@ export async function continueInNewMlsGroup(
     const gone = memberNamesOf(current).filter((one) => !remaining.includes(one))
     const former = [...(before.formerMembers ?? []), ...gone].slice(-formerNamesMax)
     const formerMembers = former.length > 0 ? former : undefined
-    if (next && (lifetime || formerMembers)) {
+    const picture = groupPictures.find(transaction, old.key)
+    if (picture) groupPictures.put(transaction, group.key, picture)
+    if (next && (lifetime || formerMembers || picture)) {
       const kept = { ...(lifetime && { lifetime }), ...(formerMembers && { formerMembers }) }
       transaction.put('conversations', { ...next, ...kept })
       await sendSharedSettings(deps, transaction, group.key, group.members)

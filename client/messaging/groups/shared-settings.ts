@@ -1,4 +1,4 @@
-/** States the title, lifetime and join link of a conversation as ordinary contents, for devices that may lack them. */
+/** States the title, picture, lifetime and join link of a conversation as ordinary contents, for devices that may lack them. */
 
 import { messageIdBytes } from '../../../proto/limits.js'
 import type { Content } from '../content/content.js'
@@ -8,7 +8,7 @@ import { hasPermission, isAdmin } from '../membership/permissions.js'
 import { signIfAdminSetting, withStoredSignature } from '../membership/relayed-settings.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
-import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
+import { announcesMessageUpdates, supportsStreams } from '../mls/leaf-capabilities.js'
 import { snapshotSourcesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { areEpochKeysDeleted } from '../send/outdated-messages.js'
@@ -18,6 +18,7 @@ import type { Setting } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { scheduleRequest } from '../streams/gap-requests.js'
 import { streamsRowOf, updateStreamsRow } from '../streams/streams.js'
+import { reportedPictureOf } from './group-picture.js'
 import { reportedTitleOf } from './group-title.js'
 
 /** Returns the settings that all members share, as far as our name may change or relay them. */
@@ -42,6 +43,8 @@ export async function sharedSettingsOf(
       : withStoredSignature(transaction, group, content)
   const title = includes('rename') && (await reportedTitleOf(deps, transaction, group))
   const contents: Content[] = title ? [signed('rename', title)] : []
+  const picture = includes('rename') && reportedPictureOf(transaction, group.key)
+  if (picture) contents.push(signed('rename', picture))
   if (lifetime && includes('timer'))
     contents.push(
       signed('timer', {
@@ -81,11 +84,12 @@ export async function sendSharedSettings(
   )
   for (const content of await sharedSettingsOf(deps, transaction, group, isWanted)) {
     const state = await peekMlsState(deps, transaction, key)
-    const members = leaves.filter(
-      ({ name, leafIndex }) =>
-        content.kind === 'group-note' ||
-        announcesMessageUpdates(state, leafIndex) ||
-        supportsMessageUpdates(transaction, group, state, name),
+    const members = leaves.filter(({ name, leafIndex }) =>
+      content.kind === 'group-picture'
+        ? supportsStreams(state, leafIndex)
+        : content.kind === 'group-note' ||
+          announcesMessageUpdates(state, leafIndex) ||
+          supportsMessageUpdates(transaction, group, state, name),
     )
     if (members.length === 0) continue
     await encryptAndQueueContent(

@@ -1,5 +1,5 @@
 /**
- * Lets every member pass on a title or lifetime that only admins may set, so that no device waits for an admin to learn it.
+ * Lets every member pass on a title, picture or lifetime that only admins may set, so that no device waits for an admin to learn it.
  * Admins sign these settings, and members keep the signatures.
  */
 
@@ -8,16 +8,22 @@ import { encode } from '../../../proto/codec.js'
 import { domainSeparatedBytes } from '../../../proto/signatures/domains.js'
 import * as wire from '../../../proto/wire.js'
 import type { Content } from '../content/content.js'
+import { pictureDigestOf } from '../content/group-picture.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { firstSettingsMs } from '../runtime/timings.js'
-import { believedInviters, signedSettings, unvouchedJoins } from '../store/group-records.js'
+import {
+  believedInviters,
+  groupPictures,
+  signedSettings,
+  unvouchedJoins,
+} from '../store/group-records.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { isAdmin } from './permissions.js'
 import { removedAtMs } from './removed-senders.js'
 
 interface Statement {
-  readonly setting: 'rename' | 'timer'
+  readonly setting: 'rename' | 'picture' | 'timer'
   readonly value: string
   readonly setAtMs: number
   /** Whether the sender only passes the setting on. */
@@ -33,6 +39,10 @@ export function statementOf(content: Content): Statement | undefined {
     const { seconds, ...version } = content.lifetime
     return { setting: 'timer', value: `${seconds}`, ...version, isReported: content.isKnown }
   }
+  if (content.kind === 'group-picture') {
+    const { picture, setAtMs, isReported } = content
+    return { setting: 'picture', value: pictureDigestOf(picture), setAtMs, isReported }
+  }
   if (content.kind !== 'group-note' || content.note !== 'renamed') return undefined
   return content.titleVersion && { setting: 'rename', value: content.text, ...content.titleVersion }
 }
@@ -41,6 +51,7 @@ function withVersion(
   content: Content,
   version: Pick<Statement, 'setAtMs' | 'isUnverified'>,
 ): Content {
+  if (content.kind === 'group-picture') return { ...content, setAtMs: version.setAtMs }
   return content.kind === 'lifetime'
     ? { ...content, lifetime: { seconds: content.lifetime.seconds, ...version } }
     : { ...content, titleVersion: { ...version, isReported: true } }
@@ -51,12 +62,14 @@ function signedBytesOf(deps: MessengerDeps, { key }: GroupRow, statement: Statem
   const claim = encode(wire.SettingClaim, {
     groupId: hexToBytes(key),
     setAtMs,
-    ...(setting === 'rename' ? { title: value } : { lifetimeSeconds: Number(value) }),
+    ...(setting === 'rename' && { title: value }),
+    ...(setting === 'picture' && { pictureDigest: hexToBytes(value) }),
+    ...(setting === 'timer' && { lifetimeSeconds: Number(value) }),
   })
   return domainSeparatedBytes('setting', deps.federationId, claim)
 }
 
-/** Adds our signature to a title or lifetime if we are an admin. Other contents are returned unchanged. */
+/** Adds our signature to a title, picture or lifetime if we are an admin. Other contents are returned unchanged. */
 export function signIfAdminSetting(
   deps: MessengerDeps,
   group: GroupRow,
@@ -104,6 +117,18 @@ function signerOf(
   return deps.engine.signatures.verifyP256(device, bytes, signature) ? leaf : undefined
 }
 
+function settingInForce(
+  reading: RowReader,
+  { key, conversation }: GroupRow,
+  setting: Statement['setting'],
+): { readonly value: string | undefined; readonly setAtMs: number } {
+  const { title, titleSetAtMs = 0, lifetime } = reading.find('conversations', conversation) ?? {}
+  if (setting === 'rename') return { value: title, setAtMs: titleSetAtMs }
+  if (setting === 'timer') return { value: `${lifetime?.seconds}`, setAtMs: lifetime?.setAtMs ?? 0 }
+  const { digest, atMs = 0 } = groupPictures.find(reading, key) ?? {}
+  return { value: digest, setAtMs: atMs }
+}
+
 /** Stores the signature of a setting that has just been handled, if its value is the one in force. */
 export function storeSettingSignature(
   deps: MessengerDeps,
@@ -123,8 +148,7 @@ export function storeSettingSignature(
     equalBytes(stored.signature.device, signature.device)
   )
     return
-  const { title, lifetime } = transaction.find('conversations', group.conversation) ?? {}
-  const isInForce = value === (setting === 'rename' ? title : `${lifetime?.seconds}`)
+  const isInForce = value === settingInForce(transaction, group, setting).value
   if (isInForce && signerOf(deps, transaction, group, content))
     signedSettings.put(transaction, group.key, { atMs, value, signature }, setting)
 }
@@ -153,10 +177,10 @@ export function verifyRelayedSetting(
   const statement = statementOf(content)
   // A setting from a wrong clock could be replayed against all later ones.
   if (!statement?.isReported || statement.setAtMs > deps.timeMs()) return undefined
-  const { title, lifetime, titleSetAtMs, isTitleUnverified, isLifetimeUnconfirmed } =
+  const { title, isTitleUnverified, isLifetimeUnconfirmed } =
     reading.find('conversations', group.conversation) ?? {}
   const isTitle = statement.setting === 'rename'
-  const knownMs = (isTitle ? titleSetAtMs : lifetime?.setAtMs) ?? 0
+  const knownMs = settingInForce(reading, group, statement.setting).setAtMs
   if (title === undefined || (statement.setAtMs <= knownMs && !(isTitle && isTitleUnverified)))
     return undefined
   const signer = signerOf(deps, reading, group, content)

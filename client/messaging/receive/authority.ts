@@ -23,6 +23,7 @@ import type { SenderRight } from '../membership/sender-rights.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { removalGraceMs } from '../runtime/timings.js'
+import { groupPictures } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 
@@ -54,6 +55,7 @@ const rules: Readonly<Record<Content['kind'], ContentSenderRule>> = {
   'direct-address': { from: 'unblocked', in: 'pair' },
   'group-note': { from: 'member', in: 'group' },
   'group-link': { from: 'member', in: 'group' },
+  'group-picture': { from: 'member', in: 'group' },
   knock: { from: 'member', in: 'group' },
   // The answer to a blocked name waits until it is unblocked.
   'gap-request': { from: 'member', in: 'any' },
@@ -63,6 +65,7 @@ const rules: Readonly<Record<Content['kind'], ContentSenderRule>> = {
   decision: { from: 'own-device', in: 'any' },
   history: { from: 'own-device', in: 'any' },
   'local-deletion': { from: 'own-device', in: 'any' },
+  'device-labels': { from: 'own-device', in: 'any' },
   marks: { from: 'own-device', in: 'any' },
   'contact-profile': { from: 'own-device', in: 'pair' },
 }
@@ -161,7 +164,7 @@ function isIrreversible(content: Content): boolean {
   return content.kind === 'group-note' && ['removed', 'recreated'].includes(content.note)
 }
 
-/** Whether the content would change the title, lifetime or join link, which this device then passes on as its own. */
+/** Whether the content would change the title, picture, lifetime or join link, which this device then passes on as its own. */
 function changesSetting(
   deps: MessengerDeps,
   reading: RowReader,
@@ -169,6 +172,11 @@ function changesSetting(
 ): boolean {
   const { title, lifetime, door } = reading.find('conversations', group.conversation) ?? {}
   if (content.kind === 'group-note') return content.note === 'renamed' && content.text !== title
+  if (content.kind === 'group-picture')
+    return !equalBytes(
+      content.picture,
+      groupPictures.find(reading, group.key)?.picture ?? new Uint8Array(),
+    )
   if (content.kind === 'group-link') return door === undefined || !equalBytes(content.id, door.id)
   return (
     'lifetime' in content &&
@@ -181,6 +189,7 @@ function changesSetting(
 function requiredPermissionOf(content: Content): SenderRight | undefined {
   if (content.kind === 'deletion' && content.writer !== undefined) return 'moderate'
   if (content.kind === 'lifetime') return 'timer'
+  if (content.kind === 'group-picture') return 'rename'
   if (content.kind === 'group-link') return 'manage'
   if (content.kind !== 'group-note' || content.note === 'left') return undefined
   return content.note === 'renamed' ? 'rename' : 'manage'
@@ -210,6 +219,6 @@ function isOpenToFormerMembers({ group, sender, content }: ReceivedContent): boo
   if (content.kind === 'group-note' && content.note === 'left') {
     return hasKey(memberDevicesOf(group, sender.name), sender.deviceKey)
   }
-  if (content.kind === 'marks' || content.kind === 'local-deletion') return true
+  if (['marks', 'local-deletion', 'device-labels'].includes(content.kind)) return true
   return content.kind === 'receipt' || (content.kind === 'text-state' && content.state !== 'wanted')
 }

@@ -6,6 +6,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { handleContactProfile } from '../account/contact-profile-copies.js'
 import { handleLocalDeletion } from '../account/delete-for-me.js'
+import { handleDeviceLabels } from '../account/device-labels.js'
 import { handleTransferMessage } from '../account/history-transfers.js'
 import { mergeMarks } from '../account/marks.js'
 import { type MessageContext, receiptTargetOf } from '../account/message-context.js'
@@ -281,6 +282,7 @@ async function applyContent(
         )
       : handleLocalDeletion(deps, transaction, content)
   }
+  if (content.kind === 'device-labels') return handleDeviceLabels(deps, transaction, group, content)
   if (content.kind === 'marks') return mergeMarks(deps, transaction, content)
   if (content.kind === 'contact-profile')
     return handleContactProfile(deps, transaction, group, content)
@@ -431,6 +433,7 @@ async function dispatchContent(
     case 'deletion':
       return handleDeletion(deps, transaction, context, content)
     case 'lifetime':
+    case 'group-picture':
       return handleSetting(deps, transaction, context, content)
     case 'group-link':
       return handleLinkChange(deps, transaction, context, content)

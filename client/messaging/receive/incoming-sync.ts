@@ -71,7 +71,7 @@ export function handleGapRequest(
   const { conversation: key } = group
   const row = streamsRowOf(transaction, key)
   const isRepeat = findByDevice(row.answers, sender.deviceKey)
-  scheduleAnswer(deps, transaction, group, sender, report?.streams ?? [], arrivedAtMs)
+  scheduleAnswer(deps, transaction, group, sender, report ?? { streams: [] }, arrivedAtMs)
   // The sender is back, and our own requests may have been lost or have ended meanwhile.
   const owesAnswer =
     hasGap(streamOf(row, sender)) || hasKey(row.unreadable?.devices ?? [], sender.deviceKey)

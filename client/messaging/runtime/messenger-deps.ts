@@ -39,6 +39,8 @@ export interface MessengerDeps {
   readonly timings: Timings
   /** Whether direct mode is on: contacts are given our mixnet address, and we send to theirs. */
   readonly isDirect: boolean
+  /** The name of this device until the user chooses one, or empty for none. */
+  readonly deviceName: string
   /** Aborts when the messenger is closed. */
   readonly signal: AbortSignal
 }

@@ -33,7 +33,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { scheduleRequest } from '../streams/gap-requests.js'
-import { reportFor, streamsRowOf, titleTimeOf } from '../streams/streams.js'
+import { pictureTimeOf, reportFor, streamsRowOf, titleTimeOf } from '../streams/streams.js'
 import { encryptAndQueueContent } from './outgoing-messages.js'
 import { queueProfileIfNeeded } from './send-profile.js'
 import { groupsForOwnDevices } from './sync-own-devices.js'
@@ -320,6 +320,7 @@ async function sendReceipt(
       ? {
           ...reportFor(deps, streams, pending.name),
           titleSetAtMs: titleTimeOf(transaction, pending.conversation),
+          pictureSetAtMs: pictureTimeOf(transaction, pending.conversation),
         }
       : undefined
   await encryptAndQueueContent(

@@ -6,8 +6,9 @@
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
-import { activeGroupOf, hasKey, loadMlsState } from '../membership/group-states.js'
-import { announcesMessageUpdates } from '../mls/leaf-capabilities.js'
+import { withoutEmoji } from '../contacts/display-name-emoji.js'
+import { activeGroupOf, hasKey, loadMlsState, peekMlsState } from '../membership/group-states.js'
+import { announcesMessageUpdates, supportsStreams } from '../mls/leaf-capabilities.js'
 import { profileGroupsSearchedMax } from '../runtime/limits.js'
 import {
   directConversationKey,
@@ -18,11 +19,12 @@ import type { SentProfile, StoredProfile } from '../store/rows/contact-rows.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { encryptAndQueueContent } from './outgoing-messages.js'
+import { sendDeviceLabelsIfNeeded } from './send-device-labels.js'
 import { sendMarksIfNeeded } from './send-marks.js'
 
 /**
  * Queues our profile behind a message or receipt that we send in a conversation. It goes to those devices of the peer,
- * and of our own name, that lack it. Our own devices also get the conversation's marks if they may lack them.
+ * and of our own name, that lack it. Our own devices also get the conversation's marks and the device labels if they may lack them.
  */
 export async function queueProfileIfNeeded(
   deps: MessengerDeps,
@@ -37,6 +39,7 @@ export async function queueProfileIfNeeded(
   }
   await sendProfileToName(deps, transaction, group, deps.name)
   await sendMarksIfNeeded(deps, transaction, group)
+  await sendDeviceLabelsIfNeeded(deps, transaction, group)
 }
 
 /**
@@ -114,12 +117,21 @@ async function sendProfileToName(
   const kept = Object.entries(told).filter(([device]) => nameListsDevice(transaction, name, device))
   transaction.put('profiles', { ...row, told: Object.fromEntries([...kept, ...newRecords]) })
   const content = await loadProfileContent(deps, transaction, own)
-  await encryptAndQueueContent(deps, transaction, group, content, {
-    names: [name],
-    devices: lacking.map(({ deviceKey }) => deviceKey),
-    isExpendable: true,
-    ...(name === deps.name ? { isCopy: true } : { isAside: group.isConfirmed }),
-  })
+  const state = await peekMlsState(deps, transaction, key)
+  const showsEmoji = lacking.every(({ leafIndex }) => supportsStreams(state, leafIndex))
+  const displayName = showsEmoji ? content.displayName : withoutEmoji(content.displayName)
+  await encryptAndQueueContent(
+    deps,
+    transaction,
+    group,
+    { ...content, displayName },
+    {
+      names: [name],
+      devices: lacking.map(({ deviceKey }) => deviceKey),
+      isExpendable: true,
+      ...(name === deps.name ? { isCopy: true } : { isAside: group.isConfirmed }),
+    },
+  )
 }
 
 async function loadProfileContent(

@@ -188,3 +188,9 @@ export const reachedMailboxes: GroupRecords = recordsOfKind('reached-mailbox')
 
 /** When the MLS group of a direct conversation was created, according to its creator. */
 export const creationTimes: GroupRecords = recordsOfKind('created')
+
+/** The picture of a group, which is empty after its removal. The time is that of the setting, and the digest is in hex. */
+export const groupPictures: GroupRecords<{
+  readonly picture: Uint8Array
+  readonly digest: string
+}> = recordsOfKind('picture')

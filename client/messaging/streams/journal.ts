@@ -24,6 +24,7 @@ import {
 /** The only note in a stream is the title. */
 const settingByKind: Partial<Record<Content['kind'], Setting>> = {
   'group-note': 'rename',
+  'group-picture': 'rename',
   lifetime: 'timer',
   'group-link': 'manage',
 }

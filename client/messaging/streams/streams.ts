@@ -7,6 +7,7 @@ import { reportedRangesMax, streamsMax } from '../content/content-extensions.js'
 import { hasKey } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { groupPictures } from '../store/group-records.js'
 import type { Stream, StreamsRow } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { understated, withoutRanges } from './number-ranges.js'
@@ -176,4 +177,9 @@ export function reportFor(
 /** Returns the time of a conversation's title as a receipt states it, which is 1 for the first title. */
 export function titleTimeOf(reading: RowReader, key: string): number {
   return reading.find('conversations', key)?.titleSetAtMs || 1
+}
+
+/** Returns the time of a group's picture, or 0 if it has never had one. */
+export function pictureTimeOf(reading: RowReader, key: string): number {
+  return groupPictures.find(reading, key)?.atMs ?? 0
 }

@@ -30,5 +30,5 @@ export function supplyFormerStreams(
   const reported = (pending ? (pending.streams ?? []) : streams).filter(({ device }) =>
     hasKey(currentDevices, device),
   )
-  scheduleAnswer(deps, transaction, group, request, reported)
+  scheduleAnswer(deps, transaction, group, request, { streams: reported })
 }

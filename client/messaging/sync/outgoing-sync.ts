@@ -44,6 +44,7 @@ import { takeLossNoteFor } from '../streams/orphans.js'
 import { refreshReaders } from '../streams/readers.js'
 import {
   findByDevice,
+  pictureTimeOf,
   reportFor,
   streamsRowOf,
   supportingDevicesOf,
@@ -214,7 +215,10 @@ async function sendRequest(
   }
   updateStreamsRow(transaction, row.key, { requests })
   if (devices.length === 0 || !(isMissing || isProbe)) return
-  const report = reportFor(deps, row, name, { hasAllStreams: isOwn })
+  const report = {
+    ...reportFor(deps, row, name, { hasAllStreams: isOwn }),
+    pictureSetAtMs: pictureTimeOf(transaction, row.key),
+  }
   const unread = isOwn ? await unreadListsOf(transaction, row.key) : []
   // Two users may be away for weeks in turn, so the first request waits as long as a Welcome.
   const hasReturned = deps.timeMs() - (row.absence?.untilMs ?? 0) < timings.awayMs
@@ -240,6 +244,7 @@ async function sendAnswer(
     askedIn = group.key,
     askedAtMs = deps.timeMs(),
     reportedAtMs = askedAtMs,
+    pictureSetAtMs = 0,
   }: PendingAnswer,
 ): Promise<void> {
   await refreshReaders(deps, transaction, group)
@@ -264,7 +269,9 @@ async function sendAnswer(
   const settings = [
     ...(isOwn ? await privateSettingsOf(deps, transaction, row.key) : []),
     ...(hasSnapshot ? await sharedSettingsOf(deps, transaction, group) : []),
-  ].map(encodeContent)
+  ]
+    .filter((content) => content.kind !== 'group-picture' || content.setAtMs > pictureSetAtMs)
+    .map(encodeContent)
   if (!streams && !isOwn && parts.length + settings.length + departed.length === 0) return
   const [snapshot = [], ...earlier] = batchesOf(settings, bytes)
   const isReset = parts.some((part) => part.isReset)
@@ -311,7 +318,15 @@ async function sendAnswer(
   if (streams && hasMore && !isReset && paidAtMs < nowMs) {
     const underWay = await numbersUnderWay(deps, transaction, row.key, reader, reportedAtMs)
     const expected = withReceived(progressAfter(streams, parts), deps.engine.deviceKey, underWay)
-    next.push({ device, askedIn, askedAtMs, reportedAtMs, dueAtMs: nowMs, streams: expected })
+    next.push({
+      device,
+      askedIn,
+      askedAtMs,
+      reportedAtMs,
+      dueAtMs: nowMs,
+      streams: expected,
+      pictureSetAtMs: pictureTimeOf(transaction, row.key),
+    })
   }
   updateStreamsRow(transaction, row.key, {
     readers: [...withoutDevice(row.readers, device), { ...reader, paidAtMs }],

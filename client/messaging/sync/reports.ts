@@ -29,6 +29,7 @@ import { hasRejoinedSince } from '../streams/readers.js'
 import {
   findByDevice,
   ownStreamOf,
+  pictureTimeOf,
   putStream,
   reportFor,
   streamsRowOf,
@@ -45,14 +46,17 @@ export async function handleReport(
   transaction: Transaction,
   group: GroupRow,
   sender: Member,
-  { head, streams, titleSetAtMs }: StreamReport,
+  { head, streams, titleSetAtMs, pictureSetAtMs = 1 }: StreamReport,
   { isAnswer, arrivedAtMs }: { readonly isAnswer: boolean; readonly arrivedAtMs: number },
 ): Promise<void> {
   const key = group.conversation
   if (head) recordHead(deps, transaction, key, sender, head, false)
-  // The device that has set our title may have been lost before it had sent it to everybody.
-  const lacksTitle = titleSetAtMs !== undefined && titleSetAtMs < titleTimeOf(transaction, key)
-  if (lacksTitle && hasPermission(group, deps.name, 'rename'))
+  // The device that has set our title or picture may have been lost before it had sent it to everybody.
+  const isOutdated =
+    titleSetAtMs !== undefined &&
+    (titleSetAtMs < titleTimeOf(transaction, key) ||
+      pictureSetAtMs < pictureTimeOf(transaction, key))
+  if (isOutdated && hasPermission(group, deps.name, 'rename'))
     scheduleSnapshot(deps, transaction, group, sender)
   const row = streamsRowOf(transaction, key)
   const own = ownStreamOf(deps, row)
@@ -77,7 +81,7 @@ export async function handleReport(
       )
     } else if (stream === own) {
       // The sender has contents that we do not remember, so this device was restored from an older copy.
-      scheduleAnswer(deps, transaction, group, sender, streams)
+      scheduleAnswer(deps, transaction, group, sender, { streams })
       probeAfterSignOfLoss(deps, transaction, key)
       await noteOwnContentsLost(deps, transaction, key, unknown)
     }
@@ -152,7 +156,7 @@ export function scheduleAnswer(
   transaction: Transaction,
   { key: askedIn, conversation: key }: GroupRow,
   { name, deviceKey: device }: Pick<Member, 'name' | 'deviceKey'>,
-  reported: readonly StreamProgress[],
+  { streams: reported, pictureSetAtMs = 0 }: StreamReport,
   arrivedAtMs = deps.timeMs(),
 ): void {
   const { readers, answers } = streamsRowOf(transaction, key)
@@ -166,7 +170,7 @@ export function scheduleAnswer(
   updateStreamsRow(transaction, key, {
     answers: [
       ...withoutDevice(answers, device),
-      { device, dueAtMs, streams, askedIn, askedAtMs, reportedAtMs: arrivedAtMs },
+      { device, dueAtMs, streams, askedIn, askedAtMs, reportedAtMs: arrivedAtMs, pictureSetAtMs },
     ],
   })
 }
@@ -208,5 +212,5 @@ function scheduleSnapshot(
   if (pending?.streams) return
   // With our own progress the answer has no contents. A device that has just joined still needs them.
   const { streams } = reportFor(deps, row, deps.name, { hasAllStreams: member.name === deps.name })
-  scheduleAnswer(deps, transaction, group, member, pending ? [] : streams)
+  scheduleAnswer(deps, transaction, group, member, { streams: pending ? [] : streams })
 }

@@ -8,13 +8,22 @@ import { locallyDeletedMax } from '../content/own-device-content.js'
 import { recentlyDeletedForMe } from '../conversations/deleted-for-me.js'
 import { snapshotBlocksMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { deviceLabelsOf } from '../send/send-device-labels.js'
 import { marksContentOf } from '../send/send-marks.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
 /** Whether a snapshot may contain this content. */
 export function isSetting(content: Content): boolean {
   if (content.kind === 'group-note') return content.note === 'renamed'
-  return ['lifetime', 'group-link', 'marks', 'decision', 'local-deletion'].includes(content.kind)
+  return [
+    'lifetime',
+    'group-link',
+    'group-picture',
+    'device-labels',
+    'marks',
+    'decision',
+    'local-deletion',
+  ].includes(content.kind)
 }
 
 /** Returns the settings that only the user's own devices may see. */
@@ -41,6 +50,8 @@ export async function privateSettingsOf(
     })
   for (const group of transaction.find('contacts', deps.name)?.deletedGroups ?? [])
     contents.push({ kind: 'local-deletion', messages: [], ...group })
+  const labels = deviceLabelsOf(deps, transaction)
+  if (labels.length > 0) contents.push({ kind: 'device-labels', labels })
   return [...contents, ...blockDecisionsOf(transaction)]
 }
 

@@ -2,6 +2,7 @@ import t from 'tap'
 import {
   displayNameFault,
   findDisplayNameProblem,
+  findLookAlike,
   lookAlikeKeysOf,
   normalizeDisplayName,
 } from '../../../client/messaging/contacts/display-names.js'
@@ -110,4 +111,24 @@ t.test('detects look-alike names across scripts', async (t) => {
   ] as const) {
     t.notOk(isAlike(one, other), `${one} and ${other}`)
   }
+})
+
+t.test('allows emoji, unless they suggest verification or disguise another name', async (t) => {
+  for (const name of ['Anna 🌻', '❤️Anna', 'Anna 👩🏽‍💻', 'Anna 🏳️‍🌈🇩🇪', 'alice 🌻'])
+    t.equal(displayNameFault(name, 'alice'), undefined, name)
+  for (const name of [
+    'Anna ✔️',
+    'Anna ☑',
+    'Anna 🛡️',
+    'Anna 🔑',
+    'Anna 🌻\u200d✅',
+    'Anna 🗸',
+    'B⭕b',
+    '🅱️ob',
+    '🌻',
+    'Anna 🌻\u200d',
+  ])
+    t.equal(displayNameFault(name, 'alice'), 'characters', name)
+  t.equal(displayNameFault('bob 🌻', 'alice'), 'registered')
+  t.equal(findLookAlike(['bob'], 'B🌻ob ❤️'), 'bob')
 })

@@ -3,6 +3,7 @@ import t from 'tap'
 import { stripProfilePicture } from '../../../client/messaging/content/profile-picture.js'
 import { matches } from '../../support/matches.js'
 import { smallJpeg } from '../../support/small-jpeg.js'
+import { createMixedGroup } from './mixed-group.js'
 import { createWorld, Device, openDevices, openUser, register, type World } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 
@@ -264,4 +265,17 @@ t.test('an older client gets no profile', async (t) => {
   t.strictSame(await carol.texts('@alice'), ['Tea?', 'at five'])
   t.strictSame(carol.warnings(), [])
   await closeAll(alice, carol)
+})
+
+t.test('a released client gets a display name without its emoji, and so shows it', async (t) => {
+  const { clock, alice, bob, carol } = await createMixedGroup(t, 6903)
+  await bob.messenger.setProfile({ displayName: 'Robert 🌻 Bell' })
+  for (const one of [alice, carol]) await one.messenger.send('bob', 'Hello')
+  await clock.pass(3_600_000)
+  for (const { name } of [alice, carol]) await bob.messenger.send(name, 'Hello')
+  await clock.pass(3_600_000)
+  t.strictSame(
+    [alice, carol].map(({ messenger }) => messenger.profiles()[0].displayName),
+    ['Robert Bell', 'Robert 🌻 Bell'],
+  )
 })

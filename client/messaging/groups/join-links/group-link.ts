@@ -16,7 +16,7 @@ import {
   type GroupEntry,
   type GroupLinkContent,
 } from '../../content/group-link-content.js'
-import { conversationOf } from '../../conversations/conversation-view.js'
+import { assertNotNotes, conversationOf } from '../../conversations/conversation-view.js'
 import { namesSupportingUpdates } from '../../legacy/update-support.js'
 import { hasKey, memberNamesOf, requireGroupConversation } from '../../membership/group-states.js'
 import { dropPendingAdditions } from '../../membership/pending-changes.js'
@@ -52,6 +52,7 @@ export async function changeLink(
     const row = requireGroupConversation(transaction, key)
     const group = requireWritableGroup(transaction, row)
     assertPermission(group, deps.name, 'manage', 'change its link')
+    assertNotNotes(transaction, key, deps.name)
     const before = row.door?.link
     if (entry === 'nobody' && before === undefined) return
     const secret = before && !isNew ? before.secret : random(linkSecretBytes)

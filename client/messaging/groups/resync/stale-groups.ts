@@ -5,6 +5,7 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { isNotesToSelf } from '../../conversations/conversation-view.js'
 import { hasReceipt } from '../../conversations/delivery-states.js'
 import { noteUnreadableMessage } from '../../conversations/gap-notes.js'
 import { doubtLifetime } from '../../conversations/unconfirmed-lifetime.js'
@@ -350,7 +351,8 @@ async function awaitMemberAnswer(
     isDeviceWaiting && canMove(group)
       ? Math.min(waitingDeviceDoubtMs, deps.timings.doubtMs)
       : deps.timings.doubtMs
-  if (deps.timeMs() - sinceMs <= timeoutMs)
+  const hasNobodyToAsk = group.members.length === 1 && isNotesToSelf(transaction, key, deps.name)
+  if (deps.timeMs() - sinceMs <= timeoutMs && !hasNobodyToAsk)
     return askMembersIfStateIsCurrent(deps, transaction, group, resync)
   // No member has answered and nothing shows that commits are missing, so our changes wait no longer.
   finishResync(deps, transaction, key)

@@ -2,6 +2,7 @@
 
 import type { ContactToken } from '../../../../proto/requests/contact-tokens.js'
 import type { Suspension } from '../../../core/names/suspension.js'
+import type { DeviceLabel } from '../../content/device-labels.js'
 import type { KeyChange } from './history-rows.js'
 import type { Row } from './row.js'
 
@@ -52,6 +53,11 @@ export interface ContactRow extends Row {
     readonly conversation: string
     readonly clearedUntilMs: number
   }[]
+  /** For our own name, when this device first saw itself listed. Earlier versions did not record that. */
+  readonly inUseSinceMs?: number
+  /** For our own name, the labels of its devices, and the devices that this one has sent them to. */
+  readonly deviceLabels?: readonly DeviceLabel[]
+  readonly labelsSentTo?: readonly Uint8Array[]
   /** The name's suspension, as last seen by this messenger (`../../groups/sync-suspensions.ts`). */
   readonly suspension?: Suspension
   /** The time of the order that has lifted the name's last suspension. */

@@ -65,6 +65,8 @@ export type NoteKind =
   | 'left'
   /** The text is the new title. If `names` is an empty list, the sender has only reported an existing one. */
   | 'renamed'
+  /** The group's picture was changed or removed. If `names` is an empty list, the sender has only reported that. */
+  | 'picture'
   | 'recreated'
   /** Messages may be missing. If `names` has our own name, this device was restored and has lost messages that it sent. */
   | 'messages-lost'

@@ -57,6 +57,8 @@ export interface PendingAnswer {
   readonly askedAtMs?: number
   /** When the request with these `streams` did. */
   readonly reportedAtMs?: number
+  /** The time of the group picture that the device has reported. A snapshot has only a later one. */
+  readonly pictureSetAtMs?: number
 }
 
 /** A member who had joined before this device wrote some messages without it. */
@@ -78,7 +80,7 @@ export interface OwnLoss {
   readonly unaware: readonly Pick<Reader, 'name' | 'device'>[]
 }
 
-/** Names the title, the lifetime and the join link by the right that a member needs to change them. */
+/** Names the title with the picture, the lifetime and the join link by the right that a member needs to change them. */
 export type Setting = 'rename' | 'timer' | 'manage'
 
 /** The streams of a conversation, including that of this device. The key is the conversation. */

@@ -1,10 +1,13 @@
-/** Holds the contacts' display names, and their profile pictures as object URLs. */
+/** Holds the contacts' display names, and the pictures of contacts and groups as object URLs. */
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals'
-import type { Profile, RookeryEvent } from '../../../library/browser.js'
+import type { Conversation, Profile, RookeryEvent } from '../../../library/browser.js'
 import type { Account } from './account.js'
 
 /** The debounce delay for reloading. Many events can arrive at once, for example when the page opens. */
 const debounceMs = 50
+
+type PictureSource = 'profiles' | 'groups'
+type PictureUrl = ReadonlySignal<string | undefined> | undefined
 
 interface ShownPicture {
   readonly version: string
@@ -38,20 +41,31 @@ export class ProfileStore {
    * Returns a signal with the URL of a contact's picture, or undefined if there is no picture. The signal's value is
    * undefined while the picture loads.
    */
-  pictureUrlSignalOf(name: string): ReadonlySignal<string | undefined> | undefined {
-    const version = this.byName.value.get(name)?.picture
+  pictureUrlSignalOf(name: string): PictureUrl {
+    return this.#urlOf('profiles', name, this.byName.value.get(name)?.picture)
+  }
+
+  groupPictureUrlSignalOf({ key, picture }: Conversation): PictureUrl {
+    return this.#urlOf('groups', key, picture)
+  }
+
+  #urlOf(source: PictureSource, name: string, version: string | undefined): PictureUrl {
     if (version === undefined) return undefined
     const known = this.#pictures.get(name)
     if (known?.version === version) return known.url
     this.#revokePictureUrl(name)
     const url = signal<string | undefined>(undefined)
     this.#pictures.set(name, { version, url })
-    void this.#loadPicture(name, url).catch(() => {})
+    void this.#loadPicture(source, name, url).catch(() => {})
     return url
   }
 
-  async #loadPicture(name: string, url: Signal<string | undefined>): Promise<void> {
-    const content = await (await this.#account.rookery()).profiles.picture(name)
+  async #loadPicture(
+    source: PictureSource,
+    name: string,
+    url: Signal<string | undefined>,
+  ): Promise<void> {
+    const content = await (await this.#account.rookery())[source].picture(name)
     if (content === undefined) return
     // The picture was validated when it arrived: it is a small JPEG and nothing else.
     const picture = new Blob([new Uint8Array(content)], { type: 'image/jpeg' })

@@ -14,7 +14,7 @@ const english = {
   problem(problem: DisplayNameProblem): string {
     switch (problem.kind) {
       case 'character':
-        return `You cannot use “${problem.character}”. Use letters, digits and spaces.`
+        return `You cannot use “${problem.character}”. Use letters, digits, spaces, and emoji that look like no tick, lock or letter.`
       case 'long':
         return `Use at most ${inputLimits.displayNameLengthMax} characters.`
       case 'no-letter':
@@ -47,7 +47,7 @@ const german: typeof english = {
   problem(problem) {
     switch (problem.kind) {
       case 'character':
-        return `„${problem.character}“ ist nicht erlaubt. Verwende Buchstaben, Ziffern und Leerzeichen.`
+        return `„${problem.character}“ ist nicht erlaubt. Verwende Buchstaben, Ziffern, Leerzeichen und Emojis, die keinem Haken, Schloss oder Buchstaben ähneln.`
       case 'long':
         return `Verwende höchstens ${inputLimits.displayNameLengthMax} Zeichen.`
       case 'no-letter':

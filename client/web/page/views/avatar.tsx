@@ -12,7 +12,8 @@ interface AvatarProps {
  * is the same for all users and needs no request.
  */
 export function Avatar({ name, isGroup = false, picture }: AvatarProps) {
-  if (picture !== undefined) return <img class="avatar" src={picture} alt="" />
+  if (picture !== undefined)
+    return <img class={isGroup ? 'avatar group' : 'avatar'} src={picture} alt="" />
   const hue = [...name].reduce(
     (total, letter) => (total * 31 + (letter.codePointAt(0) ?? 0)) % 360,
     7,
@@ -35,6 +36,32 @@ interface PersonProps {
 
 export function PersonAvatar({ session: { profiles }, name }: PersonProps) {
   return <Avatar name={name} picture={profiles.pictureUrlSignalOf(name)?.value} />
+}
+
+/** The picture of a chat with a person or a group. */
+export function ChatAvatar({
+  session,
+  conversation,
+}: {
+  readonly session: AccountSession
+  readonly conversation: string
+}) {
+  if (conversation.startsWith('@'))
+    return <PersonAvatar session={session} name={conversation.slice(1)} />
+  const info = session.chats.byKey.value.get(conversation)?.conversation
+  const picture = info && session.profiles.groupPictureUrlSignalOf(info)?.value
+  if (!info?.isNotes) return <Avatar name={info?.title ?? ''} isGroup picture={picture} />
+  return (
+    <svg class="avatar" viewBox="0 0 40 40" aria-hidden="true">
+      <path
+        d="M9 5h22v30H9zm5 9h12m-12 6h12m-12 6h7"
+        fill="none"
+        stroke="currentColor"
+        stroke-width="2"
+        stroke-linejoin="round"
+      />
+    </svg>
+  )
 }
 
 /** A person's display name, always followed by the registered name, which is unique. */

@@ -4,6 +4,7 @@ import { useCallback, useEffect, useState } from 'preact/hooks'
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import {
   type Device,
+  type DeviceLabel,
   parseDeviceCode,
   type Rookery,
   type WordsOptions,
@@ -13,6 +14,7 @@ import { deviceTranslations } from '../i18n/device-translations.js'
 import type { AccountSession } from '../page.js'
 import { ConfirmButton } from './confirm-button.js'
 import { CreateBackupForm } from './create-backup.js'
+import { DeviceName } from './device-name.js'
 import { createSubmitHandler } from './form.js'
 import { HistoryTransferOffer, HistoryTransferProgress } from './history-transfer.js'
 import { RemoveLostDevicesForm } from './lost-device.js'
@@ -25,6 +27,7 @@ export function DeviceList({ session }: { readonly session: AccountSession }) {
   const { devices: labels, bringing } = deviceTranslations.value
   const { account, reminders: keeping, transfers: oldMessages } = session
   const [devices, setDevices] = useState<readonly Device[] | undefined>(undefined)
+  const [names, setNames] = useState<readonly DeviceLabel[]>([])
   const [isScanning, setScanning] = useState(false)
   /** The code of a device that is waiting to be added until the user has made or declined a backup. */
   const [pendingCode, setPendingCode] = useState<string | undefined>(undefined)
@@ -47,6 +50,17 @@ export function DeviceList({ session }: { readonly session: AccountSession }) {
   useEffect(() => {
     void change((all) => all.list())
   }, [change])
+  useEffect(() => {
+    // Without their names, the devices are still listed by their fingerprints.
+    const read = async () => setNames(await (await account.rookery()).devices.labels())
+    void read().catch(() => {})
+  }, [account, devices])
+  const rename = (key: Uint8Array, name: string) =>
+    run(async () => {
+      const { devices: all } = await account.waitForOnlineRookery()
+      await all.rename(key, name)
+      setNames(await all.labels())
+    })
   const add = (code: string) => {
     setPendingCode(undefined)
     void run(async () => {
@@ -71,14 +85,14 @@ export function DeviceList({ session }: { readonly session: AccountSession }) {
   return (
     <>
       <ul class="members">
-        {devices?.map(({ key, fingerprint, isHere }) => {
+        {devices?.map((device) => {
+          const { key, fingerprint, isHere } = device
+          const label = names.find((one) => equalBytes(one.device, key))
           const progress = isHere ? undefined : oldMessages.findTransferTo(key)
           const isOffered = offered !== undefined && equalBytes(offered, key)
           return (
             <li key={fingerprint}>
-              <span>
-                {fingerprint} {isHere && `(${labels.here})`}
-              </span>
+              <DeviceName device={device} label={label} onRename={(name) => rename(key, name)} />
               {!isHere && (
                 <div class="buttons">
                   {!isOffered && (progress === undefined || !isTransferActive(progress)) && (
@@ -92,7 +106,9 @@ export function DeviceList({ session }: { readonly session: AccountSession }) {
                     </button>
                   )}
                   <ConfirmButton
-                    question={labels.removeSure(fingerprint)}
+                    question={labels.removeSure(
+                      label ? `${label.name}, ${fingerprint}` : fingerprint,
+                    )}
                     action={labels.remove}
                     isDisabled={task.isRunning}
                     onConfirm={() => change((all, options) => all.remove(key, options))}

@@ -1,5 +1,5 @@
 /** The form for the user's display name and profile picture, which contacts see. */
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import {
   type Conversation,
   findDisplayNameProblem,
@@ -8,13 +8,12 @@ import {
   normalizeDisplayName,
   type OwnProfile as Profile,
   type ProfileChange,
-  smallPicture,
 } from '../../../library/browser.js'
-import { canvasTranslations } from '../i18n/canvas-translations.js'
 import { profileTranslations } from '../i18n/profile-translations.js'
 import type { AccountSession } from '../page.js'
 import { Avatar } from './avatar.js'
 import { createSubmitHandler } from './form.js'
+import { PictureButtons } from './picture-buttons.js'
 import { ErrorAlert } from './problem.js'
 import { useObjectUrl } from './use-object-url.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -30,7 +29,6 @@ export function OwnProfileEditor({
   const [shown, setShown] = useState<Profile | undefined>(undefined)
   const [picture, setPicture] = useState<Blob | undefined>(undefined)
   const url = useObjectUrl(picture)
-  const field = useRef<HTMLInputElement>(null)
   const show = (profile: Profile) => {
     const { picture: content } = profile
     setShown(profile)
@@ -52,11 +50,8 @@ export function OwnProfileEditor({
       unsubscribeEvents()
     }
   }, [account, name])
-  const change = (wanted: () => ProfileChange | Promise<ProfileChange>) =>
-    task.run(async () => {
-      const changes = await wanted()
-      show(await account.change(({ profiles }) => profiles.set(changes)))
-    })
+  const save = async (change: ProfileChange) =>
+    show(await account.change(({ profiles }) => profiles.set(change)))
   const displayNameChangeFor = (typed = ''): ProfileChange => {
     const displayName = normalizeDisplayName(typed)
     if (displayName === '' || displayName === name) return { displayName: '' }
@@ -68,16 +63,6 @@ export function OwnProfileEditor({
     const alike = findLookAlike(others, displayName)
     if (alike !== undefined) throw new Error(labels.alike(alike))
     return { displayName }
-  }
-  const pictureChangeFor = async (file: File): Promise<ProfileChange> => {
-    try {
-      return { picture: await smallPicture(file) }
-    } catch (error) {
-      const { cause } = error as Error
-      const isBlocked = cause instanceof DOMException && cause.name === 'NotAllowedError'
-      const { profile, allow } = canvasTranslations.value
-      throw new Error(isBlocked ? `${profile} ${allow}` : labels.unreadable)
-    }
   }
   if (shown === undefined) return null
   const { displayName } = shown
@@ -94,7 +79,7 @@ export function OwnProfileEditor({
       <form
         class="one-line"
         onSubmit={createSubmitHandler(({ displayName: typed }) =>
-          change(() => displayNameChangeFor(typed)),
+          task.run(async () => save(displayNameChangeFor(typed))),
         )}
       >
         <label>
@@ -111,31 +96,10 @@ export function OwnProfileEditor({
           {labels.save}
         </button>
       </form>
-      <p class="buttons">
-        <button type="button" disabled={task.isRunning} onClick={() => field.current?.click()}>
-          {labels.choose}
-        </button>
-        {picture !== undefined && (
-          <button
-            type="button"
-            disabled={task.isRunning}
-            onClick={() => change(() => ({ picture: new Uint8Array() }))}
-          >
-            {labels.removePicture}
-          </button>
-        )}
-      </p>
-      <input
-        ref={field}
-        type="file"
-        accept="image/*"
-        hidden
-        onChange={({ currentTarget }) => {
-          const [file] = currentTarget.files ?? []
-          if (file !== undefined) void change(() => pictureChangeFor(file))
-          // Resets the input, so that the same file can be chosen again.
-          currentTarget.value = ''
-        }}
+      <PictureButtons
+        task={task}
+        hasPicture={picture !== undefined}
+        save={(chosen) => save({ picture: chosen })}
       />
       <ErrorAlert text={task.problem} />
       <p class="hint">{labels.text(name)}</p>
