@@ -28,6 +28,7 @@ import {
   pauseWithheldRequests,
   requestResendOfWithheld,
 } from '../send/receipts.js'
+import { groupPictures } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -160,6 +161,7 @@ export async function handleDeclinedElsewhere(
 
 async function removeMessageRequestRows(transaction: Transaction, key: string): Promise<void> {
   transaction.remove('conversations', key)
+  groupPictures.remove(transaction, key)
   await clearMessageRequestHistory(
     transaction,
     key,

@@ -31,6 +31,7 @@ import {
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { deletionFetchDelayMs } from '../runtime/timings.js'
 import { otherOwnDevices } from '../send/sync-own-devices.js'
+import { groupPictures } from '../store/group-records.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { endStreams } from '../streams/streams.js'
@@ -189,6 +190,7 @@ async function clearHistoryAndDeleteIfEmpty(
   // Without an MLS group, no message can ever reopen the conversation.
   else if (row.kind === 'group' && row.groups.length === 0) transaction.remove('conversations', key)
   else transaction.put('conversations', { ...after, isDeleted: true })
+  if (clearsAll) groupPictures.remove(transaction, key)
   if (clearsAll && row.groups.length === 0) endStreams(transaction, key, deps.engine.deviceKey)
   transaction.emitAfterCommit({ kind: 'conversation-deleted', conversation: key })
 }

@@ -34,13 +34,9 @@ export function conversationOf(
     kind === 'group' &&
     title === '' &&
     !door?.link &&
-    [
-      creator,
-      inviter ?? ownName,
-      ...members,
-      ...(group?.awaited ?? []),
-      ...changes.map(({ name }) => name),
-    ].every((name) => name === ownName)
+    [creator, ...members, ...(group?.awaited ?? []), ...changes.map(({ name }) => name)].every(
+      (name) => name === ownName,
+    )
   return {
     key,
     kind,
@@ -102,5 +98,8 @@ export function isNotesToSelf(reading: RowReader, key: string, ownName: string):
 /** @throws ClientError `refused` if the conversation is the user's notes to self */
 export function assertNotNotes(reading: RowReader, key: string, ownName: string): void {
   if (isNotesToSelf(reading, key, ownName))
-    throw new ClientError('refused', 'Nobody else can join your notes. Create a group instead.')
+    throw new ClientError(
+      'refused',
+      'Your notes cannot be shared or renamed. Create a group instead.',
+    )
 }

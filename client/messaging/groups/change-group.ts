@@ -196,6 +196,7 @@ export async function setGroupTitle(
     const before = requireGroupConversation(transaction, key)
     const group = requireWritableGroup(transaction, before)
     assertPermission(group, deps.name, 'rename', 'rename it')
+    assertNotNotes(transaction, key, deps.name)
     assertNotSuspended(deps)
     const { titleSetAtMs: knownMs = 0 } = before
     const setAtMs = Math.max(

@@ -65,7 +65,8 @@ export function applyGroupPicture(
   },
   { picture, setAtMs, isReported }: GroupPictureContent,
 ): void {
-  const { key } = conversation
+  const { key, standing } = conversation
+  if (standing === 'left') return
   const known = groupPictures.find(transaction, key)
   const digest = pictureDigestOf(picture)
   const atMs = Math.floor(Math.min(setAtMs, arrivedAtMs + titleAheadMsMax))

@@ -4,7 +4,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
-import { conversationOf } from '../conversations/conversation-view.js'
+import { conversationOf, isNotesToSelf } from '../conversations/conversation-view.js'
 import { addSystemMessage, clampedArrivalTimeMs } from '../conversations/history.js'
 import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { pruneLeafUpdates } from '../legacy/missed-leaf-updates.js'
@@ -148,6 +148,13 @@ async function acceptWelcome(
 
   const inviter = joined.inviter.name
   const before = transaction.find('conversations', conversationKey(deps, description))
+  // Another name must neither plant the user's notes nor replace their keys.
+  const isNotes = before
+    ? isNotesToSelf(transaction, key, deps.name)
+    : description.kind === 'group' &&
+      description.title === '' &&
+      (joined.founder ?? description.creatorName) === deps.name
+  if (isNotes && inviter !== deps.name) return
   const wasRequested = description.kind === 'group' && hasRequestedToJoin(transaction, key)
   const isTrustedInvitation =
     inviter === deps.name || wasRequested || sharesOpenConversation(transaction, inviter)

@@ -11,7 +11,7 @@ import type { RejoinClaim } from '../content/rejoin-request.js'
 import { positionFromTimestamps } from '../conversations/history.js'
 import { queueRemovalNotice } from '../groups/own-removal.js'
 import { isUnconfirmedAfterAbsence, logVerdictOf } from '../groups/resync/resync-state.js'
-import { hasKey, memberDevicesOf } from '../membership/group-states.js'
+import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
@@ -116,7 +116,7 @@ export function seemsReplaced(reading: RowReader, { key }: GroupRow): boolean {
 
 /**
  * Only a group with an older client gets a successor. It keeps the title, but we may have missed a change of that. So any group
- * counts that a member has created, and to which we were invited during or after our absence.
+ * counts that a member has created with most of the others, and to which we were invited during or after our absence.
  */
 function mayBeSuccessor(reading: RowReader, old: string, next: string): boolean {
   const [group, candidate] = [reading.find('groups', old), reading.find('conversations', next)]
@@ -124,9 +124,12 @@ function mayBeSuccessor(reading: RowReader, old: string, next: string): boolean 
   if (!row || !group || !candidate || next === old || group.upkeep) return false
   const { absence } = streamsRowOf(reading, old)
   const isNew = absence !== undefined && (candidate.welcomedAtMs ?? 0) >= absence.sinceMs
-  return (
-    candidate.title === row.title || (isNew && memberDevicesOf(group, candidate.creator).length > 0)
+  const names = memberNamesOf(group)
+  const shared = memberNamesOf(reading.find('groups', next) ?? { members: [] }).filter((name) =>
+    names.includes(name),
   )
+  const isAlike = names.includes(candidate.creator) && shared.length > names.length / 2
+  return candidate.title === row.title || (isNew && isAlike && candidate.kind === 'group')
 }
 
 /** Asks again at once in the stale groups that a newly joined one may have replaced. Until the answer, the user sees both. */

@@ -118,20 +118,24 @@ async function sendProfileToName(
   transaction.put('profiles', { ...row, told: Object.fromEntries([...kept, ...newRecords]) })
   const content = await loadProfileContent(deps, transaction, own)
   const state = await peekMlsState(deps, transaction, key)
-  const showsEmoji = lacking.every(({ leafIndex }) => supportsStreams(state, leafIndex))
-  const displayName = showsEmoji ? content.displayName : withoutEmoji(content.displayName)
-  await encryptAndQueueContent(
-    deps,
-    transaction,
-    group,
-    { ...content, displayName },
-    {
-      names: [name],
-      devices: lacking.map(({ deviceKey }) => deviceKey),
-      isExpendable: true,
-      ...(name === deps.name ? { isCopy: true } : { isAside: group.isConfirmed }),
-    },
+  const displayNames = lacking.map(({ leafIndex }) =>
+    supportsStreams(state, leafIndex) ? own.displayName : withoutEmoji(own.displayName),
   )
+  for (const displayName of new Set(displayNames))
+    await encryptAndQueueContent(
+      deps,
+      transaction,
+      transaction.find('groups', key) ?? group,
+      { ...content, displayName },
+      {
+        names: [name],
+        devices: lacking
+          .filter((_, i) => displayNames[i] === displayName)
+          .map(({ deviceKey }) => deviceKey),
+        isExpendable: true,
+        ...(name === deps.name ? { isCopy: true } : { isAside: group.isConfirmed }),
+      },
+    )
 }
 
 async function loadProfileContent(

@@ -45,6 +45,8 @@ t.test('devices get a picture that they have missed, also without its author', a
   await laptop.open()
   await clock.pass(3 * hour)
   t.strictSame(picturesOf(key, laptop), [light])
+  await bob.messenger.deleteConversation(key)
+  t.strictSame(picturesOf(key, bob), [undefined], 'the picture is deleted with its chat')
 })
 
 t.test("a member passes on an admin's picture, but can neither change nor forge it", async (t) => {

@@ -1,7 +1,9 @@
 /** Tests the conversation that only the user's own devices are in. */
 import t from 'tap'
+import { awaitedGroup } from '../../../client/messaging/membership/awaited-groups.js'
+import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { backUpWithPositions, countGapNotes, day, hour } from './gaps.js'
-import { closeAtEnd } from './hostile.js'
+import { closeAtEnd, forgeGroup } from './hostile.js'
 import { createWorld, openDevices } from './people.js'
 import { createWalks } from './walks.js'
 
@@ -19,6 +21,7 @@ t.test(
     t.equal(await laptop.messenger.openNotes(), key)
     await t.rejects(laptop.messenger.invite(key, ['bob']), { code: 'refused' })
     await t.rejects(laptop.messenger.changeLink(key, {}), { code: 'refused' })
+    await t.rejects(laptop.messenger.rename(key, 'Shared'), { code: 'refused' })
     await laptop.messenger.close()
     await phone.messenger.sendGroup(key, 'Bread')
     await clock.pass(21 * day)
@@ -80,3 +83,42 @@ t.test(
     t.equal(phone.messenger.conversation(choir).isNotes, undefined)
   },
 )
+
+t.test('a contact can neither plant notes nor replace their keys', async (t) => {
+  const { clock, bob, phone, laptop } = await createWalks(t)
+  const forge = (groupId: Uint8Array) =>
+    forgeGroup(bob, phone, { groupId, kind: 'group', creatorName: 'carol' })
+  await forge(new Uint8Array(32))
+  await clock.pass(hour)
+  t.equal(phone.messenger.conversation('00'.repeat(32)), undefined)
+  const key = await phone.messenger.openNotes()
+  await clock.pass(hour)
+  for (const one of [phone, laptop]) await one.messenger.close()
+  await clock.pass(30 * day)
+  await phone.open()
+  await clock.pass(30 * hour)
+  await forge(hexToBytes(key))
+  await clock.pass(hour)
+  t.strictSame(phone.messenger.conversation(key).members, [])
+})
+
+t.test("notes from the backup of a name's only device continue as one chat", async (t) => {
+  const { clock, bob, addDevice } = await createWalks(t)
+  const old = await bob.messenger.openNotes()
+  const { key: message } = await bob.messenger.sendGroup(old, 'Before')
+  await bob.messenger.close()
+  const restored = await addDevice('bob')
+  await restored.messenger.close()
+  await restored.memory.commit([
+    {
+      table: 'conversations',
+      put: { ...(await bob.memory.get('conversations', old)), ...awaitedGroup, groups: [] },
+    },
+    { table: 'history', put: await bob.memory.get('history', message) },
+  ])
+  await restored.open()
+  await clock.pass(hour)
+  const key = await restored.messenger.openNotes()
+  await restored.messenger.sendGroup(key, 'After')
+  t.strictSame(await restored.texts(key), ['Before', 'After'])
+})
