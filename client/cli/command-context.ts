@@ -19,6 +19,8 @@ export interface GlobalOptions extends MixnetOptions {
   readonly typedHome?: string | undefined
   readonly passphraseFile?: string | undefined
   readonly json: boolean
+  /** Whether `--yes` was given. Every command that may ask a question has this option. */
+  readonly yes?: boolean
   readonly verbose: boolean
   readonly timeoutMs: number
   /** The average delay before receipts are sent. */

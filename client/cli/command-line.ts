@@ -1,10 +1,11 @@
 /** The yargs setup that `rookery` and `rookery --nymchat` share. */
 
 import type { Argv } from 'yargs'
+import { arrangeHelp, type CommandGroups } from '../platform/command-line/help-layout.js'
 import { explainUsageError } from '../platform/command-line/suggestions.js'
 import { disableHelpCache } from '../platform/command-line/yargs.js'
 import { UsageError } from '../rpc/failures.js'
-import { type Environment, globalOptionsHeading } from './global-options.js'
+import type { Environment } from './global-options.js'
 import { ownNameOption } from './send-options.js'
 
 export interface CommandLine {
@@ -17,6 +18,7 @@ export interface CommandLine {
   /** The error message for a command line without a command. */
   readonly noCommand: string
   readonly version: string
+  readonly commandGroups?: CommandGroups
   /** Rewrites a usage error of yargs to make it easier to understand. */
   readonly rewordError?: (message: string) => string
 }
@@ -33,10 +35,11 @@ export async function runCommandLine<Options>(
     helpCommand,
     noCommand,
     version,
+    commandGroups,
     rewordError: plainer = (message) => message,
   }: CommandLine,
 ): Promise<void> {
-  await disableHelpCache(y)
+  await arrangeHelp(disableHelpCache(y), commandGroups)
     .scriptName(scriptName)
     .demandCommand(1, noCommand)
     .strict()
@@ -47,7 +50,6 @@ export async function runCommandLine<Options>(
     .alias('help', 'h')
     .version('version', 'show the version', version)
     .alias('version', 'v')
-    .group(['help', 'version'], globalOptionsHeading)
     .usageConfiguration({ 'hide-types': true })
     .wrap(helpWidthInColumns())
     .exitProcess(false)

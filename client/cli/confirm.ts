@@ -14,13 +14,14 @@ export function canPrompt({ terminal }: Pick<CommandContext, 'terminal'>): boole
 }
 
 /**
- * Asks a yes-or-no question. Returns false if there is no terminal to ask at.
+ * Asks a yes-or-no question. Returns true with `--yes`, and otherwise false if there is no terminal to ask at.
  * @param question The question, without its question mark.
  */
 export async function askYesOrNo(
-  asking: PromptContext & Pick<CommandContext, 'terminal'>,
+  asking: PromptContext & Pick<CommandContext, 'terminal' | 'options'>,
   question: string,
 ): Promise<boolean> {
+  if (asking.options.yes) return true
   if (!canPrompt(asking)) return false
   return /^y(es)?$/i.test(await promptForLine(asking, `${sanitizeLine(question)}? [y/N] `))
 }

@@ -78,7 +78,8 @@ async function askWhichRecovery(
   for (const recovery of pending) {
     for (const line of formatRecovery(recovery)) context.feedback.show(line)
     const question = 'Have your operators published this fingerprint, and do you accept it'
-    if (await askYesOrNo(context, question)) return recovery.fingerprint
+    // Anybody can offer a recovery, so `--yes` must not accept one that the user has not seen.
+    if (!context.options.yes && (await askYesOrNo(context, question))) return recovery.fingerprint
   }
   const message =
     'Not accepted. To accept without a question: rookery federation accept FINGERPRINT'

@@ -38,6 +38,10 @@ export function defineFederationCommand(
               type: 'string',
               describe: 'the fingerprint that your operators have published',
             })
+            .option(
+              'yes',
+              booleanFlagOption('do not ask; nothing is accepted without a fingerprint'),
+            )
             .option('invite', invite),
         (o) => run(load().then((m) => m.acceptFederationRecovery(running(o), o))),
       )

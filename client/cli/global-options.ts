@@ -1,9 +1,10 @@
 /** The options that every command accepts. */
 
-import type { Argv } from 'yargs'
+import yargs from 'yargs'
 import { isTrafficMode, trafficModes } from '../library/helpers.js'
 import type { TrafficMode } from '../library/index.js'
-import { lastOptionValue } from '../platform/command-line/repeated-option.js'
+import { globalOptionsHeading } from '../platform/command-line/help-layout.js'
+import { keepLastOptionValues, lastOptionValue } from '../platform/command-line/repeated-option.js'
 import { expandTilde } from '../platform/files/folders.js'
 import { UsageError } from '../rpc/failures.js'
 import { receiptMinutesMax, timeoutSecondsMax } from './limits.js'
@@ -50,14 +51,14 @@ export interface GlobalArguments {
   readonly verbose: boolean
 }
 
-export type GlobalArgv = ReturnType<typeof addGlobalOptions>
+export type GlobalArgv = ReturnType<typeof createGlobalParser>
 
-/** The help heading of the global options. A command's own options are listed last, where they are easiest to see. */
-export const globalOptionsHeading = 'Everywhere:'
-
-export function addGlobalOptions(y: Argv, env: Environment) {
+/** Creates the parser of a command line, with the global options. */
+export function createGlobalParser(argv: readonly string[], env: Environment) {
   const definitions = globalOptionDefinitions(env)
-  return y.options(definitions).group(Object.keys(definitions), globalOptionsHeading)
+  return keepLastOptionValues(yargs([...argv]), argv, ['number'])
+    .options(definitions)
+    .group(Object.keys(definitions), globalOptionsHeading)
 }
 
 /** Returns the yargs definitions of the global options, by option name. */
@@ -122,7 +123,6 @@ export function globalOptionDefinitions(env: Environment) {
       default:
         env.ROOKERY_TIMEOUT === undefined ? timeoutSecondsDefault : Number(env.ROOKERY_TIMEOUT),
       describe: `seconds to wait for an answer [default: ${timeoutSecondsDefault}]`,
-      coerce: lastOptionValue<number>,
     },
     'receipt-delay': {
       type: 'number',
@@ -132,7 +132,6 @@ export function globalOptionDefinitions(env: Environment) {
           ? receiptMinutesDefault
           : Number(env.ROOKERY_RECEIPT_DELAY),
       describe: `average delay of receipts in minutes; with 0, nodes can see who talks to whom [default: ${receiptMinutesDefault}]`,
-      coerce: lastOptionValue<number>,
     },
     json: booleanFlagOption('print JSON'),
     verbose: booleanFlagOption('print details on stderr'),

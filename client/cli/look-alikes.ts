@@ -29,7 +29,7 @@ const actions = {
 } as const
 
 /**
- * Asks for confirmation at a terminal if the name looks like a contact's. A script gets a warning and continues.
+ * Asks for confirmation at a terminal if the name looks like a contact's. In a script or with `--yes`, it only warns.
  * @throws ClientError `aborted` if the user declines
  */
 export async function warnAboutLookAlikes(
@@ -40,7 +40,7 @@ export async function warnAboutLookAlikes(
 ): Promise<void> {
   const warning = await findLookAlikeWarning(calls, `@${name}`)
   if (warning === undefined) return
-  if (context.options.json || !canPrompt(context))
+  if (context.options.json || context.options.yes || !canPrompt(context))
     return context.feedback.show(`Warning: ${warning}`)
   const { question, refusal } = actions[action]
   if (await askYesOrNo(context, `${warning} ${question} '${name}'`)) return

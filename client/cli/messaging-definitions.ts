@@ -33,6 +33,7 @@ import {
   freeTextHelp,
   groupOption,
   keepDetailsOption,
+  lookAlikeYesOption,
   originalOption,
 } from './send-options.js'
 
@@ -80,6 +81,7 @@ function defineMessageCommands(
           .option('original', originalOption)
           .option('keep-details', keepDetailsOption)
           .option('wait', defineWaitOption(env))
+          .option('yes', lookAlikeYesOption)
           .example('$0 send bob hello there', 'send a message')
           .example('$0 send bob --file tea.jpg Our tea', 'send a picture with a caption')
           .example('$0 send bob hello --json', 'options can also go at the end')
@@ -352,7 +354,8 @@ function defineBackupCommands(
             type: 'boolean',
             coerce: lastOptionValue<boolean | undefined>,
             describe: 'replace the lost device with this one without asking',
-          }),
+          })
+          .option('yes', booleanFlagOption('the same as --replace-device')),
       (o) =>
         run(
           import('./messaging/import.js').then((m) =>

@@ -127,6 +127,7 @@ async function offerPaper(context: CommandContext): Promise<boolean> {
   context.feedback.show(
     'If the new key is on paper only, a thief of this device cannot take your name. You then need the words for each change of devices.',
   )
+  if (context.options.yes) return true
   return !/^no?$/i.test(await promptForLine(context, 'Keep the new key on paper only? [Y/n] '))
 }
 

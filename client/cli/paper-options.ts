@@ -15,5 +15,6 @@ export const paperOptions = {
     describe: 'keep the new owner key on paper only; --no-paper stores it on this device',
     coerce: lastOptionValue<boolean | undefined>,
   },
+  yes: booleanFlagOption('do not ask whether to keep the new key on paper; the answer is yes'),
   print: booleanFlagOption('print new words even if the output is not a terminal'),
 } as const

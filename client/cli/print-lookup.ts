@@ -7,7 +7,6 @@ import type { CommandContext } from './command-context.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { formatQuorumAgreement } from './format-quorum.js'
 import { formatCertificateTable } from './format-results.js'
-import { addHomeOption } from './suggested-commands.js'
 
 /** Prints a verified answer, and returns the exit code for it. */
 export function printLookupResult(
@@ -41,7 +40,7 @@ export function printLookupResult(
   const isUndecided = found.pinned === 'conflict' || found.pinned === 'recovery-pending'
   if (isUndecided) {
     const warning = `Warning: this is the registration that this device knew before the federation's recovery. Review it: rookery federation show ${name}`
-    context.feedback.show(addHomeOption(warning, context.options.typedHome))
+    context.feedback.show(warning)
   } else if (!found.settled) {
     context.feedback.show('Warning: no node is up to date. This registration may be outdated.')
   }

@@ -3,6 +3,7 @@
 import type { CommandContext } from './command-context.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { withHomeCalls } from './home-calls.js'
+import { abuseReportHint } from './usage-errors.js'
 
 /** Prints the report. It also works offline and without a name, because that may be the problem. */
 export function printProblemReport(context: CommandContext): Promise<ExitCode> {
@@ -15,6 +16,7 @@ export function printProblemReport(context: CommandContext): Promise<ExitCode> {
     context.feedback.show(
       'This report was not sent to anybody. Read it, then send it to the person helping you.',
     )
+    context.feedback.show(abuseReportHint)
     return exitCodes.ok
   })
 }

@@ -1,6 +1,6 @@
 /** Assembles the commands of `rookery`, and runs a command line. */
-import yargs from 'yargs'
 import { completionHelpHint, createCompletionCommand } from '../platform/command-line/completion.js'
+import type { CommandGroups } from '../platform/command-line/help-layout.js'
 import { readPrefixedVariables } from '../platform/files/environment.js'
 import { HomeElsewhere } from '../rpc/failures.js'
 import {
@@ -15,7 +15,7 @@ import type { ExitCode } from './exit-codes.js'
 import { defineFederationCommand } from './federation-definitions.js'
 import { moveOptionsBeforeText, type SplitCommandLine } from './free-text.js'
 import {
-  addGlobalOptions,
+  createGlobalParser,
   type GlobalArguments,
   parseReceiptDelayMs,
   parseTimeoutMs,
@@ -24,7 +24,17 @@ import { defineMessagingCommands } from './messaging-definitions.js'
 import { defineNameCommands } from './name-definitions.js'
 import { splitCommandLine } from './send-options.js'
 import { findHomeOption } from './suggested-commands.js'
+import { rewordUsageError } from './usage-errors.js'
 import { defineWebCommand } from './web-definitions.js'
+
+const commandGroups: CommandGroups = {
+  'First commands:': ['init', 'register', 'send', 'inbox', 'chat'],
+  'Message commands:': ['web', 'save', 'conversations', 'login'],
+  'People and group commands:': ['contacts', 'group', 'profile', 'invite', 'poll', 'pass'],
+  'Device and backup commands:': ['devices', 'words', 'recover', 'export', 'import'],
+  'Name commands:': ['whoami', 'lookup', 'check-proof', 'rotate', 'retire'],
+  'Network commands:': ['doctor', 'nodes', 'home', 'federation'],
+}
 
 const epilogue = `Exit codes: 0 done, 1 refused or failed, 2 wrong usage, 3 name not found,
 4 name taken, 5 no answer in time, 6 verification failed, 7 saved and sent
@@ -94,7 +104,7 @@ async function runFederationProgram(
     })
   }
   const context: DefinitionContext = { env, running, run, text, exportToStdout }
-  const names = defineNameCommands(addGlobalOptions(yargs([...argv]), env), context)
+  const names = defineNameCommands(createGlobalParser(argv, env), context)
   const all = defineWebCommand(
     defineFederationCommand(defineMessagingCommands(names, context), context),
     context,
@@ -112,30 +122,10 @@ async function runFederationProgram(
     helpCommand: 'rookery --help',
     noCommand: 'Missing command. Try: rookery lookup alice',
     version,
+    commandGroups,
     rewordError: (message) => rewordUsageError(message, argv),
   })
   return exitCode
-}
-
-const commandsNeedingName: readonly string[] = ['register', 'lookup', 'rotate', 'retire']
-
-/**
- * Rewords two errors of yargs: its count of arguments where one is missing, and "Unknown argument" for an unknown
- * command.
- */
-function rewordUsageError(message: string, argv: readonly string[]): string {
-  if (message.startsWith('Not enough non-option')) {
-    // Look only at the arguments before the first option, because a later one may be an option's value.
-    const end = argv.findIndex((word) => word.startsWith('-'))
-    const leading = end === -1 ? argv : argv.slice(0, end)
-    const isNamed = commandsNeedingName.some((command) => argv.includes(command))
-    if (leading.length <= 1 && isNamed) return 'This command needs a name.'
-    const helpHint = ['rookery', ...leading.slice(0, 2), '--help'].join(' ')
-    return `This command needs more arguments. See ${helpHint}`
-  }
-  const [, unknown, advice = ''] = /^Unknown argument: (\S+?)(\. .*)?$/.exec(message) ?? []
-  const isCommand = unknown === argv.find((word) => !word.startsWith('-'))
-  return isCommand && unknown !== undefined ? `Unknown command: ${unknown}${advice}` : message
 }
 
 /**

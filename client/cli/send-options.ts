@@ -56,6 +56,8 @@ export const keepDetailsOption = booleanFlagOption(
   'with --file: send pictures as they are, with location, time and camera details',
 )
 
+export const lookAlikeYesOption = booleanFlagOption("do not ask if a name looks like a contact's")
+
 /** Defines `--direct`, which exists only with `--nymchat`. */
 export const directOption = booleanFlagOption(
   'send directly to the recipient, not through the server; without confirmation of delivery',
@@ -72,6 +74,7 @@ export function splitCommandLine(argv: readonly string[]): SplitCommandLine {
     file: fileOption,
     original: originalOption,
     'keep-details': keepDetailsOption,
+    yes: lookAlikeYesOption,
     direct: directOption,
     help: { type: 'boolean' },
     version: { type: 'boolean' },

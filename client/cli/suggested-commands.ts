@@ -21,10 +21,21 @@ const commands = [
     'recover',
     'greet',
     'web',
+    'doctor',
+    'invite',
+    'report',
   ],
-  ...['group', 'contacts', 'devices', 'server', 'home', 'profile', 'poll', 'pass'].map(
-    (family) => `${family} [a-z]+`,
-  ),
+  ...[
+    'group',
+    'contacts',
+    'devices',
+    'server',
+    'home',
+    'profile',
+    'poll',
+    'pass',
+    'conversations',
+  ].map((family) => `${family} [a-z]+`),
   'federation [a-z-]+',
 ]
 

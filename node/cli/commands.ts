@@ -102,7 +102,6 @@ const repair = () => import('./repair.js')
 const start = () => import('./start.js')
 const status = () => import('./status.js')
 
-/** Adds every command, in the order in which --help shows them. */
 export function addCommands(
   parser: Argv,
   selection: CommandSelection,
@@ -457,7 +456,7 @@ function addMixnetCommands(parser: Argv, { terminal, choose }: CommandDeps): Arg
 
 function commandBuilderWithOptions(names: readonly OptionName[]) {
   return (command: Argv) => {
-    for (const name of [...commonOptions, ...names]) {
+    for (const name of [...names, ...commonOptions]) {
       const spec: OptionSpec = optionSpecs[name]
       const defaultHint = spec.otherwise === undefined ? '' : `; default: ${spec.otherwise}`
       const isFlag = spec.value.kind === 'flag'

@@ -5,6 +5,7 @@ import {
   createCompletionCommand,
 } from '../../client/platform/command-line/completion.js'
 import { rewriteHelpAndVersion } from '../../client/platform/command-line/help-and-version.js'
+import { arrangeHelp, type CommandGroups } from '../../client/platform/command-line/help-layout.js'
 import { explainUsageError } from '../../client/platform/command-line/suggestions.js'
 import { disableHelpCache } from '../../client/platform/command-line/yargs.js'
 import { describeDiskError } from '../../client/platform/files/disk-errors.js'
@@ -20,6 +21,13 @@ import { type ExitCode, exitCodes, type Terminal } from './terminal.js'
 
 const name = 'rookery-node'
 
+const commandGroups: CommandGroups = {
+  'First commands:': ['init', 'start', 'status', 'invite', 'doctor'],
+  'Name commands:': ['invitations', 'reserve', 'new-names', 'suspensions', 'export', 'import'],
+  'Federation commands:': ['card', 'propose', 'proposals', 'approve', 'join', 'manifest'],
+  'Backup and repair commands:': ['backup', 'restore', 'verify', 'repair', 'refill', 'recover'],
+}
+
 /**
  * Runs one command, prints any error, and returns the exit code.
  * @param args The arguments, without the program's name.
@@ -32,7 +40,7 @@ export async function runCommandLine(
 ): Promise<ExitCode> {
   const selection: CommandSelection = { isHealthCheck: args[0] === 'health' }
   let script: string | undefined
-  const described = disableHelpCache(yargs())
+  const described = arrangeHelp(disableHelpCache(yargs()), commandGroups)
     .scriptName(name)
     .usage('$0 COMMAND\n\nRuns a Rookery node, which stores names and messages.')
     .detectLocale(false)

@@ -96,7 +96,7 @@ function textOf(sender: string, text: string): HistoryRow {
 t.test('each command has help', async (t) => {
   const cases: [words: string[], stdout: RegExp][] = [
     [[], /rookery send \[words\.\.\][\s\S]*7 saved and sent/],
-    [['login'], /--receipt-delay[\s\S]*\[default: 10\][\s\S]*--stay/],
+    [['login'], /--stay[\s\S]*--receipt-delay[\s\S]*\[default: 10\]/],
     [['send'], /NAME TEXT…[\s\S]*--wait[\s\S]*rookery send bob hello there/],
     [['inbox'], /--all[\s\S]*--limit[\s\S]*--watch/],
     [['chat'], /--group/],

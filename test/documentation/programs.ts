@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import yargs, { type CommandModule } from 'yargs'
 import { runProgram } from '../../client/cli/program.js'
 import { createCompletionCommand } from '../../client/platform/command-line/completion.js'
+import { commandLinesInHelp } from '../../client/platform/command-line/help-layout.js'
 import { runInProcess } from '../node/support/program.js'
 import { silentTerminal } from '../support/silent-terminal.js'
 
@@ -95,8 +96,7 @@ async function readHelp(program: string, path: readonly string[]): Promise<Comma
  * @param mark Selects only the commands whose entry contains this text.
  */
 function commandRows(help: string, mark = ''): string[] {
-  const [, section = ''] = /^Commands:\n((?: .*\n)+)/m.exec(`${help}\n`) ?? []
-  const marked = section
+  const marked = commandLinesInHelp(help)
     .split(/^(?= {2}(?:rookery|--nymchat))/m)
     .filter((one) => one.includes(mark))
   const rows: string[] = []

@@ -344,13 +344,13 @@ t.test('genesis creates complete directories, and changes nothing the second tim
       /2 addresses are given for 3/,
     ],
     [['--base-port', '5', '--address', '/dns4/a/tcp/1'], /mutually exclusive/],
-    [['--nodes', '3', '--nodes', '4'], /--nodes must be 1, or/],
+    [['--nodes', '3', '--nodes', '2'], /cannot be 2/],
     [['--member', join(folder, 'none')], /Missing dependent arguments|member -> out/],
     [['--member', join(folder, 'none'), '--out', join(folder, 'g')], /none does not exist/],
     [['--member', 'x', '--out', 'y', '--nodes', '3'], /mutually exclusive/],
     [['--passphrase-file', join(folder, 'none')], /passphrase file .* cannot be read/],
     [['--admission-bits', '99'], /--admission-bits must be a whole number/],
-    [['--data', join(folder, 'another')], /--data must be one directory/],
+    [['--data', ''], /--data must be one directory/],
   ]
   for (const [args, reason] of refusals) {
     matches(

@@ -73,7 +73,7 @@ t.test('the help lists the options', async (t) => {
 t.test('each --nym-api is used, and the last value of another repeated option', async (t) => {
   const working = createHttpServer((_, response) => response.end('{"from":"working"}'))
   const broken = createHttpServer((request) => request.destroy())
-  const args = ['mixnet', '--json', '--api-port', '0', '--gateways', '4', '--gateways', '3']
+  const args = ['mixnet', '--json', '--api-port', '0', '--gateways', '3', '--gateways', '1']
   for (const server of [working, broken]) {
     await once(server.listen(0, '127.0.0.1'), 'listening')
     t.teardown(() => void server.close())
@@ -81,7 +81,7 @@ t.test('each --nym-api is used, and the last value of another repeated option', 
   }
   const { stdout, stop } = await runUntilPrinted(t, args, 'SIGTERM')
   const { apiUrl, gateways } = JSON.parse(stdout)
-  t.equal(gateways.length, 3)
+  t.equal(gateways.length, 1)
   const response = await fetch(`${apiUrl}/v1/epoch/key-rotation-info`)
   t.strictSame(await response.json(), { from: 'working' })
   t.equal(await stop(), 0)

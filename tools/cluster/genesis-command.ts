@@ -79,8 +79,6 @@ export const genesisCommand: CommandModule<object, GenesisArguments> = {
         '$0 genesis --member a.json b.json c.json d.json --out genesis.json',
         'Use cards that `rookery-node init --member` printed',
       )
-      // --address and --member may be repeated. Repeats of other options are refused by the checks below.
-      .parserConfiguration({ 'duplicate-arguments-array': true })
       .epilogue(exitCodesText)
       .strict(),
   handler: (args) => runAndSetExitCode(() => runGenesisCommand(args)),

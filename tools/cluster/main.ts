@@ -7,6 +7,8 @@ import {
   isCompletionRequest,
 } from '../../client/platform/command-line/completion.js'
 import { rewriteHelpAndVersion } from '../../client/platform/command-line/help-and-version.js'
+import { arrangeHelp } from '../../client/platform/command-line/help-layout.js'
+import { keepLastOptionValues } from '../../client/platform/command-line/repeated-option.js'
 import { explainUsageError } from '../../client/platform/command-line/suggestions.js'
 import { disableHelpCache } from '../../client/platform/command-line/yargs.js'
 import { exitOnOutputError } from '../../node/cli/output-errors.js'
@@ -67,12 +69,14 @@ const namedCommand = commands.get((isCompletionRequest(argv) ? argv[2] : argv[0]
  * `rookery-cluster`: runs federations and a simulated mixnet on one machine. Data goes to stdout, and messages for
  * people go to stderr.
  */
-const parser = disableHelpCache(yargs([...argv]))
+const parser = keepLastOptionValues(arrangeHelp(disableHelpCache(yargs([...argv]))), argv, [
+  'number',
+  'string',
+])
   .scriptName(name)
   .usage('$0 <command>\n\nRuns test federations with a mixnet on this machine.')
   .demandCommand(1, 'Missing command. See --help.')
   .strict()
-  .parserConfiguration({ 'duplicate-arguments-array': false })
   .detectLocale(false)
   .help()
   .alias('help', 'h')

@@ -79,8 +79,6 @@ export const mixnetCommand: CommandModule<object, MixnetArguments> = {
         '$0 mixnet [options]\n\nRuns nym-api, gateways and three layers of mixes in one process.',
       )
       .options(options)
-      .parserConfiguration({ 'duplicate-arguments-array': true })
-      .middleware(keepLastOfRepeatedOptions, true)
       .example('$0 mixnet', 'Run without saving any data')
       .example('$0 mixnet --data .rookery/mixnet', 'Keep the addresses of clients')
       .example('$0 mixnet --mean-delay-ms 50 --loss 0.05', 'Simulate delays and packet loss')
@@ -114,14 +112,6 @@ const flagOf: Readonly<Record<keyof LocalnetOptions, string>> = {
   nymApi: '--nym-api',
   dataDirectory: '--data',
   limits: 'limits',
-}
-
-/** Only `--nym-api` is a list. For any other repeated option the last value applies, as in the other commands. */
-function keepLastOfRepeatedOptions(args: Record<string, unknown>): void {
-  for (const [name, value] of Object.entries(args)) {
-    if (Array.isArray(value) && !['_', 'nym-api', 'nymApi'].includes(name))
-      args[name] = value.at(-1)
-  }
 }
 
 async function runMixnet(args: ArgumentsCamelCase<MixnetArguments>): Promise<void> {

@@ -1,5 +1,4 @@
 import type { ArgumentsCamelCase, Argv, CommandModule } from 'yargs'
-import { lastOptionValue } from '../../client/platform/command-line/repeated-option.js'
 import { type ExitCode, exitCodes } from './cluster-error.js'
 import { printToStderr, printToStdout, runAndSetExitCode } from './command-output.js'
 import { askCluster } from './control-client.js'
@@ -89,9 +88,6 @@ export const partitionCommand: CommandModule<object, PartitionArguments> = {
         demandOption: true,
         describe: "Groups of nodes, such as '1,2|3,4'",
       })
-      // Without this setting only the last group would count. For repeated options, `coerce` keeps the last value.
-      .parserConfiguration({ 'duplicate-arguments-array': true })
-      .coerce(['data', 'json'], lastOptionValue)
       .example("$0 partition '1|2,3,4'", 'Cut off node-1')
       .example('$0 partition 1', 'Do the same')
       .example('$0 partition 1,2 3,4', 'Cut four members into halves, so that neither can decide')

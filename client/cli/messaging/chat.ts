@@ -1,5 +1,5 @@
 /** The `chat` command: shows one conversation in a full-screen terminal view until the user quits. */
-import { ClientError, HomeError, normalizeName } from '../../library/helpers.js'
+import { ClientError, HomeError } from '../../library/helpers.js'
 import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import { openConversationView } from '../../tui/conversation-view.js'
@@ -10,6 +10,7 @@ import { assertStoppedByUser, type CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { findLookAlikeWarning } from '../look-alikes.js'
+import { findGroupOptionHint, normalizePeerName } from './option-hints.js'
 
 export interface ChatOptions {
   readonly as: string | undefined
@@ -33,7 +34,7 @@ export async function runInteractiveChat(
       'The chat does not support --json. In scripts, use rookery send and rookery inbox.',
     )
   }
-  if (options.name !== undefined) normalizeName(options.name)
+  if (options.name !== undefined) normalizePeerName(options.name)
   const warnings = createWarningBuffer()
   const needs = {
     as: options.as,
@@ -106,8 +107,10 @@ async function resolveConversationKey(
   { name, group }: ChatOptions,
 ): Promise<string> {
   if (group !== undefined) return resolveGroup((await ask('groups.list', {})).groups, group).key
-  const peer = normalizeName(name ?? '')
+  const peer = normalizePeerName(name ?? '')
   if (peer === own) throw new UsageError('This is your own name.')
+  const hint = await findGroupOptionHint({ ask }, name ?? peer)
+  if (hint) feedback.show(hint)
   const key = `@${peer}`
   const { conversations } = await ask('conversations', {})
   if (conversations.some((one) => one.key === key) || !isOnline) return key

@@ -2,7 +2,7 @@
  * The `conversations` commands: list, archive, mute, pin and delete conversations, and set the lifetime of their
  * messages.
  */
-import { displayTitleOf, normalizeName } from '../../library/helpers.js'
+import { displayTitleOf } from '../../library/helpers.js'
 import type { ConversationMarks } from '../../library/index.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
@@ -16,6 +16,7 @@ import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { addHomeOption } from '../suggested-commands.js'
 import { selectedOrAllConversations } from './inbox.js'
+import { normalizePeerName } from './option-hints.js'
 
 /** Selects a conversation by exactly one of `name` and `group`. */
 export interface ConversationSelector {
@@ -157,7 +158,7 @@ function changeConversationAndPrint(
   if ((name === undefined) === (group === undefined)) {
     throw new UsageError('Missing conversation. Give a NAME or --group GROUP.')
   }
-  if (name !== undefined) normalizeName(name)
+  if (name !== undefined) normalizePeerName(name)
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
     const [found] = await selectedOrAllConversations(calls, { name, group })
     if (found === undefined) throw new UsageError('Conversation not found.')

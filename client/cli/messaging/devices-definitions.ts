@@ -30,7 +30,8 @@ export function defineDevicesCommand(
         (d) =>
           d
             .positional('code', requiredPositional('code from rookery devices request'))
-            .option('bring', booleanFlagOption('copy earlier messages to it without asking')),
+            .option('bring', booleanFlagOption('copy earlier messages to it without asking'))
+            .option('yes', booleanFlagOption('the same as --bring')),
         (o) => run(load().then((m) => m.addDevice(running(o), o.code, o.bring))),
       )
       .command(

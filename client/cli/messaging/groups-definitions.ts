@@ -1,9 +1,13 @@
 /** Defines the arguments and options of the `group` commands. */
 
 import type { Argv } from 'yargs'
+import { lastOptionValue } from '../../platform/command-line/repeated-option.js'
 import { requiredPositional, withAsOption, withNameArgument } from '../command-line.js'
 import type { DefinitionContext } from '../definition-context.js'
 import { booleanFlagOption, type GlobalArgv } from '../global-options.js'
+import { lookAlikeYesOption } from '../send-options.js'
+
+const linkRules = ['by-hand', 'known', 'anybody', 'nobody'] as const
 
 export function defineGroupCommand(
   y: GlobalArgv,
@@ -17,10 +21,9 @@ export function defineGroupCommand(
         'create <title> <names..>',
         'create a group',
         (d) =>
-          withNamesArgument(d.positional('title', requiredPositional('title of the group'))).option(
-            'admins',
-            booleanFlagOption('give the group admins; you are the first'),
-          ),
+          withNamesArgument(d.positional('title', requiredPositional('title of the group')))
+            .option('admins', booleanFlagOption('give the group admins; you are the first'))
+            .option('yes', lookAlikeYesOption),
         (o) => run(load().then((m) => m.createGroup(running(o), o.as, o.title, o))),
       )
       .command(
@@ -38,7 +41,7 @@ export function defineGroupCommand(
       .command(
         'invite <group> <names..>',
         'add people',
-        (d) => withNamesArgument(withGroupArgument(d)),
+        (d) => withNamesArgument(withGroupArgument(d)).option('yes', lookAlikeYesOption),
         (o) => run(load().then((m) => m.inviteToGroup(running(o), o.as, o.group, o.names))),
       )
       .command(
@@ -99,7 +102,8 @@ export function defineGroupCommand(
         (d) =>
           withGroupArgument(d)
             .option('for', {
-              choices: ['by-hand', 'known', 'anybody', 'nobody'] as const,
+              choices: linkRules,
+              coerce: lastOptionValue<(typeof linkRules)[number] | undefined>,
               describe:
                 'anybody can join; known: contacts of members can join; by-hand: a member approves each request; nobody: disable the link',
             })
@@ -119,7 +123,7 @@ export function defineGroupCommand(
       .command(
         'let-in <group> <name>',
         'approve a request to join',
-        (d) => withNameArgument(withGroupArgument(d)),
+        (d) => withNameArgument(withGroupArgument(d)).option('yes', lookAlikeYesOption),
         (o) => run(links().then((m) => m.approveJoinRequest(running(o), o.as, o.group, o.name))),
       )
       .command(

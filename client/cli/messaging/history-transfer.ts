@@ -11,7 +11,6 @@ import type { CommandContext } from '../command-context.js'
 import { askYesOrNo } from '../confirm.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
-import { addHomeOption } from '../suggested-commands.js'
 import { sleepUnlessAborted } from '../waiting.js'
 
 type Transfer = ResultOf<'devices.bringing'>['transfers'][number]
@@ -102,12 +101,12 @@ async function showProgressUntilTransfersEnd(
     }
     if (first !== undefined) feedback.progress(formatProgress(first))
     else if (!hasShownHint) {
-      feedback.show(addHomeOption(startTransferHint, context.options.typedHome))
+      feedback.show(startTransferHint)
       feedback.doing('Waiting for messages from your other device')
       hasShownHint = true
     }
     await sleepUnlessAborted(pollIntervalMs, signal).catch((error: unknown) => {
-      if (error instanceof ClientError) feedback.show(resumeHint(context))
+      if (error instanceof ClientError) feedback.show('To continue, run: rookery devices bring')
       throw error
     })
   }
@@ -115,9 +114,6 @@ async function showProgressUntilTransfersEnd(
 
 const startTransferHint =
   'Now start copying on the other device. If this device has the messages, give the number of the device that should get them: rookery devices bring 2'
-
-const resumeHint = ({ options }: CommandContext) =>
-  addHomeOption('To continue, run: rookery devices bring', options.typedHome)
 
 function formatProgress({ doneMessages, messages, remainingMs, reason }: Transfer): string {
   const left = remainingMs === undefined ? '' : `, about ${showDuration(remainingMs)} left`

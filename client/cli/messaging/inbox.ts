@@ -1,6 +1,6 @@
 /** The `inbox` command: fetches messages, and shows the unread ones or the recent history. */
 
-import { ClientError, inputLimits, normalizeName } from '../../library/helpers.js'
+import { ClientError, inputLimits } from '../../library/helpers.js'
 import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
@@ -19,6 +19,7 @@ import { deliveryCheckMsMax, markReadBatchMax } from '../limits.js'
 import { addHomeOption } from '../suggested-commands.js'
 import { waitAtMost } from '../waiting.js'
 import { fetchFromAllHomeNodes } from './fetch-all.js'
+import { findGroupOptionHint, normalizePeerName } from './option-hints.js'
 import { replaceHomeNodeAdvice } from './reachability.js'
 import { printUnreadAndArrivingMessages } from './watch-messages.js'
 
@@ -42,7 +43,7 @@ export function runInboxCommand(context: CommandContext, options: InboxOptions):
   if (options.name !== undefined && options.group !== undefined) {
     throw new UsageError('Give a name or --group, not both.')
   }
-  if (options.name !== undefined) normalizeName(options.name)
+  if (options.name !== undefined) normalizePeerName(options.name)
   const { as } = options
   if (options.watch) return watchInbox(context, options)
   return withHomeCalls(context, { as, isOfflineToo: true }, async (calls) => {
@@ -139,10 +140,14 @@ export async function selectedOrAllConversations(
     return [found, ...conversations.filter(({ continuedIn }) => continuedIn === found.key)]
   }
   if (name === undefined) return conversations
-  const other = normalizeName(name)
+  const other = normalizePeerName(name)
   const conversation = conversations.find(({ key }) => key === `@${other}`)
   if (conversation !== undefined) return [conversation]
-  throw new ClientError('unknown-name', `There is no conversation with '${other}' yet.`)
+  const hint = await findGroupOptionHint({ ask }, name)
+  throw new ClientError(
+    'unknown-name',
+    `There is no conversation with '${other}' yet.${hint ? ` ${hint}` : ''}`,
+  )
 }
 
 async function printMessagesOfConversations(

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { HomeError, inputLimits, normalizeName } from '../../library/helpers.js'
+import { HomeError, inputLimits } from '../../library/helpers.js'
 import { renameFile } from '../../platform/system/file-system.js'
 import { UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
@@ -14,6 +14,7 @@ import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { withFileProgress } from './file-progress.js'
 import { selectedOrAllConversations } from './inbox.js'
+import { normalizePeerName } from './option-hints.js'
 
 export interface SaveOptions {
   readonly as: string | undefined
@@ -37,7 +38,7 @@ export async function saveAttachedFiles(
   if (group === undefined && name === undefined) {
     throw new UsageError('Missing name. Use: rookery save NAME, or --group GROUP')
   }
-  if (name !== undefined) normalizeName(name)
+  if (name !== undefined) normalizePeerName(name)
   const fileInputs = group === undefined ? words.slice(1) : words
   const target = resolveSaveDestination(context, options, fileInputs.length)
   // The messages are already stored here, so skip the login. That way no home node sees who downloads which file.

@@ -2,7 +2,6 @@
 import {
   deliveryStateReasonOf,
   expectSendable,
-  normalizeName,
   statesEndingWait,
   toShowable,
 } from '../../library/helpers.js'
@@ -14,6 +13,7 @@ import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { withHomeCalls } from '../home-calls.js'
 import { warnAboutLookAlikes } from '../look-alikes.js'
+import { findGroupOptionHint, hintAtFileOption, normalizePeerName } from './option-hints.js'
 import { assertCaptionLength, resolveFilesToSend, type SentFile, sendFiles } from './send-files.js'
 
 export const waitChoices = ['stored', 'delivered'] as const
@@ -45,14 +45,17 @@ export async function runSendCommand(
   if (groupInput === undefined && name === undefined) {
     throw new UsageError('Missing recipient. Use: rookery send NAME TEXT…, or --group GROUP')
   }
-  const to = name === undefined ? undefined : normalizeName(name)
+  const to = name === undefined ? undefined : normalizePeerName(name)
   const paths = resolveFilesToSend(context, options.file ?? [], rest)
   const text = await readMessageText(context, rest, { isNeeded: paths.length === 0 })
   if (paths.length > 0) assertCaptionLength(text)
+  else hintAtFileOption(context, rest)
   const needs = { as, isOfflineToo: true, isWriting: true }
   return withHomeCalls(context, needs, async (calls) => {
     const { ask } = calls
     if (to !== undefined) {
+      const hint = await findGroupOptionHint(calls, name ?? to)
+      if (hint) context.feedback.show(hint)
       await warnAboutLookAlikes(context, calls, to)
       context.feedback.doing('Sending')
       if (paths.length === 0)

@@ -1,5 +1,4 @@
 /** Defines and runs the commands of `rookery --nymchat ADDRESS …`, for an account at a nymCHAT server. */
-import yargs from 'yargs'
 import { parsePastedAddress } from '../../library/helpers.js'
 import { UsageError } from '../../rpc/failures.js'
 import {
@@ -16,8 +15,8 @@ import {
 import type { ExitCode } from '../exit-codes.js'
 import type { SplitCommandLine } from '../free-text.js'
 import {
-  addGlobalOptions,
   booleanFlagOption,
+  createGlobalParser,
   type Environment,
   type GlobalArguments,
   parseTimeoutMs,
@@ -43,7 +42,7 @@ interface NymchatDefinitionContext {
 type NymchatArgv = ReturnType<typeof createNymchatOptionParser>
 
 function createNymchatOptionParser(words: readonly string[], env: Environment) {
-  return withAsOption(addGlobalOptions(yargs([...words]), env), env)
+  return withAsOption(createGlobalParser(words, env), env)
 }
 
 /** Runs one nymCHAT command line and returns its exit code, like `runProgram`. */

@@ -3,7 +3,8 @@
 export { quoteForShell } from '../system/processes.js'
 
 /**
- * Appends an option to every command that a message suggests, so that the command works as printed.
+ * Appends an option to every command that a message suggests, so that the command works as printed. A command that
+ * has the option already is left alone.
  * @param commands The program's commands. Subcommands are given in full, such as `group list`.
  */
 export function addOptionToSuggestedCommands(
@@ -19,10 +20,12 @@ export function addOptionToSuggestedCommands(
   // Skip commands that only name a running process, such as the one that holds a lock. They are not suggestions.
   const runningProcessPattern = '(?: --[a-z]+)*(?: \\(process|,? which| needs)| --help'
   // Skip commands that are to be run on another device, which has its own data directory.
-  const notOnOtherDevicePattern = '(?<!On the device with [^:]*, run: )'
+  const notOnOtherDevicePattern = '(?<!On the (?:device with [^:]*|other device|new device), run: )'
   const commandPattern = new RegExp(
     `${notOnOtherDevicePattern}\\b${program} (?:--nymchat \\S+ )?(?:${names})(?![\\w-])(?!${runningProcessPattern})`,
     'g',
   )
-  return message.replace(commandPattern, (command) => `${command} ${option}`)
+  return message.replace(commandPattern, (command: string, index: number) =>
+    message.startsWith(`${command} ${option}`, index) ? command : `${command} ${option}`,
+  )
 }

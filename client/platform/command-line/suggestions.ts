@@ -1,5 +1,6 @@
 /** "Did you mean" suggestions for mistyped commands and options. */
 import { distance } from 'fastest-levenshtein'
+import { commandLinesInHelp } from './help-layout.js'
 import { toKebabCaseOptionName } from './option-name.js'
 
 /** The minimum length at which a prefix counts as a match, provided that only one candidate begins with it. */
@@ -62,7 +63,8 @@ function optionNamesInHelp(help: string): string[] {
 
 /** Extracts the last word of each command from help lines such as `  rookery group create <title> <names..>`. */
 function commandNamesInHelp(help: string): string[] {
-  const section = /^Commands:\n((?: .*\n)+)/m.exec(`${help}\n`)?.[1] ?? ''
-  const lines = section.matchAll(/^ {2}([^\s<[]+(?: [^\s<[]+)*)(?= {2}| ?[<[]|$)/gm)
+  const lines = commandLinesInHelp(help).matchAll(
+    /^ {2}([^\s<[]+(?: [^\s<[]+)*)(?= {2}| ?[<[]|$)/gm,
+  )
   return [...lines].map(([, typed = '']) => typed.split(' ').at(-1) ?? '')
 }

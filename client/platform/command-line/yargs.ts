@@ -6,7 +6,9 @@ declare module 'yargs' {
   interface Argv<T = {}> {
     /** `hide-types` removes the `[boolean] [default: false]` after each option in the help. */
     usageConfiguration(configuration: { readonly 'hide-types': boolean }): this
-    getInternalMethods(): { getUsageInstance(): { cacheHelpMessage(): void } }
+    getInternalMethods(): { getUsageInstance(): { cacheHelpMessage(): void; help(): string } }
+    /** Returns the names of the current command's options, by type. */
+    getOptions(): Readonly<Record<'array' | 'number' | 'string', readonly string[]>>
   }
 }
 

@@ -21,9 +21,7 @@ export function resolveGroup<Group extends GroupIdentity>(
   groups: readonly Group[],
   input: string,
 ): Group {
-  const alike = groups.filter(
-    ({ title }) => normalizeTitleForComparison(title) === normalizeTitleForComparison(input),
-  )
+  const alike = groupsWithTitle(groups, input)
   const same = alike.filter(({ title }) => title === input)
   // An exact match counts only if the user has accepted that group. A stranger could otherwise copy the title of one of
   // the user's groups, in the letter case that the user tends to type.
@@ -44,6 +42,14 @@ export function resolveGroup<Group extends GroupIdentity>(
   throw new UsageError(
     `'${truncateMiddle(input)}' matches several groups: ${choices}. Use the number of one.`,
   )
+}
+
+export function groupsWithTitle<Group extends GroupIdentity>(
+  groups: readonly Group[],
+  input: string,
+): Group[] {
+  const wanted = normalizeTitleForComparison(input)
+  return groups.filter(({ title }) => normalizeTitleForComparison(title) === wanted)
 }
 
 /** Normalizes a title for a comparison that ignores letter case and invisible differences. */
