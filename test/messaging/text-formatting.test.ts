@@ -29,6 +29,12 @@ t.test('markers become styles', async (t) => {
     ['*https://example.org/a_b_*', '<b:https://example.org/a_b_>'],
     ['你好，*重要*。 *🎉* ~$5~', '你好，<b:重要>。 <b:🎉> <s:$5>'],
     ['see\n```js\nif (*a*)\n  `b`\n```\nok', 'see\n<cp:if (*a*)\n  `b`>\nok'],
+    ['这是*重要*的，很**好**的~~旧~~和`码`了', '这是<b:重要>的，很<b:好>的<s:旧>和<c:码>了'],
+    ['コーヒー_大好き_です、これは*OK*です', 'コーヒー<i:大好き>です、これは<b:OK>です'],
+    ['นี่*สำคัญ*มาก *중요*합니다 *ज़रूरी*।', 'นี่<b:สำคัญ>มาก <b:중요>합니다 <b:ज़रूरी>।'],
+    ['ו*חשוב* نعم،*مهم* و_جدا_', 'ו<b:חשוב> نعم،<b:مهم> و<i:جدا>'],
+    ['https://example.org/a，*重要*', 'https://example.org/a，<b:重要>'],
+    ['看*https://example.org*吧', '看<b:https://example.org>吧'],
     ['```first\nsecond```', '<cp:first\nsecond>'],
     ['*<b>a</b>* *a<br>*', '*<b>a</b>* <b:a<br>>'],
   ] as const) {
@@ -45,6 +51,8 @@ t.test('other uses of the same characters stay as typed', async (t) => {
     '/tmp/_a_/b ~/notes ~/old~ _build_/x C:\\_a_\\b *.txt *.* _a_.txt',
     '_ann_@example.org ann@example.org @types/node @ann@example.org',
     '*_* ^_^ -_- ~_~ (*^o^*) :-* :-* ¯\\_(ツ)_/¯ (´・ω・`) (´・ω・`)',
+    '好的~谢谢~ 三~五天~ 会议_记录_最终.docx 苹果*2香蕉*3',
+    'example.org/中_文字_表 example.org?to=@bob HTTPS://EXAMPLE.ORG/(_a_)',
     '* one\n* two\n*a\nb*',
     'don`t, won`t, ~5 or ~10, ** **** `` ` ` ``` ```',
   ]) {
@@ -63,7 +71,20 @@ t.test('a mention is a whole name', async (t) => {
 
 // With quadratic time, these texts would take minutes instead of a second.
 t.test('hostile texts of 300,000 characters are read', async (t) => {
-  for (const part of ['*', ' *a', ' _a ~b', '(`', '`', ' @a.a', 'www.', 'http://!', '*_~']) {
+  for (const part of [
+    '*',
+    ' *a',
+    ' _a ~b',
+    '(`',
+    '`',
+    ' @a.a',
+    'www.',
+    'http://!',
+    '*_~',
+    '字_字字',
+    '.aa?',
+    '.aa/!',
+  ]) {
     const text = `\`\`\`a${part.repeat(300_000 / part.length)}`
     t.ok(stripFormatting(text).length > 100_000, part)
   }

@@ -2,6 +2,7 @@
  * Reads the formatting that people type into a message: `*bold*` or `**bold**`, `_italic_`, `~struck~` or `~~struck~~`, code
  * between one or three backticks, and `@name`. It travels as plain text, so a client that does not know it shows it as typed.
  */
+import { unspacedScript } from '../../../proto/basics/unspaced-scripts.js'
 
 /** A part of a message that has one style. The text contains no markers, and is never HTML. */
 export interface TextSpan {
@@ -28,10 +29,15 @@ const stylesOfMarker: Readonly<Record<string, readonly Style[]>> = {
   '~~': ['isStruck'],
 }
 
+/** Hebrew and Arabic attach words such as "and" to the next word. */
+const prefix = '(?:[ובכלמשה]{1,3}[-־]?|[وفبلك]ـ?)?'
 /** A marker opens only at the start of a word, which leaves `snake_case`, `2*3*4` and `/tmp/_a_` alone. */
-const wordStart = String.raw`(?<=(?:^|[\s\p{Ps}\p{Pi}\p{Emoji_Presentation}"'»¿¡—、。，：！？])[*_~]{0,6})`
+const afterSpace = String.raw`(?<=(?:^|[\s\p{Ps}\p{Pi}\p{Emoji_Presentation}"'»”¿¡—…、。，：；！？）」』】》،؛؟।፡።\u200b\u200e\u200f])${prefix}[*_~]{0,6})`
+/** Without spaces, a word can start anywhere. The exceptions are a single tilde, as in `好的~谢谢~`, and the product `长*宽*高`. */
+const withinUnspaced = String.raw`(?<=${unspacedScript}[*_~]{0,6})(?!(?<![*_~])(?:~|\*\p{L}\*\p{L}))`
+const wordStart = `(?:${afterSpace}|${withinUnspaced})`
 /** A marker closes only at the end of a word, and not within a file name, path or address. */
-const wordEnd = String.raw`(?![*_~]{0,6}(?:[\p{L}\p{N}/\\@]|\.[\p{L}\p{N}]))`
+const wordEnd = String.raw`(?![*_~]{0,6}(?:(?!${unspacedScript})[\p{L}\p{N}/\\@]|\.[\p{L}\p{N}])|(?<=_)[\p{L}\p{M}\p{N}_]{1,40}\.[a-z])`
 /** Styled text does not begin like the rest of `*.txt`, `~/notes` or `(*^o^*)`. */
 const styledStart = String.raw`(?=[*_~]{0,6}(?:[\p{L}\p{N}\p{Sc}\p{Ps}\p{Pi}\p{Extended_Pictographic}"'»¿¡@#\x60]|[+-]\d))`
 const opening = new RegExp(`${wordStart}[*_~]${styledStart}`, 'uy')
@@ -43,7 +49,7 @@ const tokenPattern = new RegExp(
     '```(?<block>[^`][^]*?)```',
     `${wordStart}\`(?<code>[^\`\\n]+)\`(?!\`)`,
     // Markers at the very end of a URL can close a style that began before it.
-    String.raw`(?:[Hh]ttps?://|[Ww]ww\.)[^\s\x60]*[\p{L}\p{N}/]`,
+    String.raw`(?:[Hh]ttps?://|[Ww]ww\.|\.[A-Za-z]{2,24}(?=/|\?\w+=))(?:(?!\*{1,3}${unspacedScript})[^\s\x60、。，：；！？（）「」])*[\p{L}\p{N}/]`,
     String.raw`(?<![\p{sc=Latin}\d]_?|[@/.+-])@(?<name>[A-Za-z\d](?:[._-]?[A-Za-z\d]){0,63})(?![\p{sc=Latin}\p{M}\d@]|[._/-][A-Za-z\d])`,
     String.raw`(?<marker>\*+|_+|~+|\n)`,
   ].join('|'),
