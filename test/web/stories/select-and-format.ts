@@ -121,5 +121,21 @@ export async function selectAndFormat(t: Test, { browser, site, register }: Stag
     (await finn.history(key)).some(({ text }) => text.startsWith('Yes')),
     'others keep them',
   )
+
+  await finn.groups.send(
+    key,
+    'https://photos.example/mia_ or example.org/menu, not notes.md. 这是*重要*的',
+  )
+  await finn.groups.send(key, 'https://news.example/a/ שלום, מה דעתך על זה?')
+  await row('news.example').locator('.text a').waitFor()
+  await row('notes.md').locator('strong', { hasText: '重要' }).waitFor()
+  t.strictSame(
+    await row('notes.md')
+      .locator('.text a')
+      .evaluateAll((all) => all.map((one) => one.getAttribute('href'))),
+    ['https://photos.example/mia_', 'https://example.org/menu'],
+  )
+  t.equal(await row('news.example').locator('.text').getAttribute('dir'), 'rtl')
+  await inspect('links')
   t.strictSame(fay.faults, [], 'the page had no error')
 }

@@ -2,6 +2,7 @@
 import { type AttachedFile, type Message, stripFormatting } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
 import { findPollLink } from '../links.js'
+import { isolateRightToLeft } from '../text-direction.js'
 
 /**
  * Returns whether a file is a voice message: audio without a file name. Other audio files, such as songs, have a name.
@@ -16,7 +17,7 @@ export function messagePreviewText(
   { namesPictures = false } = {},
 ): string {
   const { file } = message
-  const text = stripFormatting(message.text)
+  const text = isolateRightToLeft(stripFormatting(message.text))
   const vote = findPollLink(text)
   if (file === undefined)
     return vote ? text.replace(vote, translations.value.chats.secretVote) : text

@@ -1,21 +1,35 @@
 /** Renders the text of a message: formatting becomes elements, URLs become links, and a long text is collapsed. */
 
+import { signal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
-import { useMemo, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import { truncateEnd } from '../../../../proto/basics/truncate.js'
 import { parseFormatting, type TextSpan } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
 import { findChatLink } from '../links.js'
+import { textDirectionOf } from '../text-direction.js'
+import type { WebAddress } from '../web-addresses.js'
 
 const collapsedLength = 1_200
 const collapsedLines = 16
-/**
- * Matches a URL: `https://…`, or `www.…` with one more dot if it does not continue a word or address. Full-width
- * punctuation ends it, since Chinese and Japanese have no spaces after punctuation. So do emoji, and invisible
- * characters that could disguise an address.
- */
-const urlPattern =
-  /(?:https?:\/\/|(?<![\w@/.:-])www\.(?=[^\s.]+\.[^\s.]))[^\s<>"`\p{Emoji_Presentation}\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\u3000-\u3003\u3008-\u301f\uff01\uff08\uff09\uff0c\uff0e\uff1a\uff1b\uff1f\uff5e\uff61-\uff64]+/giu
+
+/** Undefined until the module has loaded. Meanwhile, addresses are shown as text. */
+const addressFinder = signal<((text: string) => readonly WebAddress[]) | undefined>(undefined)
+
+function loadAddressFinder(): void {
+  if (addressFinder.peek() !== undefined) return
+  import('../web-addresses.js').then(
+    ({ findWebAddresses }) => {
+      addressFinder.value = findWebAddresses
+    },
+    // The next message that is shown tries again.
+    () => {},
+  )
+}
+
+interface LinkedSpan extends TextSpan {
+  readonly addresses: readonly WebAddress[]
+}
 
 interface MessageTextProps {
   readonly text: string
@@ -27,17 +41,31 @@ interface MessageTextProps {
 export function CollapsibleMessageText({ text, members, ownName }: MessageTextProps) {
   const [isOpen, setOpen] = useState(false)
   const { more, less } = translations.value.talk
-  // The text is parsed before it is cut, so that a style that crosses the cut keeps its closing marker.
-  const spans = useMemo(() => parseFormatting(text), [text])
+  useEffect(loadAddressFinder, [])
+  const find = addressFinder.value
+  // The text is parsed before it is cut, so that a style or a link that crosses the cut keeps its meaning.
+  const spans = useMemo(
+    () =>
+      parseFormatting(text).map((span) => ({
+        ...span,
+        addresses: find && !span.isCode ? find(span.text) : [],
+      })),
+    [text, find],
+  )
   const shortLength = collapsedLengthOf(spans)
   const isLong = shortLength < textOf(spans).length
   const isCut = isLong && !isOpen
-  const render = (span: TextSpan): ComponentChildren => {
+  const render = (span: LinkedSpan): ComponentChildren => {
     const { text, mention = '' } = span
     const isMember = members !== undefined && (mention === ownName || members.includes(mention))
     let content: ComponentChildren
-    if (span.isCode) content = <code class={span.isBlock && 'block'}>{text}</code>
-    else if (!isMember) content = linkify(text)
+    if (span.isCode)
+      content = (
+        <code dir="ltr" class={span.isBlock && 'block'}>
+          {text}
+        </code>
+      )
+    else if (!isMember) content = linkify(text, span.addresses)
     else content = <bdi class={mention === ownName ? 'mention own' : 'mention'}>{text}</bdi>
     if (span.isStruck) content = <s>{content}</s>
     if (span.isItalic) content = <em>{content}</em>
@@ -45,7 +73,7 @@ export function CollapsibleMessageText({ text, members, ownName }: MessageTextPr
   }
   return (
     <>
-      <p class={isOnlyEmoji(text) ? 'text large' : 'text'} dir="auto">
+      <p class={isOnlyEmoji(text) ? 'text large' : 'text'} dir={textDirectionOf(text)}>
         {(isCut ? cutSpans(spans, shortLength) : spans).map(render)}
         {isCut && '…'}
       </p>
@@ -69,7 +97,7 @@ export function collapsedLengthOf(spans: readonly TextSpan[]): number {
   return truncateForCollapsedView(textOf(shown)).length
 }
 
-function cutSpans(spans: readonly TextSpan[], length: number): readonly TextSpan[] {
+function cutSpans(spans: readonly LinkedSpan[], length: number): readonly LinkedSpan[] {
   let left = length
   return spans.flatMap((span) => {
     const text = span.text.slice(0, left)
@@ -88,25 +116,25 @@ function truncateForCollapsedView(text: string): string {
   return space < collapsedLength / 2 ? cut : cut.slice(0, space)
 }
 
-export function linkify(text: string): (string | JSX.Element)[] {
+/** @param text The text in which the addresses were found, or its beginning. */
+export function linkify(text: string, addresses: readonly WebAddress[]): (string | JSX.Element)[] {
   const parts: (string | JSX.Element)[] = []
   let from = 0
-  for (const { 0: found, index } of text.matchAll(urlPattern)) {
-    const shown = stripTrailingPunctuation(found)
-    const url = /^www\./i.test(shown) ? `https://${shown}` : shown
-    if (!URL.canParse(url)) continue
-    parts.push(text.slice(from, index))
+  for (const { start, end, url } of addresses) {
+    if (start >= text.length) break
+    parts.push(text.slice(from, start))
     parts.push(
       <a
-        key={index}
+        key={start}
+        dir="ltr"
         href={url}
         target={isLinkToThisPage(url) ? '' : '_blank'}
         rel="noopener noreferrer"
       >
-        {shown}
+        {text.slice(start, end)}
       </a>,
     )
-    from = index + shown.length
+    from = end
   }
   parts.push(text.slice(from))
   return parts
@@ -121,29 +149,6 @@ function isLinkToThisPage(url: string): boolean {
   if (location === undefined || findChatLink(url)?.invite !== undefined) return false
   return url.startsWith(`${location.origin}${location.pathname}#/`)
 }
-
-/**
- * Strips trailing punctuation and unmatched closing brackets from a URL: `(see https://example.org/a_(b)).` links to
- * `…/a_(b)`.
- */
-export function stripTrailingPunctuation(url: string): string {
-  const countOf = (character: string) => url.split(character).length
-  // The surplus of each closing bracket is counted once, so that a hostile URL takes linear time.
-  const surplus = new Map(
-    Object.entries(brackets).map(([close, open]) => [close, countOf(close) - countOf(open)]),
-  )
-  let end = url.length
-  for (; end > 0; end--) {
-    const last = url.charAt(end - 1)
-    const unmatched = surplus.get(last) ?? 0
-    if (unmatched > 0) surplus.set(last, unmatched - 1)
-    else if (!/[.,;:!?'*_»“”‘’…،؛؟۔।]/.test(last)) break
-  }
-  return url.slice(0, end)
-}
-
-/** Maps each closing bracket to its opening bracket. */
-const brackets: Readonly<Record<string, string>> = { ')': '(', ']': '[', '}': '{' }
 
 function isOnlyEmoji(text: string): boolean {
   const isPlain = /[^\p{Extended_Pictographic}\p{Emoji_Component}\s]|[\d#*]/u.test(text)
