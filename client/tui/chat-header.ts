@@ -31,7 +31,8 @@ export function formatChatTitle(
     left: ' (you left)',
     removed: isAwaited ? ' (this device is not in it yet)' : ' (you were removed)',
   }
-  const who = kind === 'pair' ? displayNameSuffix : ` (${members.join(', ')})`
+  const who =
+    kind === 'pair' || members.length === 0 ? displayNameSuffix : ` (${members.join(', ')})`
   const ends = lifetimeMs > 0 ? ` (messages disappear after ${formatLifetime(lifetimeMs)})` : ''
   return displayTitleOf(conversation) + who + standings[standing] + ends
 }

@@ -5,7 +5,7 @@ import { UsageError } from '../rpc/failures.js'
 import type { HomeCalls } from '../rpc/home-calls.js'
 import type { CommandOutcome } from './conversation-commands.js'
 import type { Command } from './message-commands.js'
-import { splitSafetyNumber } from './text/format-messages.js'
+import { formatMemberList, splitSafetyNumber } from './text/format-messages.js'
 
 /**
  * Runs a slash command.
@@ -64,9 +64,14 @@ export function runContactCommand(
       return names.length === 0 ? 'No contacts yet.' : `Contacts: ${names.sort().join(', ')}`
     },
     async '/members'() {
-      const { members = [], creator = '', roles } = (await loadConversation()) ?? {}
-      const admins = roles === undefined ? '' : ` Admins: ${roles.admins.join(', ')}.`
-      return `Members: you, ${members.join(', ')}. Created by ${creator}.${admins}`
+      const found = await loadConversation()
+      if (found === undefined) return 'This conversation has no messages yet.'
+      const { creator, roles, standing } = found
+      const admins =
+        roles === undefined || standing === 'left' || standing === 'removed'
+          ? ''
+          : ` Admins: ${roles.admins.join(', ')}.`
+      return `Members: ${formatMemberList(found)}. Created by ${creator}.${admins}`
     },
   }
   return commands[word]?.()

@@ -33,6 +33,17 @@ t.test('the title of a group gets a hint at --group', async (t) => {
   matches(t, link.json(), { entry: 'known' })
 })
 
+t.test('a command that changes nothing does not claim a change', async (t) => {
+  t.match((await ann('group', 'invite', 'Books', 'bob')).stdout, /^Already in the group: bob\.$/m)
+  t.match((await ann('group', 'accept', 'Books')).stdout, /nothing to accept/)
+  t.equal((await ann('contacts', 'unblock', 'bob')).stdout, "'bob' was not blocked.\n")
+  await ann('group', 'remove', 'Books', 'bob')
+  await bob('login')
+  const { stdout } = await bob('group', 'leave', 'Books')
+  t.match(stdout, /already been removed/)
+  t.notMatch(stdout, /members +you/)
+})
+
 t.test('--yes answers the question of import', async (t) => {
   const file = join(homes.folder, 'backup')
   await ann('export', file)

@@ -7,7 +7,12 @@ import { english } from '../../client/web/page/i18n/english.js'
 import { german } from '../../client/web/page/i18n/german.js'
 import { loadPreferredLanguage } from '../../client/web/page/i18n/translations.js'
 import { refreshTodaySignal } from '../../client/web/page/today.js'
-import { shortTimeText, systemMessageText } from '../../client/web/page/views/format-text.js'
+import { keyAgeText } from '../../client/web/page/views/certificate.js'
+import {
+  dateTimeText,
+  shortTimeText,
+  systemMessageText,
+} from '../../client/web/page/views/format-text.js'
 
 const dayMs = 86_400_000
 
@@ -53,6 +58,12 @@ t.test('system messages are full sentences, also when they are about the reader'
     told('created', 'bob', ['ann', 'eve'], 'Lake'),
     'bob created the group “Lake” with you and eve.',
   )
+  t.equal(told('created', 'ann', [], 'Choir'), 'You created the group “Choir”.')
+  t.equal(told('joined', 'ann', ['ann'], 'Choir'), 'You created the group “Choir”.')
+  t.match(told('joined-later', 'bob', ['bob']), /^A device of bob/)
+  t.match(told('joined-later', 'bob', ['ann']), /not on this device/)
+  t.match(keyAgeText({ action: 'update', issuedAtMs: 1e12 }), /since at least .*2001/)
+  t.notMatch(keyAgeText({ action: 'rotate', issuedAtMs: 1e12 }), /at least/)
   t.equal(told('left', 'ann', ['ann']), 'You left.')
   t.equal(told('key-changed', 'ann', ['ann']), 'Your key has changed.')
   t.match(told('messages-lost', 'ann'), /may be missing/)
@@ -77,5 +88,16 @@ t.test('system messages are full sentences, also when they are about the reader'
   t.equal(told('promoted', 'bob', ['ann']), 'bob hat dich zum Admin gemacht.')
   t.equal(told('demoted', 'bob', ['ann']), 'bob hat dir die Adminrolle entzogen.')
   t.equal(told('deleted', 'bob', ['ann']), 'Du hast eine Nachricht von bob gelöscht.')
+  t.equal(told('created', 'ann', [], 'Chor'), 'Du hast die Gruppe „Chor“ erstellt.')
+  t.equal(told('added', 'bob', ['ann'], 'removal-ended'), 'Du wurdest doch nicht entfernt.')
   for (const { talk } of [english, german]) t.notMatch(talk.replying(undefined), /You|Du/)
+})
+
+t.test('a date of another year has its year', async (t) => {
+  t.teardown(() => refreshTodaySignal())
+  refreshTodaySignal(Date.UTC(2027, 5, 9))
+  for (const format of [shortTimeText, dateTimeText]) {
+    t.match(format(Date.UTC(2026, 5, 5)), /2026/)
+    t.notMatch(format(Date.UTC(2027, 5, 5)), /2027/)
+  }
 })

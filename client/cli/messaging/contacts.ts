@@ -50,12 +50,12 @@ export function showContactSafetyNumber(
     context.print({ ok: true, ...contact }, [
       ...formatLabelValueTable([
         ['name', name],
+        ['known since', knownSince],
         ...(displayName ? [['display name', displayName] as const] : []),
         ['state', describeContactState(context, contact)],
         ...(keyChange ? [['why', keyChangeTexts[keyChange]] as const] : []),
         ['trusted key', fingerprintOfHex(trustedKey)],
         ['current key', fingerprintOfHex(ownerKey)],
-        ['known since', knownSince],
         ['safety number', splitSafetyNumber(safetyNumber)],
       ]),
       `Compare the safety number with '${name}' in person or in a call. It must be the same for both of you.`,
@@ -109,7 +109,7 @@ export function setContactBlocked(
     const contact = await calls.ask(isBlocked ? 'contacts.block' : 'contacts.unblock', { name })
     const now = isBlocked ? 'blocked' : 'not blocked'
     context.print({ ok: true, changed, ...contact }, [
-      `'${name}' ${changed ? 'is' : 'was'} ${now}${changed ? '' : ' already'}.`,
+      `'${name}' ${changed ? 'is' : 'was'} ${now}${changed || !isBlocked ? '' : ' already'}.`,
     ])
     return exitCodes.ok
   })

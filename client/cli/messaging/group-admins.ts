@@ -50,7 +50,9 @@ function showAdmins(
     const advice =
       group.creator === calls.name
         ? `To turn them on, run: ${addHomeOption(command, context.options.typedHome)}`
-        : `Only '${group.creator}' can turn them on.`
+        : group.members.includes(group.creator)
+          ? `Only '${group.creator}' can turn them on.`
+          : `Only '${group.creator}' could turn them on, and is no longer a member.`
     const outcome = `This group has no admins, so every member can change it. ${advice}`
     return printGroup(context, calls, group, outcome)
   })

@@ -93,9 +93,11 @@ export function declineJoinRequest(
 ): Promise<ExitCode> {
   const name = normalizeName(typed)
   return withHomeCalls(context, { as }, async (calls) => {
-    const { key, title } = await findOwnGroupByTitleOrKey(calls, groupInput)
+    const group = await findOwnGroupByTitleOrKey(calls, groupInput)
+    const { key, title } = group
     await calls.ask('groups.turnAway', { group: key, name })
-    const outcome = `Declined the request from '${name}'. Other members can still approve it.`
+    const others = isInvitingRestricted(group) ? 'admins' : 'members'
+    const outcome = `Declined the request from '${name}'. Other ${others} can still approve it.`
     context.print({ ok: true, key, title }, [outcome])
     return exitCodes.ok
   })

@@ -10,7 +10,7 @@ import type { conversationToJson } from '../../rpc/answers/message-data.js'
 import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
 import type { ResultOf } from '../../rpc/server/methods.js'
-import { shortKeyOf } from '../../tui/text/format-messages.js'
+import { formatMemberList, shortKeyOf } from '../../tui/text/format-messages.js'
 import { resolveGroup } from '../../tui/text/resolve-group.js'
 import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
@@ -107,12 +107,20 @@ export function inviteToGroup(
     context,
     as,
     groupInput,
-    `Added ${names.join(', ')}.`,
+    (before, ownName) => describeInvitation(names, [ownName, ...before.members]),
     async (calls, group) => {
       for (const name of names) await warnAboutLookAlikes(context, calls, name, 'invite')
       return calls.ask('groups.invite', { group, names })
     },
   )
+}
+
+function describeInvitation(names: readonly string[], members: readonly string[]): string {
+  const added = [...new Set(names)].filter((name) => !members.includes(name)).join(', ')
+  const present = members.filter((name) => names.includes(name)).join(', ')
+  return [added && `Added ${added}.`, present && `Already in the group: ${present}.`]
+    .filter(Boolean)
+    .join(' ')
 }
 
 export function removeFromGroup(
@@ -128,7 +136,13 @@ export function removeFromGroup(
 }
 
 export function leaveGroup(context: CommandContext, as: As, groupInput: string): Promise<ExitCode> {
-  return applyGroupChange(context, as, groupInput, 'You left the group.', async (calls, key) => {
+  const outcome = ({ standing, isAwaited }: Group): string => {
+    if (standing !== 'removed') return 'You left the group.'
+    return isAwaited
+      ? 'This device is not in the group yet. Leave it on another device.'
+      : 'You had already been removed from the group.'
+  }
+  return applyGroupChange(context, as, groupInput, outcome, async (calls, key) => {
     const before = await findOwnGroupByTitleOrKey(calls, key)
     const after = await calls.ask('groups.leave', { group: key })
     if (before.standing === 'open' && needsSuccessorAdminOnLeave(before, calls.name)) {
@@ -174,7 +188,9 @@ export function acceptGroupInvitation(
   as: As,
   groupInput: string,
 ): Promise<ExitCode> {
-  return applyGroupChange(context, as, groupInput, 'Group accepted.', ({ ask }, group) =>
+  const outcome = ({ standing }: Group): string =>
+    standing === 'request' ? 'Group accepted.' : 'There is nothing to accept.'
+  return applyGroupChange(context, as, groupInput, outcome, ({ ask }, group) =>
     ask('groups.accept', { group }),
   )
 }
@@ -207,14 +223,20 @@ export function applyGroupChange(
   context: CommandContext,
   as: As,
   groupInput: string,
-  outcome: string,
+  outcome: string | ((before: Group, ownName: string) => string),
   change: (calls: HomeCalls, group: string) => Promise<Group>,
 ): Promise<ExitCode> {
   return withHomeCalls(context, { as }, async (calls) => {
-    const { key } = await findOwnGroupByTitleOrKey(calls, groupInput)
+    const before = await findOwnGroupByTitleOrKey(calls, groupInput)
+    const { key } = before
     context.feedback.doing('Waiting for the group to accept the change')
     try {
-      return printGroup(context, calls, await change(calls, key), outcome)
+      return printGroup(
+        context,
+        calls,
+        await change(calls, key),
+        typeof outcome === 'string' ? outcome : outcome(before, calls.name),
+      )
     } catch (error) {
       if (toReportableFailure(error)?.code !== 'timeout') throw error
     }
@@ -269,12 +291,8 @@ function groupRoleTableRows({ roles, standing }: Group, ownName: string): [strin
   return [...rows, ['older clients', `${older} (may not enforce roles until updated)`]]
 }
 
-function formatMemberList({ members }: Group): string {
-  return members.length === 0 ? 'nobody else' : `you, ${members.join(', ')}`
-}
-
 function membershipStatusSuffix(
-  { key, standing, successor }: Group,
+  { key, standing, successor, isAwaited }: Group,
   { options }: CommandContext,
 ): string {
   if (successor !== undefined) return ' (replaced by another group)'
@@ -282,5 +300,6 @@ function membershipStatusSuffix(
     const accept = addHomeOption(`rookery group accept ${shortKeyOf(key)}`, options.typedHome)
     return ` (added by strangers: ${accept}, or dismiss)`
   }
+  if (isAwaited) return ' (this device is not in it yet)'
   return standing === 'open' ? '' : standing === 'left' ? ' (you left)' : ' (you were removed)'
 }

@@ -92,15 +92,25 @@ export function formatSystemMessage({
 }: SystemMessageFields): string {
   const names = listed ?? []
   const affectedNames = names.join(', ')
-  const because = text === '' ? '' : `: ${text}`
+  const because = text === '' ? '' : `: ${text.replace(/\.$/, '')}`
+  const isAboutSender = names.includes(sender)
+  const others = names.filter((name) => name !== sender).join(', ')
+  const describeRoleChange = (ofSender: string, ofOthers: string): string =>
+    [isAboutSender && `${sender} ${ofSender}.`, others && `${sender} ${ofOthers} ${others}.`]
+      .filter(Boolean)
+      .join(' ')
   const descriptions: Readonly<Record<NoteKind, string>> = {
     created:
       text === ''
         ? `${sender} started this conversation.`
-        : `${sender} created the group '${text}' with ${affectedNames}.`,
-    joined: `${sender} added ${affectedNames}.`,
+        : `${sender} created the group '${text}'${others && ` with ${others}`}.`,
+    joined: isAboutSender
+      ? `${sender} created the group '${text}'.`
+      : `${sender} added ${affectedNames}.`,
     'joined-later':
-      'This device joined here. You can copy earlier messages from your other devices.',
+      isAboutSender && direction === 'in'
+        ? `A device of ${sender} does not have the earlier messages.`
+        : 'This device joined here. You can copy earlier messages from your other devices.',
     added:
       text === 'removal-ended'
         ? `The removal of ${affectedNames} did not take effect.`
@@ -124,11 +134,8 @@ export function formatSystemMessage({
       affectedNames === ''
         ? `${sender} deleted this message.`
         : `${affectedNames} deleted this message from ${sender}.`,
-    promoted:
-      affectedNames === sender
-        ? `${sender} became an admin.`
-        : `${sender} gave the admin role to ${affectedNames}.`,
-    demoted: `${sender} took the admin role from ${affectedNames}.`,
+    promoted: describeRoleChange('became an admin', 'gave the admin role to'),
+    demoted: describeRoleChange('stepped down as admin', 'took the admin role from'),
     rights: `${sender} set the rights of members who are not admins: ${text.replaceAll(',', ', ') || 'none'}.`,
     'unknown-members': 'You have no other chat with anyone in this group.',
     'messages-lost':
@@ -251,11 +258,27 @@ export function formatDeliveryPerRecipient(
   })
 }
 
+/** Lists the members of a conversation. For a user who is no longer among them, the list may be outdated. */
+export function formatMemberList({
+  members,
+  standing,
+  isAwaited,
+}: Pick<Conversation, 'members' | 'standing'> & {
+  readonly isAwaited?: boolean | undefined
+}): string {
+  const isOut = standing === 'left' || (standing === 'removed' && !isAwaited)
+  if (members.length === 0) return isOut || isAwaited ? 'not known' : 'only you'
+  return isOut ? `${members.join(', ')} (as last known)` : `you, ${members.join(', ')}`
+}
+
 export function formatConversationHeading(
   conversation: Pick<Conversation, 'kind' | 'key' | 'title' | 'standing' | 'members'>,
 ): string {
   const { kind, key, standing, members } = conversation
-  const who = kind === 'pair' ? '' : ` [${shortKeyOf(key)}: ${members.join(', ')}]`
+  const who =
+    kind === 'pair'
+      ? ''
+      : ` [${shortKeyOf(key)}${members.length > 0 ? `: ${members.join(', ')}` : ''}]`
   const request = standing === 'request' ? ' (message request; accept or dismiss it)' : ''
   return `${displayTitleOf(conversation)}${who}${request}`
 }

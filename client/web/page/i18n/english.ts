@@ -206,7 +206,7 @@ export const english = {
     youAfterWith: 'you',
     created: (who: Actor) => `${who ?? 'You'} started this chat.`,
     createdGroup: (who: Actor, title: string, whom: string) =>
-      `${who ?? 'You'} created the group “${title}” with ${whom}.`,
+      `${who ?? 'You'} created the group “${title}”${whom && ` with ${whom}`}.`,
     brought: (who: Actor, whom: string) => `${who ?? 'You'} added ${whom}.`,
     byLink: {
       anybody: (who: Actor, whom: string) =>
@@ -218,8 +218,10 @@ export const english = {
     unknownMembers: 'You have no other chat with anyone in this group.',
     joinedLater:
       'Earlier messages are not on this device. To get them, open the settings on your other device and transfer your chats.',
+    otherJoinedLater: (name: string) => `A device of ${name} does not have the earlier messages.`,
     removed: (who: Actor, whom: string) => `${who ?? 'You'} removed ${whom}.`,
-    removalEnded: (name: string) => `The removal of ${name} did not take effect.`,
+    removalEnded: (who: Actor) =>
+      `${who ? `The removal of ${who}` : 'Your removal'} did not take effect.`,
     noDevice: (who: Actor) =>
       `${who ? `${who} no longer has` : 'You no longer have'} a device in this group.`,
     left: (who: Actor) => `${who ?? 'You'} left.`,

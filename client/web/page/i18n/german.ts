@@ -201,7 +201,7 @@ export const german: Translations = {
     youAfterWith: 'dir',
     created: (who) => `${subjectWithHaben(who)} diesen Chat begonnen.`,
     createdGroup: (who, title, whom) =>
-      `${subjectWithHaben(who)} mit ${whom} die Gruppe „${title}“ erstellt.`,
+      `${subjectWithHaben(who)}${whom && ` mit ${whom}`} die Gruppe „${title}“ erstellt.`,
     brought: (who, whom) => `${subjectWithHaben(who)} ${whom} hinzugefügt.`,
     byLink: {
       anybody: (who, whom) => `${whom} ist mit dem Gruppenlink beigetreten, über ${who ?? 'dich'}.`,
@@ -212,11 +212,12 @@ export const german: Translations = {
     unknownMembers: 'Du hast sonst mit niemandem aus dieser Gruppe einen Chat.',
     joinedLater:
       'Frühere Nachrichten sind nicht auf diesem Gerät. Um sie zu bekommen, öffne die Einstellungen auf deinem anderen Gerät und übertrage deine Chats.',
+    otherJoinedLater: (name) => `Auf einem Gerät von ${name} fehlen die früheren Nachrichten.`,
     removed: (who, whom) => `${subjectWithHaben(who)} ${whom} entfernt.`,
     left: (who) => `${subjectWithHaben(who)} die Gruppe verlassen.`,
     titleIs: (title, reporter) => `Die Gruppe heißt „${title}“, laut ${reporter}.`,
     renamed: (who, title) => `${subjectWithHaben(who)} die Gruppe in „${title}“ umbenannt.`,
-    removalEnded: (name) => `${name} wurde doch nicht entfernt.`,
+    removalEnded: (who) => `${who ? `${who} wurde` : 'Du wurdest'} doch nicht entfernt.`,
     noDevice: (who) => `${subjectWithHaben(who)} kein Gerät mehr in dieser Gruppe.`,
     recreated: (who) => `${subjectWithHaben(who)} diesen Chat neu erstellt.`,
     deleted: (who) => `${subjectWithHaben(who)} diese Nachricht gelöscht.`,

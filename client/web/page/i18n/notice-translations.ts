@@ -14,6 +14,9 @@ const english = {
   goesOn: 'You can go on chatting, but a recent change of a key may be missing.',
   confirmed: (time: string) => `The members have confirmed that this was up to date at ${time}.`,
   unsupported: 'Not confirmed as up to date: the nodes of this community cannot prove that yet.',
+  keySince: (date: string) => `The name has had this key since ${date}.`,
+  keySinceAtLeast: (date: string) => `The name has had this key since at least ${date}.`,
+  nameKnown: (date: string) => `You have known this name since at least ${date}.`,
   changed: (name: string) => `Did you change your name ${name}?`,
   noticed: (time: string) =>
     `This browser noticed a change (${time}), and cannot tell that one of your devices made it:`,
@@ -52,6 +55,9 @@ const german: typeof english = {
   confirmed: (time) => `Die Mitglieder haben bestätigt, dass dies aktuell war (Stand: ${time}).`,
   unsupported:
     'Nicht als aktuell bestätigt: Die Knoten dieser Community können das noch nicht nachweisen.',
+  keySince: (date) => `Der Name hat diesen Schlüssel seit dem ${date}.`,
+  keySinceAtLeast: (date) => `Der Name hat diesen Schlüssel mindestens seit dem ${date}.`,
+  nameKnown: (date) => `Du kennst diesen Namen mindestens seit dem ${date}.`,
   changed: (name) => `Hast du etwas an deinem Namen ${name} geändert?`,
   noticed: (time) =>
     `Dieser Browser hat eine Änderung bemerkt (${time}) und kann sie keinem deiner Geräte zuordnen:`,

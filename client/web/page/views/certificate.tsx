@@ -1,7 +1,9 @@
 import { useEffect, useState } from 'preact/hooks'
+import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { FoundName, ManifestChain, Member } from '../../../library/browser.js'
 import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import { dialogTranslations } from '../i18n/dialog-translations.js'
+import { noticeTranslations } from '../i18n/notice-translations.js'
 import { errorDisplayText, translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { formatLongDate } from './format-text.js'
@@ -26,6 +28,7 @@ export function NameCertificateView({
   const [certified, setCertified] = useState<CertifiedName | undefined>(undefined)
   const [problem, setProblem] = useState<string | undefined>(undefined)
   const contact = session.chats.contacts.value.get(name)
+  const contactKey = contact && bytesToHex(contact.ownerKey)
   useEffect(() => {
     const lookUp = async () => {
       const rookery = await session.account.waitForOnlineRookery()
@@ -35,12 +38,16 @@ export function NameCertificateView({
       if (found.status === 'held' && found.pinned) {
         setProblem(translations.value.problems['federation-recovery'])
       } else if (found.status === 'held' && client !== undefined) {
+        // The safety number and the warning must be about the key that is described here.
+        if (contactKey && contactKey !== bytesToHex(found.certificate.registration.ownerKey))
+          await rookery.contacts.check(name)
         setCertified({ found, chain: client.manifests })
         setProblem(undefined)
-      } else setProblem(start.nobody(name))
+      } else if (found.status === 'pending') setProblem(translations.value.problems.pending)
+      else setProblem(start.nobody(name))
     }
     lookUp().catch((error: unknown) => setProblem(errorDisplayText(error)))
-  }, [session, name, start, session.account.recoveryEvents.value])
+  }, [session, name, contactKey, start, session.account.recoveryEvents.value])
   if (problem !== undefined) return <p role="alert">{problem}</p>
   if (certified === undefined) return <p role="status">{person.asking}</p>
   const { certificate, suspension, freshness } = certified.found
@@ -56,17 +63,26 @@ export function NameCertificateView({
           <li key={member}>{federationMemberLabel(members[member])}</li>
         ))}
       </ul>
-      <p>{person.since(formatLongDate(registration.issuedAtMs))}</p>
+      <p>{keyAgeText(registration)}</p>
       <p>{freshnessText(freshness)}</p>
       {contact !== undefined && (
         <p class={contact.state === 'changed' ? 'bad' : ''}>
           {contact.state === 'changed'
             ? person.keyChanged
-            : person.known(formatLongDate(contact.firstSeenMs))}
+            : noticeTranslations.value.nameKnown(formatLongDate(contact.firstSeenMs))}
         </p>
       )}
     </section>
   )
+}
+
+/** Says since when a name has had its key. An update, such as a new device, keeps a key whose age it does not record. */
+export function keyAgeText({
+  action,
+  issuedAtMs,
+}: Pick<FoundName['certificate']['registration'], 'action' | 'issuedAtMs'>): string {
+  const { keySince, keySinceAtLeast } = noticeTranslations.value
+  return (action === 'update' ? keySinceAtLeast : keySince)(formatLongDate(issuedAtMs))
 }
 
 /**

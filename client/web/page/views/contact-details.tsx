@@ -41,7 +41,7 @@ function SafetyNumberSection({ session, name }: PersonProps) {
   const { person } = dialogTranslations.value
   const [digits, setDigits] = useState<string | undefined>(undefined)
   const [shown, setShown] = useState<'digits' | 'code' | 'scanner'>('digits')
-  const [isSame, setSame] = useState<boolean | undefined>(undefined)
+  const [scanned, setScanned] = useState<string | undefined>(undefined)
   const { contacts } = session.chats
   const contact = contacts.value.get(name)
   useEffect(() => {
@@ -50,14 +50,12 @@ function SafetyNumberSection({ session, name }: PersonProps) {
       .then((rookery) => rookery.contacts.safetyNumber(name))
       .then(setDigits, () => setDigits(undefined))
   }, [session, name, contact])
-  const onRead = useCallback(
-    (text: string) => {
-      setSame(text === digits)
-      setShown('digits')
-    },
-    [digits],
-  )
+  const onRead = useCallback((text: string) => {
+    setScanned(text)
+    setShown('digits')
+  }, [])
   if (digits === undefined) return null
+  const isSame = scanned === digits
   const toggle = (view: 'code' | 'scanner') => setShown(shown === view ? 'digits' : view)
   return (
     <section>
@@ -70,7 +68,7 @@ function SafetyNumberSection({ session, name }: PersonProps) {
       </p>
       {shown === 'code' && <QrImage text={digits} label={person.safety} />}
       {shown === 'scanner' && <QrScanner onRead={onRead} instead="compare" />}
-      {isSame !== undefined && (
+      {scanned !== undefined && (
         <p role="alert" class={isSame ? 'good' : 'bad'}>
           {isSame ? person.same : person.different}
         </p>

@@ -3,6 +3,7 @@ import { computed, type ReadonlySignal } from '@preact/signals'
 import { toLargestWholeUnit } from '../../../../proto/basics/show-time.js'
 import type { KeyChange, Message } from '../../../library/browser.js'
 import { locale, translations } from '../i18n/translations.js'
+import { isolateRightToLeft } from '../text-direction.js'
 import { isSameDay, today } from '../today.js'
 
 /** Returns a cached formatter for the active locale. Creating one takes longer than rendering a message. */
@@ -12,6 +13,12 @@ const times = cachedFormat({ timeStyle: 'short' })
 const days = cachedFormat({ dateStyle: 'full' })
 const dates = cachedFormat({ dateStyle: 'long' })
 const shortDates = cachedFormat({ day: 'numeric', month: 'short' })
+const shortDatesWithYear = cachedFormat({ day: 'numeric', month: 'short', year: 'numeric' })
+
+function formatShortDate(ms: number): string {
+  const isThisYear = new Date(ms).getFullYear() === new Date(today.value).getFullYear()
+  return (isThisYear ? shortDates : shortDatesWithYear).value.format(ms)
+}
 
 export function formatTimeOfDay(ms: number): string {
   return times.value.format(ms)
@@ -34,14 +41,14 @@ export function formatDuration(ms: number): string {
 
 /** Formats a timestamp for a list: the time if it is today, otherwise the date. */
 export function shortTimeText(ms: number): string {
-  return isSameDay(ms, today.value) ? formatTimeOfDay(ms) : shortDates.value.format(ms)
+  return isSameDay(ms, today.value) ? formatTimeOfDay(ms) : formatShortDate(ms)
 }
 
 /** Formats a timestamp as a time, preceded by the date unless it is today. */
 export function dateTimeText(ms: number): string {
   return isSameDay(ms, today.value)
     ? formatTimeOfDay(ms)
-    : `${shortDates.value.format(ms)}, ${formatTimeOfDay(ms)}`
+    : `${formatShortDate(ms)}, ${formatTimeOfDay(ms)}`
 }
 
 /** Returns the translated text of a system message (kind `note`). */
@@ -51,22 +58,27 @@ export function systemMessageText(message: Message, ownName: string): string {
   const actorOf = (name: string) => (name === ownName ? undefined : name)
   const listed = (you: string) => formatListWithAnd(names.map((name) => actorOf(name) ?? you))
   const who = actorOf(sender)
+  const title = isolateRightToLeft(text)
   switch (note) {
     case 'created':
       return text === ''
         ? notes.created(who)
-        : notes.createdGroup(who, text, listed(notes.youAfterWith))
+        : notes.createdGroup(who, title, listed(notes.youAfterWith))
     case 'joined':
+      // The user has created the group on another device.
+      if (who === undefined) return notes.createdGroup(who, title, '')
       return notes.brought(who, listed(notes.you))
     case 'added': {
-      if (text === 'removal-ended') return notes.removalEnded(listed(notes.you))
+      if (text === 'removal-ended') return notes.removalEnded(actorOf(names[0] ?? sender))
       const arrival = notes.byLink[text as keyof typeof notes.byLink] as
         | typeof notes.brought
         | undefined
       return (arrival ?? notes.brought)(who, listed(notes.you))
     }
     case 'joined-later':
-      return notes.joinedLater
+      return who !== undefined && names.includes(who)
+        ? notes.otherJoinedLater(who)
+        : notes.joinedLater
     case 'removed':
       return notes.removed(who, listed(notes.you))
     case 'left':
@@ -75,8 +87,8 @@ export function systemMessageText(message: Message, ownName: string): string {
         : notes.left(actorOf(names[0] ?? sender))
     case 'renamed':
       return message.names?.length === 0
-        ? notes.titleIs(text, who ?? sender)
-        : notes.renamed(who, text)
+        ? notes.titleIs(title, who ?? sender)
+        : notes.renamed(who, title)
     case 'recreated':
       return notes.recreated(who)
     case 'deleted':
