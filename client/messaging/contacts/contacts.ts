@@ -88,9 +88,10 @@ export async function applyContactRegistration(
       }),
     }
     transaction.put('contacts', after)
-    if (hasKeyChanged(after) !== hasKeyChanged(before)) {
+    // A further change alters the cause and the safety number of a warning that is already shown.
+    if (name !== deps.name && !equalBytes(ownerKey, before.ownerKey)) {
       transaction.emitAfterCommit({ kind: 'contact-changed', contact: contactFromRow(after) })
-      if (hasKeyChanged(after)) addKeyChangeNotes(deps, transaction, after)
+      if (!hasKeyChanged(before)) addKeyChangeNotes(deps, transaction, after)
     }
     syncGroupsWithRegistration(deps, transaction, after)
   })

@@ -427,6 +427,7 @@ function conversationRowAfterJoin(
       // A deleted group becomes visible again when we are added to it again.
       ...(isDeleted && !isBack && { isDeleted }),
       standing: isBack ? initialStanding : standing,
+      ...(isBack && !isTrustedInvitation && description.kind === 'group' && { inviter }),
       groups,
       ...(isOpened && isAssumed && { isAssumed }),
     }

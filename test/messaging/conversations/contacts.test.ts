@@ -184,3 +184,19 @@ t.test('corrupted and replayed envelopes change nothing and block nothing', asyn
   await alice.messenger.close()
   await bob.messenger.close()
 })
+
+t.test('announces a second key change before the first is accepted', async (t) => {
+  const place = createWorld(61)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  await told(place, alice, bob, 'before')
+  for (const sequence of [2, 3]) {
+    const ownerKey = place.random(33).fill(2, 0, 1)
+    register(place, 'bob', [bob], sequence, ownerKey)
+    await alice.messenger.checkContact('bob')
+    t.strictSame(
+      alice.events.findLast((event) => event.kind === 'contact-changed')?.contact.ownerKey,
+      ownerKey,
+    )
+  }
+  for (const { messenger } of [alice, bob]) await messenger.close()
+})

@@ -336,3 +336,19 @@ t.test(
     await closeAll(alice, bob)
   },
 )
+
+t.test('a second invitation names its own inviter', async (t) => {
+  const place = createWorld(507)
+  const { clock } = place
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  const dave = await openUser(place, 'dave')
+  const group = await alice.messenger.createGroup('Walks', ['bob', 'dave'])
+  await clock.pass(hourMs)
+  for (const { messenger } of [bob, dave]) await messenger.acceptRequest(group)
+  await dave.messenger.leave(group)
+  await clock.pass(dayMs)
+  await bob.messenger.invite(group, ['dave'])
+  await clock.pass(hourMs)
+  matches(t, dave.messenger.conversation(group), { standing: 'request', inviter: 'bob' })
+  await closeAll(alice, bob, dave)
+})
