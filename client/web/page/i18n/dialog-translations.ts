@@ -91,8 +91,6 @@ const english = {
     certificate: 'Who confirms this name',
     certified: (votes: number, members: number) =>
       `Confirmed by ${votes} of ${members} ${members === 1 ? 'node' : 'nodes'}:`,
-    since: (date: string) => `The name has had this key since ${date}.`,
-    known: (date: string) => `You first saw this key on ${date}. It has not changed.`,
     keyChanged: 'This key has changed. Compare the safety number above.',
     asking: 'Loading …',
   },
@@ -188,8 +186,6 @@ const german: typeof english = {
     noCamera: 'Kein Zugriff auf die Kamera. Erlaube ihn in deinem Browser.',
     certificate: 'Wer diesen Namen bestätigt',
     certified: (votes, members) => `Bestätigt durch ${votes} von ${members} Knoten:`,
-    since: (date) => `Der Name hat diesen Schlüssel seit dem ${date}.`,
-    known: (date) => `Du kennst diesen Schlüssel seit dem ${date}. Er hat sich nicht geändert.`,
     keyChanged: 'Dieser Schlüssel hat sich geändert. Vergleiche die Sicherheitsnummer oben.',
     asking: 'Wird geladen …',
   },

@@ -6,6 +6,7 @@ import { truncateEnd } from '../../../../proto/basics/truncate.js'
 import { inputLimits, stripFormatting } from '../../../library/browser.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
+import { textDirectionOf } from '../text-direction.js'
 import { AttachButton } from './attach-button.js'
 import type { ComposerState } from './composer-state.js'
 import { EmojiPicker } from './emoji-picker.js'
@@ -126,7 +127,7 @@ export function Composer(props: ComposerProps) {
             placeholder={talk.write(title)}
             aria-label={talk.write(title)}
             aria-describedby="subject"
-            dir="auto"
+            dir={textDirectionOf(text)}
             // With autocomplete, browsers would store the typed text unencrypted.
             autocomplete="off"
             onInput={(event) => change(event.currentTarget.value)}

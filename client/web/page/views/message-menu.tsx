@@ -7,6 +7,7 @@ import { isForwardable } from '../account/forwarding.js'
 import { deviceTranslations } from '../i18n/device-translations.js'
 import { selectionTranslations } from '../i18n/selection-translations.js'
 import { translations } from '../i18n/translations.js'
+import { textDirectionOf } from '../text-direction.js'
 import { DeleteQuestion } from './delete-question.js'
 import type { Dialog } from './dialogs.js'
 import { EmojiButtons } from './emoji-buttons.js'
@@ -101,7 +102,7 @@ export function MessageMenu(props: MessageMenuProps) {
         <>
           <WhoReactedList message={message} ownName={ownName} />
           {/* On a phone, this is the only place where part of the text can be selected. */}
-          <p class="whole" dir="auto">
+          <p class="whole" dir={textDirectionOf(message.text)}>
             {stripFormatting(message.text)}
           </p>
           {message.isBrought && (

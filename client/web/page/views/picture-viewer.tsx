@@ -7,6 +7,7 @@ import { mediaTranslations } from '../i18n/media-translations.js'
 import { translations } from '../i18n/translations.js'
 import { decodablePictureBlobOf, pictureFileName } from '../picture-types.js'
 import { saveBlobAsDownload } from '../save-blob.js'
+import { textDirectionOf } from '../text-direction.js'
 import { saveAsUntypedDownload, TransferProgressStopButton } from './attachments.js'
 import { formatFileSize } from './format-sizes.js'
 import { Icon } from './icon.js'
@@ -87,7 +88,9 @@ export function PictureViewer({ viewed, message, file, messages, onClose }: Pict
         {hasOthers && stepButton(-1, media.previous)}
         {hasOthers && stepButton(1, media.next)}
       </div>
-      {message.text !== '' && <p dir="auto">{stripFormatting(message.text)}</p>}
+      {message.text !== '' && (
+        <p dir={textDirectionOf(message.text)}>{stripFormatting(message.text)}</p>
+      )}
     </dialog>
   )
 }
