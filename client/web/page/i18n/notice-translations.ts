@@ -12,7 +12,8 @@ const english = {
   clockBehind: (duration: string) =>
     `The clock of this device is about ${duration} behind. Please check its date and time.`,
   goesOn: 'You can go on chatting, but a recent change of a key may be missing.',
-  confirmed: (time: string) => `The members have confirmed that this was up to date at ${time}.`,
+  confirmed: (time: string) =>
+    `The members have confirmed that no change before ${time} is missing.`,
   unsupported: 'Not confirmed as up to date: the nodes of this community cannot prove that yet.',
   keySince: (date: string) => `The name has had this key since ${date}.`,
   keySinceAtLeast: (date: string) => `The name has had this key since at least ${date}.`,
@@ -52,7 +53,8 @@ const german: typeof english = {
   clockBehind: (duration) =>
     `Die Uhr dieses Geräts geht etwa ${duration} nach. Bitte prüfe Datum und Uhrzeit.`,
   goesOn: 'Du kannst weiter chatten, aber ein kürzlich geänderter Schlüssel könnte fehlen.',
-  confirmed: (time) => `Die Mitglieder haben bestätigt, dass dies aktuell war (Stand: ${time}).`,
+  confirmed: (time) =>
+    `Die Mitglieder haben bestätigt, dass keine Änderung fehlt (Stand: ${time}).`,
   unsupported:
     'Nicht als aktuell bestätigt: Die Knoten dieser Community können das noch nicht nachweisen.',
   keySince: (date) => `Der Name hat diesen Schlüssel seit dem ${date}.`,
