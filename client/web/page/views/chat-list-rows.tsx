@@ -6,6 +6,7 @@ import type { ChatListEntry } from '../account/chats.js'
 import { translations } from '../i18n/translations.js'
 import { conversationHrefOf } from '../links.js'
 import type { AccountSession } from '../page.js'
+import { textDirectionOf } from '../text-direction.js'
 import { Avatar, PersonAvatar, PersonName } from './avatar.js'
 import { shortTimeText, systemMessageText } from './format-text.js'
 import { Icon } from './icon.js'
@@ -63,7 +64,7 @@ function ChatListRow({
       <span class="title">{isGroup ? title : <PersonName session={session} name={title} />}</span>
       {last !== undefined && <time>{shortTimeText(shownAtMs(last))}</time>}
       {draft === '' ? (
-        <span class="last">
+        <span class="last" dir={textDirectionOf(last?.kind === 'text' ? last.text : '')}>
           {joinRequest === undefined
             ? last !== undefined && lastMessagePreviewText(session, chat, last)
             : text.knocks(joinRequest.name)}
