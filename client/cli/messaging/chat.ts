@@ -108,7 +108,7 @@ async function resolveConversationKey(
 ): Promise<string> {
   if (group !== undefined) return resolveGroup((await ask('groups.list', {})).groups, group).key
   const peer = normalizePeerName(name ?? '')
-  if (peer === own) throw new UsageError('This is your own name.')
+  if (peer === own) return (await ask('groups.notes', {})).key
   const hint = await findGroupOptionHint({ ask }, name ?? peer)
   if (hint) feedback.show(hint)
   const key = `@${peer}`

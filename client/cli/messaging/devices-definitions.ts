@@ -5,6 +5,10 @@ import type { DefinitionContext } from '../definition-context.js'
 import { booleanFlagOption, createNonEmptyPathCoercer, type GlobalArgv } from '../global-options.js'
 import { paperOptions } from '../paper-options.js'
 
+const deviceArgument = requiredPositional(
+  'its number in the list, its code, or the first digits of its key or fingerprint',
+)
+
 export function defineDevicesCommand(
   y: GlobalArgv,
   { env, running, run }: DefinitionContext,
@@ -13,10 +17,27 @@ export function defineDevicesCommand(
   return y.command('devices', 'list, add and remove devices', (c) =>
     c
       .command(
-        'list <name>',
-        'list the devices of a name',
-        (d) => withNameArgument(d),
-        (o) => run(load().then((m) => m.listDevices(running(o), o.name))),
+        'list [name]',
+        'list your devices with their names, or the devices of anybody',
+        (d) =>
+          withAsOption(d, env).positional('name', {
+            type: 'string',
+            describe: 'any registered name',
+          }),
+        (o) => run(load().then((m) => m.listDevices(running(o), o.name, o.as))),
+      )
+      .command(
+        'rename <device> <label..>',
+        'name one of your devices; only your devices learn the name',
+        (d) =>
+          withAsOption(d, env).positional('device', deviceArgument).positional('label', {
+            type: 'string',
+            array: true,
+            demandOption: true,
+            describe: 'the new name',
+          }),
+        (o) =>
+          run(load().then((m) => m.renameDevice(running(o), o.device, o.label.join(' '), o.as))),
       )
       .command(
         'request <name>',
@@ -58,13 +79,7 @@ export function defineDevicesCommand(
       .command(
         'remove <device>',
         'remove a device; run it on the device with the owner key',
-        (d) =>
-          withAsOption(d, env).positional(
-            'device',
-            requiredPositional(
-              'its number in the list, its code, or the first digits of its key or fingerprint',
-            ),
-          ),
+        (d) => withAsOption(d, env).positional('device', deviceArgument),
         (o) => run(load().then((m) => m.removeDevice(running(o), o.device, o.as))),
       )
       .command(

@@ -11,6 +11,8 @@ import {
   normalizeName,
 } from '../../library/helpers.js'
 import { withUsageErrors } from '../../rpc/failures.js'
+import type { HomeCalls } from '../../rpc/home-calls.js'
+import type { ResultOf } from '../../rpc/server/methods.js'
 import { formatLabelValueTable } from '../../tui/text/table.js'
 import type { CommandContext } from '../command-context.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
@@ -18,26 +20,66 @@ import { withHomeCalls } from '../home-calls.js'
 import { addHomeOption } from '../suggested-commands.js'
 import { offerHistoryTransfer } from './history-transfer.js'
 
-/** Lists the devices of any name. It needs no passphrase, because device keys are public. */
-export function listDevices(context: CommandContext, nameInput: string): Promise<ExitCode> {
+/**
+ * Lists the devices of any name, which needs no passphrase because device keys are public. Without a name, it lists the
+ * user's devices with their labels.
+ */
+export function listDevices(
+  context: CommandContext,
+  nameInput: string | undefined,
+  as: string | undefined,
+): Promise<ExitCode> {
+  if (nameInput === undefined)
+    return withHomeCalls(context, { as }, async (calls) =>
+      printDevices(context, calls, await calls.ask('devices.labels', {})),
+    )
   const name = normalizeName(nameInput)
   const needs = { as: undefined, isNameless: true, uses: 'names' } as const
-  return withHomeCalls(context, needs, async ({ ask }) => {
-    context.feedback.doing('Looking up the name')
-    const { sequence, devices } = await ask('devices.list', { name })
-    context.feedback.done()
-    context.print(
-      { ok: true, name, sequence, devices },
-      formatLabelValueTable(
-        devices.map(({ key, fingerprint, isHere, isOwner }, i) => {
-          const remarks = [isHere ? 'this one' : '', isOwner ? 'the owner key itself' : '']
-          const remark = remarks.filter((text) => text !== '').join(', ')
-          return [`${i + 1}`, [`${fingerprint}${remark && `  (${remark})`}`, key]] as const
-        }),
-      ),
-    )
-    return exitCodes.ok
-  })
+  return withHomeCalls(context, needs, ({ ask }) =>
+    printDevices(context, { ask, name }, { labels: [] }),
+  )
+}
+
+export function renameDevice(
+  context: CommandContext,
+  device: string,
+  label: string,
+  as: string | undefined,
+): Promise<ExitCode> {
+  return withHomeCalls(context, { as }, async (calls) =>
+    printDevices(
+      context,
+      calls,
+      await withUsageErrors(() => calls.ask('devices.rename', { device, label })),
+    ),
+  )
+}
+
+async function printDevices(
+  context: CommandContext,
+  { ask, name }: Pick<HomeCalls, 'ask' | 'name'>,
+  { labels }: ResultOf<'devices.labels'>,
+): Promise<ExitCode> {
+  context.feedback.doing('Looking up the name')
+  const { sequence, devices: listed } = await ask('devices.list', { name })
+  const devices = listed.map((one) => ({ ...one, ...labels.find(({ key }) => key === one.key) }))
+  context.feedback.done()
+  context.print(
+    { ok: true, name, sequence, devices },
+    formatLabelValueTable(
+      devices.map(({ key, fingerprint, isHere, isOwner, label, since }, i) => {
+        const remarks = [isHere ? 'this one' : '', isOwner ? 'the owner key itself' : '']
+        const remark = remarks.filter((text) => text !== '').join(', ')
+        const heading =
+          label === undefined ? [] : [since ? `${label}, in use since ${since}` : label]
+        return [
+          `${i + 1}`,
+          [...heading, `${fingerprint}${remark && `  (${remark})`}`, key],
+        ] as const
+      }),
+    ),
+  )
+  return exitCodes.ok
 }
 
 /**

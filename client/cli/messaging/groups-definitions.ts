@@ -75,6 +75,18 @@ export function defineGroupCommand(
           run(load().then((m) => m.renameGroup(running(o), o.as, o.group, freeText.join(' ')))),
       )
       .command(
+        'picture <group> [file]',
+        'set or remove the picture of a group',
+        (d) =>
+          withGroupArgument(d)
+            .positional('file', {
+              type: 'string',
+              describe: 'a picture, which is cropped and reduced',
+            })
+            .option('remove', booleanFlagOption('remove the picture')),
+        (o) => run(load().then((m) => m.setGroupPicture(running(o), o.as, o))),
+      )
+      .command(
         'recreate <group> [reason..]',
         'replace a group that no longer works with a new one',
         (d) =>

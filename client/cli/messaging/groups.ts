@@ -1,4 +1,6 @@
 /** The `group` commands: create, list, change and leave groups. */
+
+import { resolve } from 'node:path'
 import { countWithNoun } from '../../../proto/basics/count-with-noun.js'
 import {
   needsSuccessorAdminOnLeave,
@@ -6,6 +8,7 @@ import {
   toShowable,
   validateGroupTitle,
 } from '../../library/helpers.js'
+import { expandTilde } from '../../platform/files/folders.js'
 import type { conversationToJson } from '../../rpc/answers/message-data.js'
 import { toReportableFailure, UsageError } from '../../rpc/failures.js'
 import type { HomeCalls } from '../../rpc/home-calls.js'
@@ -162,6 +165,24 @@ export function renameGroup(
   const title = validateGroupTitle(toShowable(typed, 'line'))
   return applyGroupChange(context, as, groupInput, `Renamed to "${title}".`, ({ ask }, group) =>
     ask('groups.rename', { group, title }),
+  )
+}
+
+export function setGroupPicture(
+  context: CommandContext,
+  as: As,
+  {
+    group,
+    file = '',
+    remove,
+  }: { readonly group: string; readonly file: string | undefined; readonly remove: boolean },
+): Promise<ExitCode> {
+  if (remove === (file !== '')) throw new UsageError('Give either a file or --remove.')
+  // The process that has the home open may have another working directory.
+  const picture = file && resolve(context.terminal.folder, expandTilde(file))
+  const outcome = remove ? 'The group has no picture now.' : 'Picture set.'
+  return applyGroupChange(context, as, group, outcome, ({ ask }, key) =>
+    ask('groups.setPicture', { group: key, picture }),
   )
 }
 

@@ -128,7 +128,7 @@ async function tryFetchNewMessages(
  * @throws ClientError `unknown-name`, UsageError
  */
 export async function selectedOrAllConversations(
-  { ask }: HomeCalls,
+  { ask, name: ownName }: HomeCalls,
   { name, group }: Pick<InboxOptions, 'name' | 'group'>,
 ): Promise<readonly Conversation[]> {
   const { conversations } = await ask('conversations', {})
@@ -143,6 +143,9 @@ export async function selectedOrAllConversations(
   const other = normalizePeerName(name)
   const conversation = conversations.find(({ key }) => key === `@${other}`)
   if (conversation !== undefined) return [conversation]
+  const notes = conversations.filter(({ isNotes }) => isNotes && other === ownName)
+  if (notes.length > 0)
+    return notes.sort((a, b) => Number(b.standing === 'open') - Number(a.standing === 'open'))
   const hint = await findGroupOptionHint({ ask }, name)
   throw new ClientError(
     'unknown-name',

@@ -53,7 +53,7 @@ export async function runSendCommand(
   const needs = { as, isOfflineToo: true, isWriting: true }
   return withHomeCalls(context, needs, async (calls) => {
     const { ask } = calls
-    if (to !== undefined) {
+    if (to !== undefined && to !== calls.name) {
       const hint = await findGroupOptionHint(calls, name ?? to)
       if (hint) context.feedback.show(hint)
       await warnAboutLookAlikes(context, calls, to)
@@ -63,7 +63,11 @@ export async function runSendCommand(
       const files = { paths, text, wait, keepDetails, original, to: { name: to } }
       return printDeliveryStates(context, await sendFiles(context, calls, files), wait)
     }
-    const { key: group } = resolveGroup((await ask('groups.list', {})).groups, groupInput ?? '')
+    const { key: group } =
+      to !== undefined
+        ? await ask('groups.notes', {})
+        : resolveGroup((await ask('groups.list', {})).groups, groupInput ?? '')
+    if (to !== undefined) context.feedback.show('This goes to your notes to self.')
     context.feedback.doing('Sending')
     if (paths.length === 0) {
       return printDeliveryStates(context, [await ask('groups.send', { group, text, wait })], wait)

@@ -1,7 +1,7 @@
 /** Messages, conversations and join requests in the JSON form that programs receive. */
 import { base64 } from '@scure/base'
 import { showTime } from '../../../proto/basics/show-time.js'
-import { mentionsName } from '../../library/helpers.js'
+import { displayTitleOf, mentionsName } from '../../library/helpers.js'
 import type { Conversation, FileProgress, Joining, Message } from '../../library/index.js'
 
 /**
@@ -102,7 +102,9 @@ export function conversationToJson(conversation: Conversation) {
   return {
     key,
     kind,
-    title,
+    title: conversation.isNotes ? displayTitleOf(conversation) : title,
+    picture: conversation.picture,
+    isNotes: conversation.isNotes,
     creator,
     standing,
     isAwaited,

@@ -1,4 +1,4 @@
-/** The methods for a group's roles, join link and join requests. */
+/** The methods for a group's roles, picture, join link and join requests. */
 
 import { groupEntries, memberRights } from '../../library/helpers.js'
 import { conversationToJson, joinRequestData } from '../answers/message-data.js'
@@ -12,6 +12,7 @@ import {
   timeoutMs,
   yesOrNo,
 } from './parameters.js'
+import { readSmallPicture } from './profiles.js'
 
 export const entryChoices = [...groupEntries, 'nobody'] as const
 const group = text
@@ -25,6 +26,17 @@ export const groupRoleRequests = {
       const change = { promote, demote, allow, restrict }
       return conversationToJson(await rookery.groups.changeRoles(group, change, options))
     },
+  ),
+}
+
+export const groupPictureRequests = {
+  'groups.picture': defineMethod({ group }, async ({ group }, { rookery }) => ({
+    picture: Buffer.from((await rookery.groups.picture(group)) ?? []).toString('base64'),
+  })),
+  'groups.setPicture': defineMethod(
+    { group, picture: text },
+    async ({ group, picture }, { rookery }) =>
+      conversationToJson(await rookery.groups.setPicture(group, await readSmallPicture(picture))),
   ),
 }
 

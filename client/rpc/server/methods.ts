@@ -21,9 +21,10 @@ import { loadNameStatuses } from '../answers/own-states.js'
 import { chatRequests } from './chat-requests.js'
 import { newKeyParameters, ownerParameters } from './common-parameters.js'
 import { defineMethod } from './define-method.js'
+import { deviceLabelRequests } from './device-label-requests.js'
 import { federationRecoveryRequests } from './federation-recovery-requests.js'
 import { streamFileLazily } from './files.js'
-import { groupLinkRequests, groupRoleRequests } from './group-requests.js'
+import { groupLinkRequests, groupPictureRequests, groupRoleRequests } from './group-requests.js'
 import { messageRequests, wait } from './message-requests.js'
 import { nameRequests } from './name-requests.js'
 import { noticeRequests } from './notice-requests.js'
@@ -64,6 +65,8 @@ export const requests = {
   ...chatRequests,
   ...groupLinkRequests,
   ...groupRoleRequests,
+  ...groupPictureRequests,
+  ...deviceLabelRequests,
   ...pollRequests,
   ...trafficRequests,
   ...federationRecoveryRequests,
@@ -235,6 +238,9 @@ export const requests = {
     { title: text, members: texts, hasAdmins: optionalParameter(yesOrNo) },
     async ({ title, members, hasAdmins }, { rookery }) =>
       conversationToJson(await rookery.groups.create(title, members, { hasAdmins })),
+  ),
+  'groups.notes': defineMethod({}, async (_, { rookery }) =>
+    conversationToJson(await rookery.groups.notes()),
   ),
   'groups.invite': defineMethod({ group, names: texts, timeoutMs }, async (params, { rookery }) => {
     const { group, names, ...options } = params

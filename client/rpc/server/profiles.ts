@@ -13,9 +13,7 @@ export async function changeProfile(
   rookery: Rookery,
   { displayName, picture: path }: ProfileChangeRequest,
 ) {
-  const { smallPicture } = await import('../../library/index.js')
-  const picture =
-    path === '' ? new Uint8Array() : path && (await smallPicture(streamFileLazily(path)))
+  const picture = path === undefined ? undefined : await readSmallPicture(path)
   const before = await rookery.profiles.own()
   const after = await rookery.profiles.set({
     ...(displayName !== undefined && { displayName }),
@@ -24,6 +22,12 @@ export async function changeProfile(
   const isSamePicture = equalBytes(pictureBytesOrEmpty(before), pictureBytesOrEmpty(after))
   const changed = before.displayName !== after.displayName || !isSamePicture
   return { changed, ...ownProfileData(rookery, after) }
+}
+
+/** Reads and reduces the picture of a profile or a group. An empty path stands for no picture. */
+export async function readSmallPicture(path: string): Promise<Uint8Array> {
+  const { smallPicture } = await import('../../library/index.js')
+  return path === '' ? new Uint8Array() : smallPicture(streamFileLazily(path))
 }
 
 function pictureBytesOrEmpty({ picture = new Uint8Array() }: OwnProfile): Uint8Array {

@@ -124,6 +124,10 @@ export function formatSystemMessage({
       listed?.length === 0
         ? `The group is called '${text}', according to ${sender}.`
         : `${sender} renamed the group to '${text}'.`,
+    picture:
+      listed?.length === 0
+        ? `The group's picture was changed, according to ${sender}.`
+        : `${sender} changed the group's picture.`,
     recreated: `${sender} restarted this conversation${because}.`,
     lifetime: describeLifetimeChange(
       names[0],

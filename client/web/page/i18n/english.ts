@@ -228,6 +228,9 @@ export const english = {
     titleIs: (title: string, reporter: string) =>
       `The group is called “${title}”, according to ${reporter}.`,
     renamed: (who: Actor, title: string) => `${who ?? 'You'} renamed the group to “${title}”.`,
+    picture: (who: Actor) => `${who ?? 'You'} changed the group’s picture.`,
+    pictureReported: (reporter: string) =>
+      `The group’s picture was changed, according to ${reporter}.`,
     recreated: (who: Actor) => `${who ?? 'You'} created this chat again.`,
     deleted: (who: Actor) => `${who ?? 'You'} deleted this message.`,
     deletedByAdmin: (admin: Actor, author: Actor) =>

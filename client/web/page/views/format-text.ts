@@ -89,6 +89,8 @@ export function systemMessageText(message: Message, ownName: string): string {
       return message.names?.length === 0
         ? notes.titleIs(title, who ?? sender)
         : notes.renamed(who, title)
+    case 'picture':
+      return message.names?.length === 0 ? notes.pictureReported(sender) : notes.picture(who)
     case 'recreated':
       return notes.recreated(who)
     case 'deleted':
