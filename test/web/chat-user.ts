@@ -50,6 +50,22 @@ export class ChatUser {
     await this.page.getByRole('button', { name, exact: true }).click()
   }
 
+  /** Opens the settings at one of their tabs. */
+  async settings(tab: string): Promise<void> {
+    await this.button('Settings')
+    await this.tab(tab)
+  }
+
+  async tab(name: string): Promise<void> {
+    await this.page.getByRole('tab', { name, exact: true }).click()
+  }
+
+  /** Opens one of the first screen's ways to get a name back without another device. */
+  async regainName(way: 'Enter your 24 words' | 'Restore a backup'): Promise<void> {
+    await this.button('Already have a name?')
+    await this.page.getByText(way, { exact: true }).click()
+  }
+
   async fill(label: string | RegExp, text: string): Promise<void> {
     await this.page.getByLabel(label, { exact: true }).fill(text)
   }

@@ -4,6 +4,7 @@ import { skip } from '../support/chromium.js'
 import { runStories } from './stage.js'
 import { abuseReports, reportRecipient } from './stories/abuse-reports.js'
 import { chatList } from './stories/chat-list.js'
+import { firstMinutes } from './stories/first-minutes.js'
 import { groupAdmins } from './stories/group-admins.js'
 import { groupLinks } from './stories/group-links.js'
 import { longChat } from './stories/long-chat.js'
@@ -22,6 +23,7 @@ t.test('conversations in Chromium', { skip }, (t) =>
     t,
     { nodes: 1 },
     {
+      'the first minutes of a new user': firstMinutes,
       'the list of chats': chatList,
       'reactions, replies, edits and deletions': messageActions,
       'formatting, mentions, and selecting, forwarding and deleting': selectAndFormat,

@@ -8,6 +8,10 @@ import {
   closeRemovedMessageNotification,
   notifyOfMessageIfHidden,
 } from '../../client/web/page/notifications.js'
+import {
+  RequestNotifications,
+  requestNotificationIntervalMs,
+} from '../../client/web/page/request-notifications.js'
 import { replaceGlobal } from './replace-global.js'
 
 const unlocked = { isLocked: false, ownName: 'ann' }
@@ -112,4 +116,45 @@ t.test('a notification closes when the message that it quotes is gone', async (t
   t.strictSame(titles(), ['eve'])
   await closeRemovedMessageNotification({ conversation: '@eve' })
   t.strictSame(titles(), [])
+})
+
+t.test('requests notify without details, once each, and once in an interval', async (t) => {
+  const shown = shownFromNow(t)
+  const intervals: (() => Promise<void>)[] = []
+  const { setTimeout: original } = globalThis
+  replaceGlobal(t, 'setTimeout', (end: () => Promise<void>, ms: number) =>
+    ms === requestNotificationIntervalMs ? intervals.push(end) : original(end, ms),
+  )
+  const endInterval = () => intervals.shift()?.()
+  const byKey = signal(new Map())
+  const requests = new RequestNotifications({ byKey, isRead: signal(true) })
+  const receive = (key: string) => {
+    byKey.value.set(key, { conversation: { standing: 'request' }, unread: 1 })
+    return requests.add(key)
+  }
+  await receive('@eve')
+  t.strictSame(shown.splice(0), [
+    [
+      'Rookery',
+      { body: 'You have a new message request.', icon: 'icon.svg', tag: 'requests', data: '#/' },
+    ],
+  ])
+  for (let i = 0; i < 50; i++) await receive(`@bot${i}`)
+  t.equal(shown.length, 0, 'further requests wait')
+  await endInterval()
+  t.equal(shown.splice(0).length, 1, 'and share one notification')
+  await receive('@eve')
+  await receive('@dismissed')
+  byKey.value.delete('@dismissed')
+  await endInterval()
+  t.equal(shown.length, 0, 'neither a second message nor a dismissed request notifies')
+  await receive('@bob')
+  t.equal(shown.length, 1, 'after a quiet interval, a request notifies at once')
+  byKey.value.clear()
+  await requests.closeIfRead()
+  t.equal(shown.length, 0)
+  await endInterval()
+  settings.value = { ...settings.value, notifications: 'off' }
+  await receive('@carol')
+  t.equal(shown.length, 0)
 })

@@ -222,9 +222,11 @@ export async function openPageFromBackup(
   page.setDefaultTimeout(600_000)
   await page.goto(url)
   await page.getByText('Already have a name?').click()
+  await page.getByText('Restore a backup').click()
   await page.locator('input[type=file]').setInputFiles(backup)
   await page.getByLabel('Backup passphrase').fill(passphrase)
-  await page.getByRole('button', { name: 'Restore' }).click()
+  await page.getByRole('button', { name: 'Restore', exact: true }).click()
+  await page.getByRole('button', { name: 'Replace it' }).click()
   await page.getByRole('link', { name: /^jon/ }).waitFor()
   return page
 }

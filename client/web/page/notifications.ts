@@ -3,13 +3,15 @@
  * read.
  */
 import { truncateEnd } from '../../../proto/basics/truncate.js'
-import { type Message, mentionsName } from '../../library/browser.js'
+import type { Message } from '../../library/browser.js'
 import type { ChatListStore } from './account/chats.js'
 import { genericNotificationTag } from './account/push-to-pages.js'
 import type { RemovedMessages } from './account/removed-messages.js'
 import { settings } from './account/settings.js'
+import { mentionsUser } from './account/unread-mentions.js'
 import { translations } from './i18n/translations.js'
 import { conversationHrefOf } from './links.js'
+import { areNotificationsOn } from './notification-choice.js'
 import { messagePreviewText } from './views/message-summary.js'
 
 /** The key of the message that each conversation's notification quotes, if this page has shown it. */
@@ -27,11 +29,9 @@ export function isNotifying(chats: ChatListStore, conversation: string): boolean
   return !chats.isMuted(conversation) || mentioningGroups.has(conversation)
 }
 
-/** A forwarded text was not written to this group, so its mentions do not count. */
-function mentionsUser(message: NotifiedMessage, chats: ChatListStore, ownName: string): boolean {
-  const { conversation, sender, text, isForwarded } = message
-  if (conversation.startsWith('@') || isForwarded) return false
-  return mentionsName(text, ownName) && !chats.contacts.peek().get(sender)?.isBlocked
+/** Returns whether notifications are on, and the user is not looking at the page. */
+export function mayNotifyNow(): boolean {
+  return document.visibilityState !== 'visible' && areNotificationsOn()
 }
 
 /**
@@ -47,11 +47,9 @@ export async function notifyOfMessageIfHidden(
 ): Promise<void> {
   const { conversation, sender } = message
   const { notifications } = settings.peek()
-  const isHidden = document.visibilityState !== 'visible'
-  const isWanted = notifications !== 'off' && isHidden
-  if (!isWanted || !('Notification' in globalThis) || Notification.permission !== 'granted') return
+  if (!mayNotifyNow()) return
   if (chats.isMuted(conversation)) {
-    if (!mentionsUser(message, chats, ownName)) return
+    if (!mentionsUser(message, ownName, chats.contacts.peek())) return
     mentioningGroups.add(conversation)
   }
   const { notification } = translations.peek()

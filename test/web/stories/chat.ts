@@ -1,6 +1,6 @@
 /** Users chat in their browsers, with each other and with a user of the command line. */
 import { readFile, writeFile } from 'node:fs/promises'
-import { chromium, type Page } from 'playwright-core'
+import { chromium } from 'playwright-core'
 import type { Test } from 'tap'
 import { serveSite } from '../../../client/web/serve-site.js'
 import { loadSiteFiles } from '../../../client/web/site-files.js'
@@ -8,6 +8,7 @@ import { matches } from '../../support/matches.js'
 import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
 import { launchOptions } from '../launch-options.js'
+import { recordNotifications } from '../record-notifications.js'
 import type { Stage } from '../stage.js'
 
 export async function chat(
@@ -90,7 +91,7 @@ export async function chat(
   })
 
   await t.test('the user can read a problem report before sharing it', async (t) => {
-    await alice.button('Settings')
+    await alice.settings('Advanced')
     await alice.button('Show the report')
     const report = alice.page.locator('.report')
     await report.getByText(/^Rookery [\s\S]*Mixnet: local, connected\nHome node/).waitFor()
@@ -197,9 +198,10 @@ export async function chat(
   })
   t.teardown(() => again.close())
   await t.test('restores from a backup after the browser has deleted all data', async (t) => {
-    await bob.button('Settings')
+    await bob.settings('Advanced')
     await bob.see(/: online/)
     await isUsable(bob, 'the settings')
+    await bob.tab('Security')
     const backup = bob.page.getByRole('region', { name: 'Backup' })
     await backup.getByLabel('Passphrase', { exact: true }).fill('battery staple orbit')
     await backup.getByLabel('Repeat passphrase').fill('battery staple orbit')
@@ -220,9 +222,11 @@ export async function chat(
     await bob.page.locator('input[type=file]').setInputFiles(file)
     await bob.fill('Backup passphrase', 'wrong')
     await bob.button('Restore')
+    await bob.button('Replace it')
     await bob.see(/Wrong passphrase/)
     await bob.fill('Backup passphrase', 'battery staple orbit')
     await bob.button('Restore')
+    await bob.button('Replace it')
     await bob.isHere('bob')
     await bob.open('alice')
     await bob.hears('after a node was killed')
@@ -240,7 +244,7 @@ export async function chat(
     await tablet.see(/^rookery-device:/)
     await isUsable(tablet, 'the code of a device')
     const code = (await tablet.page.locator('.code').textContent()) ?? ''
-    await alice.button('Settings')
+    await alice.settings('Devices')
     await alice.fill('Code from your other device', `${code.slice(0, -4)}aaaa`)
     await alice.button('Add')
     await alice.see(/^This code is incomplete/)
@@ -294,7 +298,7 @@ export async function chat(
   await t.test('blocks a stranger and unblocks her again', async () => {
     await alice.button('Block')
     await alice.page.getByRole('link', { name: /^dora/ }).waitFor({ state: 'detached' })
-    await alice.button('Settings')
+    await alice.settings('Security')
     await isUsable(alice, 'the settings with somebody who is blocked')
     await alice.button('Unblock dora')
     await alice.see(/^You have not blocked anyone/)
@@ -320,29 +324,4 @@ export async function chat(
     [],
     'no page had an error',
   )
-}
-
-/** Makes the page hidden, and records its notifications on the root element: their texts, and how many are open. */
-function recordNotifications(page: Page): Promise<void> {
-  return page.evaluate(() => {
-    const { dataset } = document.documentElement
-    const shown = new Map<string, Partial<Notification>>()
-    const note = () => {
-      dataset.shown = String(shown.size)
-    }
-    Object.defineProperty(document, 'visibilityState', { value: 'hidden', configurable: true })
-    const { prototype } = ServiceWorkerRegistration
-    prototype.showNotification = async (title, options) => {
-      const { body, tag = '' } = options ?? {}
-      // Safari silently replaces an open notification with the same tag, so that one does not count as a new alert.
-      if (!shown.has(tag)) dataset.told = `${dataset.told ?? ''}${title}: ${body} `
-      const close = () => {
-        shown.delete(tag)
-        note()
-      }
-      shown.set(tag, { tag, close })
-      note()
-    }
-    prototype.getNotifications = async () => [...shown.values()] as Notification[]
-  })
 }

@@ -17,11 +17,22 @@ export async function historyTransfer(t: Test, { browser, site, register }: Stag
 
   const phone = await ChatUser.open(browser, site.url)
   await phone.page.getByText('Already have a name?').click()
+  // Neither a name that does not exist nor somebody else's gets in the way of the right one.
+  await phone.fill('Your name', 'alicia')
+  await phone.button('Show the code')
+  await phone.see('No one has the name alicia.')
+  await phone.fill('Your name', 'bob')
+  await phone.button('Show the code')
+  await phone.button('Use another name')
+  await phone.page.setViewportSize({ width: 360, height: 560 })
   await phone.fill('Your name', 'alice')
   await phone.button('Show the code')
   await phone.see(/^rookery-device:/)
+  const qr = await phone.page.getByRole('img', { name: 'Code of this browser' }).boundingBox()
+  t.ok(qr && qr.y >= 0 && qr.y + qr.height <= 560, 'the QR code is in view on a small phone')
+  await phone.page.setViewportSize({ width: 1_280, height: 720 })
   const code = (await phone.page.locator('.code').textContent()) ?? ''
-  await desk.button('Settings')
+  await desk.settings('Devices')
   await desk.fill('Code from your other device', code)
   await desk.button('Add')
   await desk.button('Add without a backup')
@@ -42,5 +53,7 @@ export async function historyTransfer(t: Test, { browser, site, register }: Stag
   await phone.page.getByRole('button', { name: /alice: two/ }).waitFor()
   await desk.page.getByRole('button', { name: /^Transfer chats to/ }).click()
   await desk.page.getByRole('dialog').getByRole('button', { name: 'Later' }).click()
+  await phone.page.reload()
+  await phone.isHere('alice')
   t.strictSame([...desk.faults, ...phone.faults], [])
 }

@@ -24,11 +24,12 @@ export async function interruptedRecovery(
       await carol.send('kim', 'hello')
       const found = await ChatUser.open(browser, site.url)
       const recover = async () => {
-        await found.page.locator('details.others').evaluate((one) => one.setAttribute('open', ''))
+        await found.regainName('Enter your 24 words')
         await found.fill('Name on your paper', 'kim')
         await found.fill('Your 24 words, in order', await kim.words())
         await found.page.getByLabel(/^Keep the new key on paper only/).uncheck()
         await found.button('Get the name back')
+        await found.button('Remove them')
       }
       await endWithOwnerKey(found.page)
       await Promise.all([found.page.waitForEvent('load'), recover()])
@@ -63,7 +64,7 @@ export async function interruptedRecovery(
     await dora.page.reload()
     await dora.see(/was removed from dora/)
     t.strictSame(await accessibilityFaults(dora.page), [], 'everybody can use it')
-    await dora.button('Settings')
+    await dora.settings('Devices')
     await dora.page.getByRole('button', { name: 'Remove', exact: true }).waitFor()
     await dora.button('Close')
     await dora.button('Add this browser again')

@@ -102,7 +102,7 @@ export async function lockedProfile(t: Test, { site, register }: Stage): Promise
   await t.test('no plain secret remains after the lock is removed and set again', async (t) => {
     const third = await openBrowser()
     await unlock(third, 'a')
-    await third.button('Settings')
+    await third.settings('Security')
     await third.page.getByText('Lock', { exact: true }).click()
     await third.button('Remove the passphrase')
     const lock = third.page.locator('details', { hasText: 'whenever the page opens' })

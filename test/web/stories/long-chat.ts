@@ -36,10 +36,11 @@ export async function longChat(t: Test, { browser, site, register }: Stage): Pro
   await writeLongBackup(original, 'jon', backup, { passphrase, texts })
   const ann = await ChatUser.open(browser, site.url)
   const { page } = ann
-  await page.getByText('Already have a name?').click()
+  await ann.regainName('Restore a backup')
   await page.locator('input[type=file]').setInputFiles(backup)
   await ann.fill('Backup passphrase', passphrase)
   await ann.button('Restore')
+  await ann.button('Replace it')
   await ann.open('jon')
   await ann.hears(newestText)
   const rows = () => page.locator('.message').count()

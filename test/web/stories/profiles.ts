@@ -39,7 +39,7 @@ export async function profiles(t: Test, { browser, site, register }: Stage): Pro
   await t.test(
     'the user sets both in the settings, and contacts get them with the next message',
     async (t) => {
-      await ida.button('Settings')
+      await ida.settings('Profile')
       const section = page.getByRole('region', { name: 'Your profile' })
       const save = section.getByRole('button', { name: 'Save', exact: true })
       await ida.fill('Display name', 'Bill')
@@ -70,13 +70,14 @@ export async function profiles(t: Test, { browser, site, register }: Stage): Pro
 
   await t.test('the user removes the picture again', async (t) => {
     await page.reload()
-    await ida.button('Settings')
+    await ida.settings('Profile')
     await ida.button('Remove the picture')
     await page.locator('.own-profile svg.avatar').waitFor()
     t.equal(await page.getByLabel('Display name').inputValue(), 'Ida Bell')
   })
 
   await t.test('a traffic mode takes effect immediately and survives a reload', async (t) => {
+    await ida.tab('General')
     const radio = (name: RegExp) => page.getByRole('radio', { name })
     const usage = page.getByText(/^Data used today/)
     const usedKB = async (): Promise<number> => {

@@ -68,7 +68,7 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
 
   await t.test('another browser recovers the name and locks the first one out', async (t) => {
     const found = await ChatUser.open(browser, site.url)
-    await found.page.getByText('Already have a name?').click()
+    await found.regainName('Enter your 24 words')
     await found.fill('Name on your paper', 'pam smith')
     await found.see('Names cannot contain spaces.')
     await found.fill('Name on your paper', 'pam')
@@ -79,6 +79,12 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
     await found.fill('Your 24 words, in order', words.join(' '))
     await found.page.getByLabel(/^Keep the new key on paper only/).uncheck()
     await found.button('Get the name back')
+    await found.see('Remove all other devices?')
+    await isUsable(found, 'the confirmation')
+    await found.button('Cancel')
+    matches(t, await ruth.lookup('pam'), { holder: { sequence: 0 } })
+    await found.button('Get the name back')
+    await found.button('Remove them')
     await found.isHere('pam')
     await found.see(/^Your name has a new key/)
     matches(t, await ruth.contacts.check('pam'), { keyChange: 'devices-dropped' })
@@ -95,7 +101,7 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
     await pam.hears('hello')
 
     const code = (await pam.page.locator('.banner .code').textContent()) ?? ''
-    await found.button('Settings')
+    await found.settings('Devices')
     await found.fill('Code from your other device', code)
     await found.button('Add')
     await found.see('Save a backup first')
@@ -105,12 +111,13 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
     await pam.page.getByText(/was removed from pam/).waitFor({ state: 'detached' })
 
     const elsewhere = /^You can only do this on the device where you claimed your name/
-    await pam.button('Settings')
+    await pam.settings('Devices')
     await pam.button('Remove')
     await pam.page.locator('.confirm').getByRole('button', { name: 'Remove' }).click()
     await pam.see('This change needs your 24 words')
     await pam.page.keyboard.press('Escape')
     await pam.see(elsewhere)
+    await pam.tab('Security')
     await pam.button('Show the 24 words')
     await pam.see('Your name on paper')
     await pam.see(/^This device does not have your words/)
@@ -120,6 +127,7 @@ export async function recoveryPhrase(t: Test, { browser, site, register }: Stage
     await found.page.getByText('Lost or stolen device').click()
     await isUsable(found, 'the loss of a device')
     await found.button('Remove all other devices')
+    await found.button('Remove them')
     await found.see(/^Done\./)
     t.equal(await found.page.getByRole('button', { name: 'Remove', exact: true }).count(), 0)
     await pam.page.reload()

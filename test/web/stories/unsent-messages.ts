@@ -82,7 +82,7 @@ export async function unsentTexts(
     const { page } = again
     await page.locator('nav .reach.online').waitFor()
     t.equal(await page.locator('main .reach').count(), 0, 'the chat no longer says offline')
-    await again.button('Settings')
+    await again.settings('Advanced')
     await again.button('Check connection')
     await again.see('No check failed.')
     t.strictSame(await accessibilityFaults(page), [])

@@ -11,6 +11,7 @@ import type {
 import type { Account } from './account.js'
 import type { EncryptedLocalStorage } from './encrypted-local-storage.js'
 import { migrateChatMarks } from './migrate-chat-marks.js'
+import { UnreadMentions } from './unread-mentions.js'
 
 export interface ChatListEntry {
   readonly conversation: Conversation
@@ -40,13 +41,21 @@ export class ChatListStore {
       .filter(({ conversation }) => !conversation.isMuted)
       .reduce((sum, chat) => sum + chat.unread, 0),
   )
+  /** Whether a chat that the user has started or accepted has a message. */
+  readonly hasChatted: ReadonlySignal<boolean> = computed(() =>
+    this.ordered.value.some(
+      ({ conversation, last }) => conversation.standing !== 'request' && last !== undefined,
+    ),
+  )
   readonly #account: Account
+  readonly #mentions: UnreadMentions
   readonly #localEntries: EncryptedLocalStorage
   readonly #stop: () => void
   #loading: Promise<void> = Promise.resolve()
 
   constructor(account: Account, localEntries: EncryptedLocalStorage) {
     this.#account = account
+    this.#mentions = new UnreadMentions(account, this.contacts)
     this.#localEntries = localEntries
     const unsubscribeReload = account.turn.subscribe(() => this.#reloadAllChats())
     const unsubscribeEvents = account.onEvent((event) => this.#handleEvent(event))
@@ -64,6 +73,12 @@ export class ChatListStore {
     return this.byKey.value.get(this.currentKeyOf(key))?.conversation.isMuted ?? false
   }
 
+  /** Returns whether an unread message mentions the user, in a group that is not a request. */
+  hasUnreadMention(key: string): boolean {
+    const isMarked = this.#mentions.groups.value.some((group) => this.currentKeyOf(group) === key)
+    return isMarked && this.byKey.value.get(key)?.conversation.standing !== 'request'
+  }
+
   /** Returns the key under which a conversation is shown. It differs for a group that was replaced automatically. */
   currentKeyOf(key: string): string {
     return this.byKey.value.get(key)?.conversation.continuedIn ?? key
@@ -78,6 +93,7 @@ export class ChatListStore {
     for (const key of new Set(incoming.map(({ conversation }) => conversation))) {
       const unread = await rookery.unread(key)
       this.#updateChat(key, (chat) => ({ ...chat, unread }))
+      this.#mentions.recheck(key)
     }
   }
 
@@ -127,6 +143,7 @@ export class ChatListStore {
     if (chat === undefined) chats.delete(key)
     else chats.set(key, chat)
     this.byKey.value = chats
+    this.#mentions.recheck(key)
     await this.#loadContacts()
   }
 
@@ -146,12 +163,23 @@ export class ChatListStore {
       this.byKey.value = new Map(chats.map((chat) => [chat.conversation.key, chat]))
       await this.#loadContacts()
       this.isRead.value = true
+      this.#searchAllMentions()
     })
     // If the Rookery instance closes during the load, its successor triggers another load.
     this.#loading = this.#loading.catch(() => {})
   }
 
+  #searchAllMentions(): void {
+    for (const [key, { conversation, unread }] of this.byKey.value) {
+      if (conversation.kind === 'group' && unread > 0) this.#mentions.search(key)
+      else this.#mentions.recheck(key)
+    }
+  }
+
   #handleEvent(event: RookeryEvent): void {
+    if (event.kind === 'message-changed') this.#mentions.recheck(event.message.conversation)
+    if (event.kind === 'message' || event.kind === 'message-changed')
+      this.#mentions.handleMessage(event.message)
     if (event.kind === 'message') this.#handleMessage(event.message)
     else if (event.kind === 'state-change' || event.kind === 'message-changed') {
       const { message } = event
@@ -177,7 +205,9 @@ export class ChatListStore {
       void this.refresh(event.conversation).catch(() => {})
     } else if (event.kind === 'contact-changed') {
       const { contact } = event
+      const wasBlocked = this.contacts.value.get(contact.name)?.isBlocked ?? false
       this.contacts.value = new Map(this.contacts.value).set(contact.name, contact)
+      if (contact.isBlocked !== wasBlocked) this.#searchAllMentions()
       // Another of the user's devices may have dismissed this contact's message request.
       const key = `@${contact.name}`
       const isRequest = this.byKey.value.get(key)?.conversation.standing === 'request'

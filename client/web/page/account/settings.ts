@@ -9,6 +9,8 @@ export interface Settings {
   readonly language?: string
   /** `plain` notifications show a generic text. `names` notifications show the sender and the message. */
   readonly notifications: 'off' | 'plain' | 'names'
+  /** True if the user has chosen `off`, so that notifications are not offered again. */
+  readonly hasDeclinedNotifications?: boolean
   readonly isDirect: boolean
   /** Undefined until the user has chosen one. */
   readonly trafficMode?: TrafficMode

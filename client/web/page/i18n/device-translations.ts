@@ -115,8 +115,24 @@ const english = {
     brought: (who: string) =>
       `Transferred from your other device. This device cannot check that ${who} wrote it.`,
   },
+  removal: {
+    others: {
+      title: 'Remove all other devices?',
+      text: 'They will no longer send or receive your messages, and your contacts will be asked to trust a new key. You do not need this to link another device.',
+      action: 'Remove them',
+    },
+    backedUp: {
+      title: 'Replace the device that made this backup?',
+      text: 'Once it is replaced, it will no longer send or receive your messages. To use both devices, cancel and link this one instead.',
+      action: 'Replace it',
+    },
+  },
   joining: {
-    title: 'Add this browser to your name',
+    title: 'Link this device',
+    keeps: 'Use your name here too. Your other devices keep working.',
+    looking: 'Looking up the name …',
+    unknown: (name: string) => `No one has the name ${name}.`,
+    otherName: 'Use another name',
     name: 'Your name',
     ask: 'Show the code',
     text: (name: string) =>
@@ -247,8 +263,24 @@ const german: typeof english = {
     brought: (who) =>
       `Von deinem anderen Gerät übertragen. Ob ${who} das geschrieben hat, kann dieses Gerät nicht prüfen.`,
   },
+  removal: {
+    others: {
+      title: 'Alle anderen Geräte entfernen?',
+      text: 'Sie können deine Nachrichten dann nicht mehr senden oder empfangen, und deine Kontakte werden gebeten, einem neuen Schlüssel zu vertrauen. Um ein weiteres Gerät zu verknüpfen, ist das nicht nötig.',
+      action: 'Geräte entfernen',
+    },
+    backedUp: {
+      title: 'Das Gerät ersetzen, von dem diese Sicherung stammt?',
+      text: 'Sobald es ersetzt ist, kann es deine Nachrichten nicht mehr senden oder empfangen. Um beide Geräte zu benutzen, brich ab und verknüpfe stattdessen dieses hier.',
+      action: 'Gerät ersetzen',
+    },
+  },
   joining: {
-    title: 'Diesen Browser zu deinem Namen hinzufügen',
+    title: 'Dieses Gerät verknüpfen',
+    keeps: 'Benutze deinen Namen auch hier. Deine anderen Geräte funktionieren weiter.',
+    looking: 'Der Name wird gesucht …',
+    unknown: (name) => `Niemand hat den Namen ${name}.`,
+    otherName: 'Anderen Namen eingeben',
     name: 'Dein Name',
     ask: 'Code anzeigen',
     text: (name) =>

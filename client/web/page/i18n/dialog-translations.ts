@@ -4,6 +4,13 @@ import { language } from './translations.js'
 
 const english = {
   settings: {
+    sections: {
+      general: 'General',
+      profile: 'Profile',
+      devices: 'Devices',
+      security: 'Security',
+      advanced: 'Advanced',
+    },
     language: 'Language',
     notifications: 'Notifications',
     off: 'Off',
@@ -40,12 +47,13 @@ const english = {
     direct: 'Direct mode',
     directText:
       'Send messages straight to people who use direct mode too, without a node in between. They will see your mixnet address.',
-    devices: 'Devices',
+    devicesText: 'To link another device, open this page there and choose “Already have a name?”',
     homes: 'Home nodes',
     homesText: 'They store your messages until you receive them.',
     about: 'About',
     federation: 'Community ID',
   },
+  picker: { search: 'Search, or enter a new name', people: 'People from your chats' },
   group: {
     title: (title: string) => `About ${title}`,
     create: 'New group',
@@ -55,6 +63,7 @@ const english = {
     make: 'Create group',
     making: 'Creating the group …',
     alikeAgain: 'To continue anyway, press the button again.',
+    addMembers: 'Add members',
     invite: 'Add',
     remove: (name: string) => `Remove ${name}`,
     removeSure: (name: string) => `Remove ${name} from this group?`,
@@ -100,6 +109,13 @@ const english = {
 
 const german: typeof english = {
   settings: {
+    sections: {
+      general: 'Allgemein',
+      profile: 'Profil',
+      devices: 'Geräte',
+      security: 'Sicherheit',
+      advanced: 'Erweitert',
+    },
     language: 'Sprache',
     notifications: 'Benachrichtigungen',
     off: 'Aus',
@@ -138,12 +154,14 @@ const german: typeof english = {
     direct: 'Direktmodus',
     directText:
       'Nachrichten ohne einen Knoten dazwischen an Leute senden, die den Direktmodus auch benutzen. Sie sehen dann deine Mixnet-Adresse.',
-    devices: 'Geräte',
+    devicesText:
+      'Um ein weiteres Gerät zu verknüpfen, öffne dort diese Seite und wähle „Hast du schon einen Namen?“',
     homes: 'Heimatknoten',
     homesText: 'Sie speichern deine Nachrichten, bis du sie empfängst.',
     about: 'Info',
     federation: 'Community-ID',
   },
+  picker: { search: 'Suchen oder Namen eingeben', people: 'Leute aus deinen Chats' },
   group: {
     title: (title) => `Über ${title}`,
     create: 'Neue Gruppe',
@@ -153,6 +171,7 @@ const german: typeof english = {
     make: 'Gruppe erstellen',
     making: 'Die Gruppe wird erstellt …',
     alikeAgain: 'Um trotzdem fortzufahren, drücke den Button noch einmal.',
+    addMembers: 'Mitglieder hinzufügen',
     invite: 'Hinzufügen',
     remove: (name) => `${name} entfernen`,
     removeSure: (name) => `${name} aus dieser Gruppe entfernen?`,

@@ -19,7 +19,7 @@ export const pushSettingTranslations: Readonly<Record<string, PushSettingTransla
     text: 'The maker of your browser will see when something arrives for this device, but not your name here or who sent it.',
     running: 'Updating …',
     install:
-      'To get notifications on an iPhone or iPad while this page is closed, tap Share, then “Add to Home Screen”, and open the page there.',
+      'To get notifications on an iPhone or iPad while this page is closed, tap Share, then “Add to Home Screen”, and open the page there. If it asks for a name, choose “Already have a name?”',
     problems: {
       'no-node':
         'No node in this community can do this for you yet. An operator has to set it up on a node that is not your home node.',
@@ -31,7 +31,7 @@ export const pushSettingTranslations: Readonly<Record<string, PushSettingTransla
     text: 'Der Hersteller deines Browsers sieht dann, wann etwas für dieses Gerät ankommt, aber weder deinen Namen hier noch, wer dir schreibt.',
     running: 'Wird aktualisiert …',
     install:
-      'Um auf einem iPhone oder iPad Benachrichtigungen zu bekommen, wenn diese Seite geschlossen ist, tippe auf Teilen, dann auf „Zum Home-Bildschirm“, und öffne die Seite dort.',
+      'Um auf einem iPhone oder iPad Benachrichtigungen zu bekommen, wenn diese Seite geschlossen ist, tippe auf Teilen, dann auf „Zum Home-Bildschirm“, und öffne die Seite dort. Fragt sie nach einem Namen, wähle „Hast du schon einen Namen?“',
     problems: {
       'no-node':
         'Noch kann das kein Knoten dieser Community für dich tun. Ein Betreiber muss es auf einem Knoten einrichten, der nicht dein Heimatknoten ist.',

@@ -1,9 +1,20 @@
-/** Translations for the reminders of the recovery phrase and of backups. They are loaded when one is due. */
+/** Translations for the first steps, and the reminders of the recovery phrase and of backups. They are loaded when one is due. */
 import { computed, type ReadonlySignal } from '@preact/signals'
 import type { Reminder } from '../account/backup-reminders.js'
 import { language } from './translations.js'
 
 const english = {
+  firstSteps: {
+    title: 'First steps',
+    chat: 'Start your first chat',
+    findFriend: 'Find or invite a friend',
+    notifications: 'Know when someone writes',
+    turnOn: 'Turn on notifications',
+    decline: 'No thanks',
+    areOn: 'Notifications are on while this page runs. Phones stop pages in the background.',
+    name: 'Keep your name safe',
+    done: 'Done',
+  },
   reminders: {
     texts: {
       words:
@@ -23,6 +34,18 @@ const english = {
 }
 
 const german: typeof english = {
+  firstSteps: {
+    title: 'Erste Schritte',
+    chat: 'Beginne deinen ersten Chat',
+    findFriend: 'Leute finden oder einladen',
+    notifications: 'Verpasse keine Nachricht',
+    turnOn: 'Benachrichtigungen einschalten',
+    decline: 'Nein, danke',
+    areOn:
+      'Benachrichtigungen sind an, solange diese Seite läuft. Handys halten Seiten im Hintergrund an.',
+    name: 'Sichere deinen Namen',
+    done: 'Fertig',
+  },
   reminders: {
     texts: {
       words:

@@ -56,6 +56,8 @@ const english = {
       foreign: 'This invitation is for another community.',
     },
     others: 'Already have a name?',
+    back: 'Back',
+    noDevice: 'No other device?',
     gone: 'Some browsers delete a page’s data. Safari does this after a week without a visit. Your name is still yours, and you can get it back here.',
   },
   registering: {
@@ -68,7 +70,7 @@ const english = {
   },
   restoring: {
     title: 'Restore a backup',
-    text: 'This browser will replace the device that the backup was made on. If you still use that device, add this browser to your name instead.',
+    text: 'This browser will replace the device that the backup was made on. If you still use that device, link this one instead.',
     file: 'Backup file',
     passphrase: 'Backup passphrase',
     open: 'Restore',
@@ -131,6 +133,8 @@ const german: typeof english = {
       foreign: 'Diese Einladung gehört zu einer anderen Community.',
     },
     others: 'Hast du schon einen Namen?',
+    back: 'Zurück',
+    noDevice: 'Kein anderes Gerät?',
     gone: 'Manche Browser löschen die Daten einer Seite, Safari zum Beispiel nach einer Woche ohne Besuch. Dein Name gehört dir weiterhin, und du kannst ihn hier zurückholen.',
   },
   registering: {
@@ -143,7 +147,7 @@ const german: typeof english = {
   },
   restoring: {
     title: 'Sicherung wiederherstellen',
-    text: 'Dieser Browser ersetzt das Gerät, auf dem die Sicherung erstellt wurde. Wenn du das Gerät noch benutzt, füge stattdessen diesen Browser zu deinem Namen hinzu.',
+    text: 'Dieser Browser ersetzt das Gerät, auf dem die Sicherung erstellt wurde. Wenn du das Gerät noch benutzt, verknüpfe stattdessen dieses hier.',
     file: 'Sicherungsdatei',
     passphrase: 'Passwort der Sicherung',
     open: 'Wiederherstellen',

@@ -1,14 +1,12 @@
-/** Shows a reminder that `reminder-banner.tsx` has found to be due. */
-import type { Reminder } from '../account/backup-reminders.js'
+/** The text and buttons of a reminder, for a banner or one of the first steps. */
+import type { BackupReminders, Reminder } from '../account/backup-reminders.js'
 import { reminderTranslations } from '../i18n/reminder-translations.js'
 import type { Dialog } from './dialogs.js'
 
 interface ReminderProps {
   readonly reminder: Reminder
-  readonly isNameAtRisk: boolean
-  readonly isInChat: boolean
+  readonly state: BackupReminders
   readonly onDialog: (dialog: Dialog) => void
-  readonly onLater: () => void
 }
 
 /** The dialogs that each reminder's buttons open, in the order of the buttons. */
@@ -21,16 +19,11 @@ const dialogsByReminder: Readonly<
   check: ['check-words'],
 }
 
-export function BackupReminder({
-  reminder,
-  isNameAtRisk,
-  isInChat,
-  onDialog,
-  onLater,
-}: ReminderProps) {
+export function BackupReminder({ reminder, state, onDialog }: ReminderProps) {
   const { reminders } = reminderTranslations.value
+  const isNameAtRisk = reminder === 'words' && !state.isStoragePersistent.value
   return (
-    <section class={isInChat ? 'banner in-chat' : 'banner'}>
+    <>
       <p>{isNameAtRisk ? reminders.notPersistent : reminders.texts[reminder]}</p>
       <p class="buttons">
         {dialogsByReminder[reminder].map((kind) => (
@@ -38,10 +31,10 @@ export function BackupReminder({
             {reminders[kind]}
           </button>
         ))}
-        <button type="button" class="link" onClick={onLater}>
+        <button type="button" class="link" onClick={() => state.postponeReminder()}>
           {reminders.later}
         </button>
       </p>
-    </section>
+    </>
   )
 }

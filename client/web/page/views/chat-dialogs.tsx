@@ -54,7 +54,13 @@ export function ActiveChatDialog(props: ChatDialogsProps) {
       return <NewGroupDialog session={session} onClose={onClose} onOpen={onOpen} />
     case 'settings':
       return (
-        <SettingsScreen page={page} session={session} onClose={onClose} onShowPhrase={showPhrase} />
+        <SettingsScreen
+          firstSection={dialog.section}
+          page={page}
+          session={session}
+          onClose={onClose}
+          onShowPhrase={showPhrase}
+        />
       )
     case 'backup':
       return <BackupDialog session={session} onClose={onClose} onShowPhrase={showPhrase} />

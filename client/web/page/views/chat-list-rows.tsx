@@ -3,6 +3,7 @@
 import { truncateEnd } from '../../../../proto/basics/truncate.js'
 import { displayTitleOf, isAllowedTo, type Message, shownAtMs } from '../../../library/browser.js'
 import type { ChatListEntry } from '../account/chats.js'
+import { attentionTranslations } from '../i18n/attention-translations.js'
 import { translations } from '../i18n/translations.js'
 import { conversationHrefOf } from '../links.js'
 import type { AccountSession } from '../page.js'
@@ -76,6 +77,12 @@ function ChatListRow({
       <span class="signs">
         {isMuted && <MutedOrPinnedIcon name="muted" text={text.muted} />}
         {isPinned && <MutedOrPinnedIcon name="pin" text={text.pinned} />}
+        {session.chats.hasUnreadMention(key) && (
+          <span class="mentioned" title={attentionTranslations.value.mentioned}>
+            <span aria-hidden="true">@</span>
+            <span class="spoken">{attentionTranslations.value.mentioned}</span>
+          </span>
+        )}
         {unread > 0 && (
           <span class={isMuted ? 'unread muted' : 'unread'}>
             <span aria-hidden="true">{unread > 99 ? '99+' : unread}</span>

@@ -13,6 +13,7 @@ import { ChatListRows } from './chat-list-rows.js'
 import { ConnectionStatusLine } from './connection-status-line.js'
 import type { Dialog, SearchResultPosition } from './dialogs.js'
 import { FederationRecoveryNotice } from './federation-recovery-notice.js'
+import { FirstSteps } from './first-steps.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
 import { LazyKeyNotices } from './lazy-key-notices.js'
@@ -170,6 +171,7 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
           {chats.isRead.value && all.length === 0 && <p class="hint">{text.none}</p>}
         </div>
       )}
+      {query.value === '' && <FirstSteps session={session} onDialog={onDialog} />}
     </nav>
   )
 }

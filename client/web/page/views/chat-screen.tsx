@@ -27,7 +27,7 @@ export function ChatScreen({
 }) {
   const dialog = useSignal<Dialog | undefined>(
     // Setting a passphrase reopens the account, so the settings open again to show the result.
-    page.lockOutcome.peek() && { kind: 'settings' },
+    page.lockOutcome.peek() && { kind: 'settings', section: 'security' },
   )
   const found = useSignal<SearchResultPosition | undefined>(undefined)
   const { conversation, groupLink } = route.value

@@ -14,7 +14,13 @@ import { ErrorAlert } from './problem.js'
 import { QrImage } from './qr-image.js'
 import { useAsyncTaskState } from './use-task.js'
 
-export function AddThisDeviceSection({ session }: { readonly session: AccountSession }) {
+interface AddThisDeviceProps {
+  readonly session: AccountSession
+  /** The initial value of the name field. */
+  readonly name: string
+}
+
+export function AddThisDeviceSection({ session, name: suggested }: AddThisDeviceProps) {
   const { joining } = deviceTranslations.value
   const { account } = session
   const [request, setRequest] = useState<Request | undefined>(undefined)
@@ -24,21 +30,29 @@ export function AddThisDeviceSection({ session }: { readonly session: AccountSes
     void account
       .rookery()
       .then((rookery) => rookery.devices.requests())
-      .then(([known]) => setRequest((current) => current ?? known))
+      .then((known) => setRequest((current) => current ?? known.at(-1)))
   }, [account])
   const createRequest = async (typed: string) => {
-    const { devices } = await account.rookery()
     const name = requirePossibleName(parseTypedName(typed))
-    const code = await devices.request(name)
+    const rookery = await account.waitForOnlineRookery()
+    // The lookup comes first, because a request for a mistyped name would leave a key for it in the home.
+    const { status } = await rookery.lookup(name)
+    if (status === 'absent' || status === 'retired') throw new Error(joining.unknown(name))
+    const code = await rookery.devices.request(name)
     setRequest({ name, code })
   }
-  if (request !== undefined) return <DeviceCodeView session={session} request={request} />
+  if (request !== undefined)
+    return (
+      <DeviceCodeView session={session} request={request} onCancel={() => setRequest(undefined)} />
+    )
   return (
     <form onSubmit={createSubmitHandler(({ name }) => task.run(() => createRequest(name ?? '')))}>
       <h2>{joining.title}</h2>
-      <ExistingNameInput account={account} label={joining.name} name="name" />
+      <p>{joining.keeps}</p>
+      <ExistingNameInput known={suggested} account={account} label={joining.name} name="name" />
       <ErrorAlert text={task.problem} />
-      <button type="submit" disabled={task.isRunning}>
+      {task.isRunning && <p role="status">{joining.looking}</p>}
+      <button type="submit" class="primary" disabled={task.isRunning}>
         {joining.ask}
       </button>
     </form>
@@ -48,9 +62,11 @@ export function AddThisDeviceSection({ session }: { readonly session: AccountSes
 function DeviceCodeView({
   session,
   request,
+  onCancel,
 }: {
   readonly session: AccountSession
   readonly request: Request
+  readonly onCancel: () => void
 }) {
   const { joining } = deviceTranslations.value
   const { account } = session
@@ -71,12 +87,17 @@ function DeviceCodeView({
     return () => controller.abort()
   }, [account, name])
   return (
-    <section>
+    <section class="linking">
       <h2>{joining.title}</h2>
-      <p>{joining.text(name)}</p>
       <QrImage text={code} label={joining.code} />
+      <p>{joining.text(name)}</p>
       <p class="code">{code}</p>
-      <CopyButton text={code} />
+      <p class="buttons">
+        <CopyButton text={code} />
+        <button type="button" onClick={onCancel}>
+          {joining.otherName}
+        </button>
+      </p>
       {problem === undefined && <p role="status">{joining.waiting}</p>}
       <ErrorAlert text={problem} />
     </section>

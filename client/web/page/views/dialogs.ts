@@ -5,12 +5,15 @@ import type { AnchorRect } from './sheet.js'
 
 /** Identifies the dialog that is open over the chat screen. `words` and `check-words` are about the recovery phrase. */
 export type Dialog =
-  | { readonly kind: 'start' | 'new-group' | 'settings' | 'backup' | 'words' | 'check-words' }
+  | { readonly kind: 'start' | 'new-group' | 'backup' | 'words' | 'check-words' }
+  | { readonly kind: 'settings'; readonly section?: SettingsSection }
   | { readonly kind: 'person'; readonly name: string }
   | { readonly kind: 'group' | 'delete-chat' | 'lifetime'; readonly conversation: string }
   | { readonly kind: 'join'; readonly link: string }
   | ({ readonly kind: 'abuse-report' } & AbuseReportSubject)
   | ChatMenuDialog
+
+export type SettingsSection = 'general' | 'profile' | 'devices' | 'security' | 'advanced'
 
 /** The person whom the user reports, and the message from whose menu the report was started, if any. */
 export interface AbuseReportSubject {

@@ -6,6 +6,7 @@ import { deviceTranslations } from '../i18n/device-translations.js'
 import { paperKeyTranslations } from '../i18n/paper-key-translations.js'
 import type { AccountSession } from '../page.js'
 import { BackupFields } from './backup-fields.js'
+import { confirmDeviceRemoval } from './confirm-device-removal.js'
 import { createPaperKey } from './paper-key-dialogs.js'
 import { ErrorAlert } from './problem.js'
 import { RecoverNameForm } from './recover-name.js'
@@ -20,7 +21,7 @@ interface LostDeviceProps {
 }
 
 export function RemoveLostDevicesForm({ session, onDropped }: LostDeviceProps) {
-  const { loss } = deviceTranslations.value
+  const { loss, recovering } = deviceTranslations.value
   const { account, reminders: keeping } = session
   const labels = paperKeyTranslations.value
   const [doneText, setDoneText] = useState<string | undefined>(undefined)
@@ -54,9 +55,10 @@ export function RemoveLostDevicesForm({ session, onDropped }: LostDeviceProps) {
     <details>
       <summary>{loss.title}</summary>
       <form
-        onSubmit={(event) => {
+        onSubmit={async (event) => {
           event.preventDefault()
-          void submit(event.currentTarget)
+          const form = event.currentTarget
+          if (await confirmDeviceRemoval('others')) await submit(form)
         }}
       >
         <p>{loss.text}</p>
@@ -77,7 +79,12 @@ export function RemoveLostDevicesForm({ session, onDropped }: LostDeviceProps) {
           {loss.drop}
         </button>
       </form>
-      {isElsewhere && <RecoverNameForm session={session} name={account.name.value} />}
+      {isElsewhere && (
+        <>
+          <h3>{recovering.title}</h3>
+          <RecoverNameForm session={session} name={account.name.value} />
+        </>
+      )}
     </details>
   )
 }

@@ -12,11 +12,14 @@ export function Modal({
   title,
   onClose,
   children,
+  tabs,
   ignoresOutsideClicks = false,
 }: {
   readonly title: string
   readonly onClose: () => void
   readonly children: ComponentChildren
+  /** Stays in view below the title, while the content scrolls. */
+  readonly tabs?: ComponentChildren
   /** Set for content that cannot be shown again. */
   readonly ignoresOutsideClicks?: boolean
 }) {
@@ -31,9 +34,14 @@ export function Modal({
       // A click outside the dialog closes it too.
       closedby={ignoresOutsideClicks ? 'closerequest' : 'any'}
     >
-      <div class="modal">
-        <h2 id={titleId}>{title}</h2>
-        {children}
+      <div class="modal-frame">
+        <div>
+          <div class="modal-head">
+            <h2 id={titleId}>{title}</h2>
+            {tabs}
+          </div>
+          <div class="modal">{children}</div>
+        </div>
         {/* The close button comes last, so that the initial focus goes to the dialog's content. */}
         <button
           type="button"

@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals'
 import { useId } from 'preact/hooks'
 import type { Account } from '../account/account.js'
-import { parseTypedName, parseTypedNames, partialNameErrorText } from '../typed-names.js'
+import { parseTypedName, partialNameErrorText } from '../typed-names.js'
 import { useNameGrammar } from './use-name-grammar.js'
 
 interface NameFieldProps {
@@ -11,22 +11,16 @@ interface NameFieldProps {
   readonly name: string
   /** The initial value. */
   readonly known?: string | undefined
-  /** Whether the field accepts several names, separated by spaces. */
-  readonly isList?: boolean
-  readonly isRequired?: boolean
 }
 
-/** An input for existing names. It reports an invalid name while the user types. */
+/** An input for an existing name. It reports an invalid name while the user types. */
 export function ExistingNameInput(props: NameFieldProps) {
-  const { account, label, name, known, isList = false, isRequired = true } = props
+  const { account, label, name, known } = props
   const grammar = useNameGrammar(account)
   const problem = useSignal<string | undefined>(undefined)
   const id = useId()
   const validate = (typed: string) => {
-    const names = isList ? parseTypedNames(typed) : [parseTypedName(typed)]
-    problem.value = names
-      .map((one) => partialNameErrorText(one, grammar))
-      .find((fault) => fault !== undefined)
+    problem.value = partialNameErrorText(parseTypedName(typed), grammar)
   }
   return (
     <>
@@ -34,7 +28,7 @@ export function ExistingNameInput(props: NameFieldProps) {
         {label}
         <input
           name={name}
-          required={isRequired}
+          required
           autocomplete="off"
           autocapitalize="none"
           spellcheck={false}

@@ -1,11 +1,10 @@
 import { dialogTranslations } from '../i18n/dialog-translations.js'
 import type { AccountSession } from '../page.js'
-import { parseTypedNames, requirePossibleName } from '../typed-names.js'
-import { PersonName } from './avatar.js'
+import { requirePossibleName } from '../typed-names.js'
+import { ContactPicker, pickedNames } from './contact-picker.js'
 import { createSubmitHandler } from './form.js'
 import { LookAlikeWarning } from './look-alike-warning.js'
 import { Modal } from './modal.js'
-import { ExistingNameInput } from './name-field.js'
 import { ErrorAlert } from './problem.js'
 import { useLookAlikeWarnings } from './use-look-alike-warnings.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -20,7 +19,6 @@ interface NewGroupProps {
 export function NewGroupDialog({ session, onClose, onOpen }: NewGroupProps) {
   const { group } = dialogTranslations.value
   const task = useAsyncTaskState()
-  const contactNames = [...session.chats.contacts.value.keys()].sort()
   const lookAlikes = useLookAlikeWarnings(session.chats)
   const createGroup = async (title: string, names: readonly string[]) => {
     if (!lookAlikes.confirmNames(names.map(requirePossibleName))) return
@@ -32,10 +30,9 @@ export function NewGroupDialog({ session, onClose, onOpen }: NewGroupProps) {
   return (
     <Modal title={group.create} onClose={onClose}>
       <form
-        onSubmit={createSubmitHandler(({ title, others, ...chosen }) => {
-          const names = [...Object.keys(chosen), ...parseTypedNames(others)]
-          return task.run(() => createGroup(title ?? '', names))
-        })}
+        onSubmit={createSubmitHandler((values) =>
+          task.run(() => createGroup(values.title ?? '', pickedNames(values))),
+        )}
       >
         <label>
           {group.name}
@@ -43,19 +40,7 @@ export function NewGroupDialog({ session, onClose, onOpen }: NewGroupProps) {
         </label>
         <fieldset>
           <legend>{group.members}</legend>
-          {contactNames.map((name) => (
-            <label key={name} class="check">
-              <input type="checkbox" name={name} />
-              <PersonName session={session} name={name} />
-            </label>
-          ))}
-          <ExistingNameInput
-            account={session.account}
-            label={group.invited}
-            name="others"
-            isList
-            isRequired={false}
-          />
+          <ContactPicker session={session} label={group.invited} isRequired={false} />
         </fieldset>
         <LookAlikeWarning likenesses={lookAlikes} />
         <ErrorAlert text={task.problem} />

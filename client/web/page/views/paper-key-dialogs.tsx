@@ -1,5 +1,4 @@
 /** The dialogs that a change of the name opens above any screen: one asks for the 24 words, and one has new words written down. */
-import { render, type VNode } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { createRecoveryPhrase } from '../../../library/browser.js'
 import { deviceTranslations } from '../i18n/device-translations.js'
@@ -7,23 +6,9 @@ import { paperKeyTranslations } from '../i18n/paper-key-translations.js'
 import { createSubmitHandler } from './form.js'
 import { Modal } from './modal.js'
 import { ErrorAlert } from './problem.js'
+import { showUntilClosed } from './show-until-closed.js'
 import { useAsyncTaskState } from './use-task.js'
 import { requireValidWords, WordsField, WordsSheet } from './words-fields.js'
-
-/** Shows a dialog until it calls `close`, and then removes it with all words in it. */
-function showUntilClosed<Result>(
-  dialog: (close: (result?: Result) => void) => VNode,
-): Promise<Result | undefined> {
-  const host = document.body.appendChild(document.createElement('div'))
-  return new Promise((resolve) => {
-    const close = (result?: Result) => {
-      render(null, host)
-      host.remove()
-      resolve(result)
-    }
-    render(dialog(close), host)
-  })
-}
 
 /** Returns a valid phrase, or undefined if the user closes the dialog. */
 export function askForWords({

@@ -1,26 +1,16 @@
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useId, useState } from 'preact/hooks'
 import { type PushNotifications, PushSetupError } from '../account/push-notifications.js'
 import { pushSettingTranslations } from '../i18n/push-translations.js'
 import { language } from '../i18n/translations.js'
+import { areNotificationsOn, chooseNotifications, isIos } from '../notification-choice.js'
 import type { AccountSession } from '../page.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
 
 /** The switch for push notifications, which arrive while the page is closed. */
-export function PushNotificationSwitch({
-  session,
-  isAllowed,
-  allow,
-}: {
-  readonly session: AccountSession
-  /** Whether notifications are turned on. */
-  readonly isAllowed: boolean
-  /**
-   * Asks the user to permit notifications.
-   * @returns Whether they are on afterwards.
-   */
-  readonly allow: () => Promise<boolean>
-}) {
+export function PushNotificationSwitch({ session }: { readonly session: AccountSession }) {
+  const isAllowed = areNotificationsOn()
+  const hintId = useId()
   const labels = pushSettingTranslations[language.value] ?? pushSettingTranslations.en
   const [push, setPush] = useState<PushNotifications | undefined>(undefined)
   const task = useAsyncTaskState()
@@ -32,11 +22,11 @@ export function PushNotificationSwitch({
     if (push !== undefined && isOn === true && !isAllowed) void task.run(() => push.turnOff())
   }, [push, isOn, isAllowed, task.run])
   if (labels === undefined) return null
-  if (!('PushManager' in globalThis)) return isIos ? <p class="hint">{labels.install}</p> : null
+  if (!('PushManager' in globalThis)) return isIos() ? <p class="hint">{labels.install}</p> : null
   const change = (isWanted: boolean) =>
     task.run(async () => {
       if (!isWanted) return push?.turnOff()
-      if (!(await allow())) return
+      if (!isAllowed && !(await chooseNotifications('plain'))) return
       await push?.turnOn().catch((error: unknown) => {
         throw error instanceof PushSetupError ? new Error(labels.problems[error.problem]) : error
       })
@@ -48,7 +38,7 @@ export function PushNotificationSwitch({
           type="checkbox"
           checked={isOn === true}
           disabled={isOn === undefined || task.isRunning}
-          aria-describedby="waking"
+          aria-describedby={hintId}
           onChange={({ currentTarget }) => {
             const isWanted = currentTarget.checked
             // The checkbox is reset, and changes only once the operation has succeeded.
@@ -58,7 +48,7 @@ export function PushNotificationSwitch({
         />
         {labels.label}
       </label>
-      <p id="waking" class="hint">
+      <p id={hintId} class="hint">
         {labels.text}
       </p>
       {push !== undefined && task.isRunning && <p role="status">{labels.running}</p>}
@@ -66,6 +56,3 @@ export function PushNotificationSwitch({
     </>
   )
 }
-
-/** Whether this is an iPhone or iPad, where push works only for pages installed on the home screen. */
-const isIos = /iPhone|iPad|Macintosh/.test(navigator.userAgent) && navigator.maxTouchPoints > 1

@@ -4,6 +4,7 @@ import { ClientError, type NewKeyOptions } from '../../../library/browser.js'
 import { deviceTranslations } from '../i18n/device-translations.js'
 import type { AccountSession } from '../page.js'
 import { parseTypedName, requirePossibleName } from '../typed-names.js'
+import { confirmDeviceRemoval } from './confirm-device-removal.js'
 import { createSubmitHandler, type FormValues } from './form.js'
 import { ExistingNameInput } from './name-field.js'
 import { createPaperKey } from './paper-key-dialogs.js'
@@ -15,6 +16,14 @@ interface RecoverNameProps {
   readonly session: AccountSession
   /** The name to recover, if it is already known. */
   readonly name: string | undefined
+}
+
+/** @throws Error with a translated message if the name or the words are invalid. */
+async function parseNameAndWords({
+  name = '',
+  words,
+}: FormValues): Promise<{ name: string; words: string }> {
+  return { name: requirePossibleName(parseTypedName(name)), words: await requireValidWords(words) }
 }
 
 export function RecoverNameForm({
@@ -34,17 +43,19 @@ export function RecoverNameForm({
       throw error
     }
   }
-  const submit = async ({ name: typed = '', words: text, paper }: FormValues) => {
-    const name = requirePossibleName(parseTypedName(typed))
-    const words = await requireValidWords(text)
-    if (paper === undefined) await recover(name, words, { storesNewKey: true })
+  const replaceKey = async (values: FormValues) => {
+    const { name, words } = await parseNameAndWords(values)
+    if (values.paper === undefined) await recover(name, words, { storesNewKey: true })
     else if (!(await createPaperKey(name, (newWords) => recover(name, words, { newWords })))) return
     await keeping.recordKeyReplaced()
     account.setActiveName(name)
   }
+  const submit = async (values: FormValues) => {
+    const isValid = await task.run(() => parseNameAndWords(values))
+    if (isValid && (await confirmDeviceRemoval('others'))) await task.run(() => replaceKey(values))
+  }
   return (
-    <form onSubmit={createSubmitHandler((values) => task.run(() => submit(values)))}>
-      <h2>{recovering.title}</h2>
+    <form onSubmit={createSubmitHandler(submit)}>
       <p>{recovering.text}</p>
       <ExistingNameInput account={account} label={recovering.name} name="name" known={known} />
       <WordsField label={recovering.words} />

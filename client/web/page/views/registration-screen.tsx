@@ -18,6 +18,7 @@ import { AboutRookeryIntro } from './about.js'
 import { ConnectionStatusLine } from './connection-status-line.js'
 import { FederationRecoveryNotice } from './federation-recovery-notice.js'
 import { createSubmitHandler } from './form.js'
+import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
 import { LazyKeyNotices } from './lazy-key-notices.js'
 import { useNameGrammar } from './use-name-grammar.js'
@@ -82,6 +83,29 @@ export function RegistrationScreen({
     }
   }
   if (isRegistering) return <RegistrationProgress session={session} name={name} />
+  if (areOthersOpen) {
+    return (
+      <main key="existing" class="card">
+        <header class="with-back">
+          <button
+            ref={focusOnMount}
+            type="button"
+            class="icon"
+            aria-label={begin.back}
+            title={begin.back}
+            onClick={() => setOthersOpen(false)}
+          >
+            <Icon name="back" />
+          </button>
+          <h1>{begin.others}</h1>
+        </header>
+        <LazyKeyNotices account={account} />
+        <FederationRecoveryNotice session={session} />
+        <ExistingNameOptions page={page} session={session} name={name} />
+        <ConnectionStatusLine account={account} />
+      </main>
+    )
+  }
   return (
     <main class="card">
       <AboutRookeryIntro />
@@ -114,19 +138,18 @@ export function RegistrationScreen({
           {begin.register}
         </button>
       </form>
+      <button type="button" onClick={() => setOthersOpen(true)}>
+        {begin.others}
+      </button>
       <p class="data-cost">{begin.dataCost[session.traffic.mode.value]}</p>
       <ConnectionStatusLine account={account} />
-      <details
-        class="others"
-        open={areOthersOpen}
-        onToggle={(event) => setOthersOpen(event.currentTarget.open)}
-      >
-        <summary>{begin.others}</summary>
-        <p class="hint">{begin.gone}</p>
-        {areOthersOpen && <ExistingNameOptions page={page} session={session} />}
-      </details>
     </main>
   )
+}
+
+/** Takes the focus from a button that has disappeared, which also scrolls to the top of the new screen. */
+function focusOnMount(element: HTMLElement | null): void {
+  element?.focus()
 }
 
 /** Names the person whose link the user has opened. Anyone can write such a link, so it does not say who sent it. */

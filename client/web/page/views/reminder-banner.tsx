@@ -1,7 +1,4 @@
-/**
- * Reminds the user to write down the recovery phrase or save a backup. The reminder appears right after registration
- * if the browser's storage is not persistent, and otherwise after the first chat.
- */
+/** The banners about a full disk, backups and the recovery phrase. The first offer of the phrase is in `first-steps.tsx`. */
 
 import { isDiskFull } from '../account/disk-full.js'
 import { translations } from '../i18n/translations.js'
@@ -40,34 +37,15 @@ export function DiskFullBanner({
   )
 }
 
-/**
- * With `isInChat`, this is the copy in the open chat. It shows a reminder only until the first message, for a new user
- * whose link leads past the chat list.
- */
-export function BackupOrDiskFullBanner({
-  session: { chats, reminders: keeping },
-  onDialog,
-  isInChat = false,
-}: BannerProps & { readonly isInChat?: boolean }) {
+export function BackupOrDiskFullBanner({ session: { chats, reminders }, onDialog }: BannerProps) {
   // A separate component has its own button, so a click that began on a reminder cannot end on this banner's button.
-  if (isDiskFull.value) return <DiskFullBanner onDialog={onDialog} isInChat={isInChat} />
-  const reminder = keeping.reminder.value
-  if (reminder === undefined) return null
-  const hasChatted = chats.ordered.value.some(({ conversation, last }) => {
-    return conversation.standing !== 'request' && last !== undefined
-  })
-  const isNameAtRisk = reminder === 'words' && !keeping.isStoragePersistent.value
-  const isDue = isInChat
-    ? isNameAtRisk && chats.isRead.value && !hasChatted
-    : isNameAtRisk || hasChatted || reminder === 'new-words' || reminder === 'check'
-  if (!isDue) return null
+  if (isDiskFull.value) return <DiskFullBanner onDialog={onDialog} />
+  const reminder = reminders.reminder.value
+  if (reminder === undefined || reminder === 'words') return null
+  if (reminder === 'backup' && !chats.hasChatted.value) return null
   return (
-    <BackupReminder
-      reminder={reminder}
-      isNameAtRisk={isNameAtRisk}
-      isInChat={isInChat}
-      onDialog={onDialog}
-      onLater={() => keeping.postponeReminder()}
-    />
+    <section class="banner">
+      <BackupReminder reminder={reminder} state={reminders} onDialog={onDialog} />
+    </section>
   )
 }

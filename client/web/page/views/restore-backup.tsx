@@ -5,26 +5,26 @@
 import { startupTranslations } from '../i18n/startup-translations.js'
 import type { PageController } from '../page.js'
 import { BackupFields } from './backup-fields.js'
+import { confirmDeviceRemoval } from './confirm-device-removal.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
 
 export function RestoreBackupForm({ page }: { readonly page: PageController }) {
   const { restoring } = startupTranslations.value
   const task = useAsyncTaskState()
-  const restore = (form: HTMLFormElement) => {
+  const restore = async (form: HTMLFormElement) => {
     const formData = new FormData(form)
     const file = formData.get('file')
-    if (!(file instanceof File)) return
-    void task.run(() => page.restore(file, String(formData.get('passphrase'))))
+    if (!(file instanceof File) || !(await confirmDeviceRemoval('backedUp'))) return
+    await task.run(() => page.restore(file, String(formData.get('passphrase'))))
   }
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault()
-        restore(event.currentTarget)
+        void restore(event.currentTarget)
       }}
     >
-      <h2>{restoring.title}</h2>
       <p>{restoring.text}</p>
       <BackupFields />
       <ErrorAlert text={task.problem} />

@@ -1,5 +1,7 @@
 /** The settings dialog, with the user's preferences and the state of the account. Most sections have their own file. */
 
+import type { FunctionComponent } from 'preact'
+import { useId, useState } from 'preact/hooks'
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { formatInvite } from '../../../library/browser.js'
 import { settings, updateAndSaveSettings } from '../account/settings.js'
@@ -9,13 +11,15 @@ import type { AccountSession, PageController } from '../page.js'
 import { BackupSection } from './backup-dialog.js'
 import { BlockedContactsList } from './blocked-people.js'
 import { DeviceList } from './device-list.js'
+import type { SettingsSection } from './dialogs.js'
 import { HomeNodeList } from './home-node-list.js'
 import { Modal } from './modal.js'
+import { NotificationSettings } from './notification-settings.js'
 import { OwnProfileEditor } from './own-profile.js'
 import { PassphraseLockSettings } from './passphrase-lock.js'
 import { ErrorAlert } from './problem.js'
 import { ProblemReportSection } from './problem-report.js'
-import { PushNotificationSwitch } from './push-switch.js'
+import { SettingsTabs } from './settings-tabs.js'
 import { CoverTrafficModeSetting } from './traffic-setting.js'
 import { useCurrentInvite } from './use-current-invite.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -23,17 +27,45 @@ import { useAsyncTaskState } from './use-task.js'
 interface SettingsProps {
   readonly page: PageController
   readonly session: AccountSession
+  readonly firstSection: SettingsSection | undefined
   readonly onClose: () => void
   readonly onShowPhrase: () => void
 }
 
-export function SettingsScreen({ page, session, onClose, onShowPhrase }: SettingsProps) {
+const panels: Readonly<Record<SettingsSection, FunctionComponent<SettingsProps>>> = {
+  general: GeneralSettings,
+  profile: OwnProfileEditor,
+  devices: DeviceSettings,
+  security: SecuritySettings,
+  advanced: AdvancedSettings,
+}
+
+export function SettingsScreen(props: SettingsProps) {
+  const [section, setSection] = useState<SettingsSection>(props.firstSection ?? 'general')
+  const panelId = useId()
+  const Panel = panels[section]
+  return (
+    <Modal
+      title={translations.value.settings.title}
+      onClose={props.onClose}
+      tabs={<SettingsTabs selected={section} panelId={panelId} onSelect={setSection} />}
+    >
+      <div
+        id={panelId}
+        role="tabpanel"
+        aria-label={dialogTranslations.value.settings.sections[section]}
+      >
+        <Panel {...props} />
+      </div>
+    </Modal>
+  )
+}
+
+function GeneralSettings({ session }: SettingsProps) {
   const labels = dialogTranslations.value.settings
   const languageTask = useAsyncTaskState()
-  const invite = useCurrentInvite(session)
   return (
-    <Modal title={translations.value.settings.title} onClose={onClose}>
-      <OwnProfileEditor session={session} />
+    <>
       <label>
         {labels.language}
         <select
@@ -53,16 +85,38 @@ export function SettingsScreen({ page, session, onClose, onShowPhrase }: Setting
       <ErrorAlert text={languageTask.problem} />
       <NotificationSettings session={session} />
       <CoverTrafficModeSetting traffic={session.traffic} />
-      <section>
-        <h3>{labels.devices}</h3>
-        <DeviceList session={session} />
-      </section>
+    </>
+  )
+}
+
+function DeviceSettings({ session }: SettingsProps) {
+  return (
+    <section>
+      <p>{dialogTranslations.value.settings.devicesText}</p>
+      <DeviceList session={session} />
+    </section>
+  )
+}
+
+function SecuritySettings({ page, session, onShowPhrase }: SettingsProps) {
+  const labels = dialogTranslations.value.settings
+  return (
+    <>
       <section aria-label={labels.backup}>
         <h3>{labels.backup}</h3>
         <BackupSection session={session} onShowPhrase={onShowPhrase} />
       </section>
       <PassphraseLockSettings page={page} session={session} />
       <BlockedContactsList session={session} />
+    </>
+  )
+}
+
+function AdvancedSettings({ page, session }: SettingsProps) {
+  const labels = dialogTranslations.value.settings
+  const invite = useCurrentInvite(session)
+  return (
+    <>
       <section>
         <h3>{labels.direct}</h3>
         <label class="check">
@@ -90,47 +144,6 @@ export function SettingsScreen({ page, session, onClose, onShowPhrase }: Setting
         </p>
         <p class="code">{formatInvite(invite)}</p>
       </details>
-    </Modal>
-  )
-}
-
-const notificationKinds = ['off', 'plain', 'names'] as const
-
-function NotificationSettings({ session }: { readonly session: AccountSession }) {
-  const labels = dialogTranslations.value.settings
-  const isLocked = session.isLocked.value
-  const { notifications } = settings.value
-  const chosen = isLocked && notifications === 'names' ? 'plain' : notifications
-  const choose = async (kind: (typeof notificationKinds)[number]) => {
-    if (kind !== 'off' && Notification.permission !== 'granted') {
-      if ((await Notification.requestPermission()) !== 'granted') return false
-    }
-    await updateAndSaveSettings({ notifications: kind })
-    return true
-  }
-  if (!('Notification' in globalThis)) return null
-  return (
-    <fieldset>
-      <legend>{labels.notifications}</legend>
-      {notificationKinds.map((kind) => (
-        <label key={kind} class="check">
-          <input
-            type="radio"
-            name="notifications"
-            checked={chosen === kind}
-            disabled={isLocked && kind === 'names'}
-            onChange={() => choose(kind)}
-          />
-          {labels[kind]}
-        </label>
-      ))}
-      {isLocked && <p class="hint">{labels.namesLocked}</p>}
-      {Notification.permission === 'denied' && <p class="hint">{labels.blocked}</p>}
-      <PushNotificationSwitch
-        session={session}
-        isAllowed={notifications !== 'off'}
-        allow={async () => notifications !== 'off' || choose('plain')}
-      />
-    </fieldset>
+    </>
   )
 }

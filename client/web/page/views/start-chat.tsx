@@ -6,11 +6,11 @@ import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import { findChatLink, parseRoute } from '../links.js'
 import type { AccountSession } from '../page.js'
 import { isLinkToOtherFederation, parseTypedName, requirePossibleName } from '../typed-names.js'
+import { ContactPicker } from './contact-picker.js'
 import { createSubmitHandler } from './form.js'
 import { OwnJoinRequests } from './join-group.js'
 import { lazyComponent } from './lazy-component.js'
 import { Modal } from './modal.js'
-import { ExistingNameInput } from './name-field.js'
 import { OwnChatLinkSection } from './own-link.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -59,8 +59,12 @@ export function StartChatDialog({ session, onClose, onOpen, onGroup, onJoin }: S
   }
   return (
     <Modal title={start.title} onClose={onClose}>
-      <form onSubmit={createSubmitHandler(({ name }) => task.run(() => open(name ?? '')))}>
-        <ExistingNameInput account={account} label={start.name} name="name" />
+      <form onSubmit={createSubmitHandler(({ typed }) => task.run(() => open(typed ?? '')))}>
+        <ContactPicker
+          session={session}
+          label={start.name}
+          onPick={(name) => task.run(() => open(name))}
+        />
         <ErrorAlert text={task.problem} />
         <p class="buttons">
           <button type="submit" class="primary" disabled={task.isRunning}>

@@ -125,6 +125,7 @@ export function DataLostScreen({
     <main class="card">
       <h1>{lost.title(name)}</h1>
       <p>{lost.text}</p>
+      <h2>{startupTranslations.value.restoring.title}</h2>
       <RestoreBackupForm page={page} />
       <button type="button" onClick={() => page.restartWithEmptyHome(name)}>
         {lost.words}

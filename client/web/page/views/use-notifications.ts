@@ -1,4 +1,4 @@
-import { useEffect } from 'preact/hooks'
+import { useEffect, useMemo } from 'preact/hooks'
 import type { Message } from '../../../library/browser.js'
 import type { ChatListEntry } from '../account/chats.js'
 import { messagesRemovedBy } from '../account/removed-messages.js'
@@ -9,6 +9,7 @@ import {
   notifyOfMessageIfHidden,
 } from '../notifications.js'
 import type { AccountSession } from '../page.js'
+import { RequestNotifications } from '../request-notifications.js'
 import { navigateToConversation } from '../route.js'
 import type { NotificationClick } from '../service-worker.js'
 
@@ -17,10 +18,13 @@ import type { NotificationClick } from '../service-worker.js'
  * that.
  */
 export function useNotifications({ account, chats, isLocked }: AccountSession): void {
+  const requests = useMemo(() => new RequestNotifications(chats), [chats])
+  useEffect(() => () => requests.stop(), [requests])
   useEffect(() => {
-    const notifyIfAccepted = async (message: Message) => {
-      // Message requests cause no notifications, because strangers could flood the screen.
-      if ((await chats.loadMembershipState(message.conversation)) !== 'open') return
+    const notify = async (message: Message) => {
+      const standing = await chats.loadMembershipState(message.conversation)
+      if (standing === 'request') return requests.add(message.conversation)
+      if (standing !== 'open' || message.kind !== 'text') return
       await notifyOfMessageIfHidden(message, chats, {
         isLocked: isLocked.peek(),
         ownName: account.name.peek() ?? '',
@@ -35,14 +39,17 @@ export function useNotifications({ account, chats, isLocked }: AccountSession): 
       const removed = messagesRemovedBy(event)
       if (removed !== undefined) enqueue(() => closeRemovedMessageNotification(removed))
       if (event.kind !== 'message' || event.message.direction !== 'in') return
-      if (event.message.kind === 'text') enqueue(() => notifyIfAccepted(event.message))
+      const { kind, note } = event.message
+      // An invitation to a group is a request even before it has a text.
+      if (kind === 'text' || note === 'joined') enqueue(() => notify(event.message))
     })
-  }, [account, chats, isLocked])
+  }, [account, chats, isLocked, requests])
   // Muted chats count too, because a mention there has a notification.
   const unread = chats.ordered.value.reduce((sum, chat) => sum + chat.unread, 0)
   useEffect(() => {
     void closeReadNotifications(chats)
-  }, [chats, unread, chats.unread.value])
+    void requests.closeIfRead()
+  }, [chats, requests, unread, chats.unread.value])
   useEffect(() => {
     const { serviceWorker } = navigator
     const handleClick = ({ data }: MessageEvent<Partial<NotificationClick>>) => {
