@@ -206,6 +206,7 @@ async function setProfilePicture(
     await driver.click('dialog[open] button', 'Close')
   }
   await driver.click('button', 'Settings')
+  await driver.click('[role=tab]', 'Profile')
   await driver.type('.own-profile input[type=file]', photo)
   if (scrambles) {
     await driver.see('.own-profile [role=alert]', 'Choose a square JPEG')

@@ -275,7 +275,7 @@ export const english = {
 
   homes: {
     advice:
-      'Check your home nodes in Settings. A change needs the device with your key, or your 24 words.',
+      'Check your home nodes in Settings > Advanced. A change needs the device with your key, or your 24 words.',
   },
   diskFull: {
     backup: 'Save a backup',

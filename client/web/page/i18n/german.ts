@@ -266,7 +266,7 @@ export const german: Translations = {
 
   homes: {
     advice:
-      'Prüfe deine Heimatknoten in den Einstellungen. Für eine Änderung brauchst du das Gerät mit deinem Schlüssel oder deine 24 Wörter.',
+      'Prüfe deine Heimatknoten unter Einstellungen > Erweitert. Für eine Änderung brauchst du das Gerät mit deinem Schlüssel oder deine 24 Wörter.',
   },
   diskFull: {
     backup: 'Sicherung speichern',

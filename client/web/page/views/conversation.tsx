@@ -13,13 +13,14 @@ import { ComposerState } from './composer-state.js'
 import { ConnectionStatusLine } from './connection-status-line.js'
 import { ConversationNotice } from './conversation-notice.js'
 import type { Dialog } from './dialogs.js'
+import { FirstSteps } from './first-steps.js'
 import { formatDuration } from './format-text.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
 import { LazyKeyNotices } from './lazy-key-notices.js'
 import { ContactSuspensionNotice, OwnSuspensionNotice } from './lazy-suspension-notices.js'
 import { MessageLog } from './message-log.js'
-import { BackupOrDiskFullBanner } from './reminder-banner.js'
+import { DiskFullBanner } from './reminder-banner.js'
 
 const JoinRequests = lazyComponent(async () => (await import('./join-requests.js')).JoinRequests)
 
@@ -65,6 +66,8 @@ export function ConversationView({ session, conversation, at, onDialog }: Conver
   const isDisconnected = state === 'offline' || (state === 'connecting' && reason !== undefined)
   return (
     <main class="conversation">
+      {/* A phone hides the chat list, which has the page's heading. */}
+      <h1 class="spoken">Rookery</h1>
       <header>
         <a href={conversationHrefOf(undefined)} class="icon back" aria-label={labels.back}>
           <Icon name="back" />
@@ -109,7 +112,8 @@ export function ConversationView({ session, conversation, at, onDialog }: Conver
       </header>
       {isDisconnected && <ConnectionStatusLine account={account} />}
       <LazyKeyNotices account={session.account} onDialog={onDialog} isInChat />
-      <BackupOrDiskFullBanner session={session} onDialog={onDialog} isInChat />
+      <DiskFullBanner onDialog={onDialog} isInChat />
+      <FirstSteps session={session} onDialog={onDialog} isInChat />
       <MessageLog
         session={session}
         open={open}

@@ -11,15 +11,15 @@ import {
 import { dialogTranslations } from '../i18n/dialog-translations.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
 import type { AccountSession } from '../page.js'
-import { parseTypedNames, requirePossibleName } from '../typed-names.js'
+import { requirePossibleName } from '../typed-names.js'
 import { ConfirmButton } from './confirm-button.js'
+import { ContactPicker, pickedNames } from './contact-picker.js'
 import { createSubmitHandler } from './form.js'
 import { GroupJoinLinkSection } from './group-link.js'
 import { GroupMembers } from './group-members.js'
 import { GroupPermissions } from './group-permissions.js'
 import { LookAlikeWarning } from './look-alike-warning.js'
 import { Modal } from './modal.js'
-import { ExistingNameInput } from './name-field.js'
 import { ErrorAlert } from './problem.js'
 import { useLookAlikeWarnings } from './use-look-alike-warnings.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -81,11 +81,9 @@ export function GroupDetailsDialog({
       {isMember && (
         <>
           {mayInvite && (
-            <form
-              class="one-line"
-              onSubmit={createSubmitHandler(({ names }) => invite(parseTypedNames(names)))}
-            >
-              <ExistingNameInput account={account} label={group.invited} name="names" isList />
+            <form onSubmit={createSubmitHandler((values) => invite(pickedNames(values)))}>
+              <h3>{group.addMembers}</h3>
+              <ContactPicker session={session} label={group.invited} members={info.members} />
               <button type="submit" disabled={task.isRunning}>
                 {group.invite}
               </button>

@@ -117,7 +117,11 @@ function Warning({ account, onDialog, warning }: WarningProps) {
       <ErrorAlert text={task.problem} />
       <p class="buttons">
         {advice === 'ifStolen' && onDialog && (
-          <button type="button" class="link" onClick={() => onDialog({ kind: 'settings' })}>
+          <button
+            type="button"
+            class="link"
+            onClick={() => onDialog({ kind: 'settings', section: 'devices' })}
+          >
             {texts.openSettings}
           </button>
         )}
