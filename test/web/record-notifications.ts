@@ -21,6 +21,7 @@ export function recordNotifications(page: Page): Promise<void> {
       shown.set(tag, { tag, close })
       note()
     }
-    prototype.getNotifications = async () => [...shown.values()] as Notification[]
+    prototype.getNotifications = async (filter) =>
+      [...shown.values()].filter(({ tag }) => !filter?.tag || tag === filter.tag) as Notification[]
   })
 }
