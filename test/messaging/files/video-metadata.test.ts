@@ -1,10 +1,11 @@
 /**
- * Tests that MP4 and MOV files lose their location. ffmpeg and exiftool made the fixtures: android.mp4 has the location
+ * Tests that MP4, MOV and WebM files lose their location. ffmpeg and exiftool made the fixtures: android.mp4 has the location
  * in `loci`, `©xyz`, XMP and a subtitle track, apple.mov in Apple's keys beside a timecode track and uncompressed sound,
- * and fragments.mp4 in `loci`.
+ * fragments.mp4 in `loci`, and lake.webm in its tags and a subtitle track.
  */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { ALL_FORMATS, BufferSource, EncodedPacketSink, Input } from 'mediabunny'
 import t from 'tap'
 import { stripMetadata } from '../../../client/messaging/files/picture-details/strip-metadata.js'
 import { repositoryFile } from '../../support/vectors.js'
@@ -81,4 +82,45 @@ t.test('voice messages keep their sound', async (t) => {
     const sound = (content: Buffer) => content.subarray(at, at - 4 + original.readUInt32BE(at - 4))
     t.ok(sound(stripped(original)).equals(sound(original)), name)
   }
+})
+
+const inputOf = (content: Uint8Array) =>
+  new Input({ source: new BufferSource(content), formats: ALL_FORMATS })
+
+async function packetsOf(content: Uint8Array): Promise<string[]> {
+  const packets: string[] = []
+  for (const track of await inputOf(content).getTracks()) {
+    for await (const { timestamp, data } of new EncodedPacketSink(track).packets())
+      packets.push(`${track.type} ${timestamp} ${Buffer.from(data).toString('base64')}`)
+  }
+  return packets
+}
+
+for (const name of ['videos/lake.webm', 'recordings/chromium.webm', 'recordings/firefox.webm']) {
+  t.test(`${name} loses its metadata, and keeps every packet`, async (t) => {
+    const original = fixture(name)
+    const result = stripped(original)
+    const metadata = /by the lake|48\.8577|Lavf|Chrome|QTmuxing/
+    t.match(original.toString('latin1'), metadata)
+    t.notMatch(result.toString('latin1'), metadata)
+    t.equal((await inputOf(result).getMetadataTags()).creationTime, undefined)
+    t.strictSame(await packetsOf(result), await packetsOf(original))
+    t.ok(stripped(result).equals(result), 'forwarding changes nothing more')
+  })
+}
+
+t.test('an interrupted WebM is accepted, and a damaged one is refused', async (t) => {
+  const recording = fixture('recordings/firefox.webm')
+  const whole = stripped(recording)
+  const isStartOfWhole = (part: Buffer) =>
+    part.length > 8_000 && part.equals(whole.subarray(0, part.length))
+  t.ok(
+    Array.from({ length: 400 }, (_, i) => stripped(recording.subarray(0, 9_000 + i))).every(
+      isStartOfWhole,
+    ),
+  )
+  const damaged = fixture('videos/lake.webm')
+  const tagsId = Buffer.from('1254c367', 'hex')
+  damaged[damaged.lastIndexOf(tagsId)] = 0
+  t.throws(() => stripped(damaged), /This video is damaged/)
 })

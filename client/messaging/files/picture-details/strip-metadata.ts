@@ -7,6 +7,7 @@ import { stripHeifMetadata } from './strip-heif.js'
 import { stripJpegMetadata } from './strip-jpeg.js'
 import { beginsLikeMp4, stripVideoMetadata } from './strip-mp4.js'
 import { stripPngMetadata } from './strip-png.js'
+import { stripWebmMetadata } from './strip-webm.js'
 import { stripWebpMetadata } from './strip-webp.js'
 import type { StrippedPicture } from './stripped-picture.js'
 
@@ -16,6 +17,8 @@ const strippers: Readonly<Record<string, (content: Uint8Array) => StrippedPictur
   'image/webp': stripWebpMetadata,
   'image/heic': stripHeifMetadata,
   'image/avif': stripHeifMetadata,
+  'video/webm': stripWebmMetadata,
+  'audio/webm': stripWebmMetadata,
 }
 
 /** The byte sequences with which Exif, XMP and Photoshop metadata begin, in any container, and the box of a HEIF sequence. */
@@ -30,17 +33,17 @@ const metadataSignatures = [
 const cameraTrailerBytesMax = 65_536
 
 /**
- * Returns a picture, MP4 or MOV without its metadata. Other content, and what only resembles a picture, is returned unchanged.
+ * Returns a picture, MP4, MOV or WebM without its metadata. Other content, and what only resembles a picture, is returned unchanged.
  * @throws ClientError `invalid-input` if the file may have metadata that cannot be removed reliably
  */
 export function stripMetadata(given: Uint8Array): Uint8Array {
   // `slice` of a Node.js Buffer does not copy, unlike that of a plain Uint8Array.
   const content = asPlainUint8Array(given)
   const type = mediaTypeOf(content)
-  const stripPicture = Object.hasOwn(strippers, type) ? strippers[type] : undefined
-  if (stripPicture === undefined && !beginsLikeMp4(content)) return content
-  const kind = stripPicture === undefined ? 'video' : 'picture'
-  const stripped = (stripPicture ?? stripVideoMetadata)(content)
+  const strip = Object.hasOwn(strippers, type) ? strippers[type] : undefined
+  if (strip === undefined && !beginsLikeMp4(content)) return content
+  const kind = type.startsWith('image/') ? 'picture' : 'video'
+  const stripped = (strip ?? stripVideoMetadata)(content)
   if (stripped !== undefined) {
     if (stripped.parts.length > picturePartsMax) throw cannotStripError(kind, 'has too many parts')
     if (isCameraTrailer(content.subarray(stripped.end))) return concatBytes(...stripped.parts)
