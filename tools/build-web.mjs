@@ -14,6 +14,12 @@ import { shortMessages } from './short-messages.mjs'
 
 const target = 'es2022'
 
+/** libheif is under the LGPL. Its files are copied unchanged, so that anybody can replace them. */
+const libheifFiles = ['libheif.js', 'libheif.wasm']
+const libheifFolder = 'node_modules/libheif-js/libheif-wasm'
+/** Large files that few visits need. The service worker caches them when they are first used. */
+const onDemandFiles = ['video-worker.js', ...libheifFiles]
+
 /**
  * Builds the worker that is exported as `rookery/worker.js` for third-party pages. It is a single file, because
  * bundlers rename each file that they copy. The SDK's own worker is embedded as a function that replaces
@@ -104,6 +110,10 @@ export async function buildWeb(root) {
   const doctorWorker = compiled('doctor/browser-worker.js')
   const built = await Promise.all([
     build({ ...splitOptions, plugins }),
+    bundle(
+      ['heic', 'video'].map((kind) => compiled(`web/page/media/${kind}-worker.js`)),
+      'iife',
+    ),
     bundle({ 'doctor-worker': doctorWorker }, 'iife', {
       plugins: [...common.plugins, shared.workerPlugin],
     }),
@@ -113,23 +123,28 @@ export async function buildWeb(root) {
       plugins: [...common.plugins, shared.workerPlugin],
     }),
   ])
-  const files = readdirSync(site).sort()
-  for (const file of files.filter((name) => name.endsWith('.js'))) {
-    minifyAgain(join(site, file), /^((doctor-)?worker|crypto-\w+)\.js$/.test(file) ? 'iife' : 'esm')
+  for (const file of readdirSync(site).filter((name) => name.endsWith('.js'))) {
+    minifyAgain(join(site, file), /^((\w+-)?worker|crypto-\w+)\.js$/.test(file) ? 'iife' : 'esm')
   }
+  for (const file of libheifFiles) cpSync(join(root, libheifFolder, file), join(site, file))
+  const files = readdirSync(site).sort()
   const hash = createHash('sha256')
   for (const file of files) hash.update(file).update(readFileSync(join(site, file)))
   const sdk = createRequire(import.meta.url).resolve('@nymproject/sdk/package.json')
   const sdkWorker = readFileSync(join(dirname(sdk), 'web-worker-0.js'), 'utf8')
   hash.update(sdkWorker)
   const define = {
-    SITE_FILES: JSON.stringify([...files, 'nym-sdk-worker.js']),
+    SITE_FILES: JSON.stringify([
+      ...files.filter((file) => !onDemandFiles.includes(file)),
+      'nym-sdk-worker.js',
+    ]),
+    ON_DEMAND_FILES: JSON.stringify(onDemandFiles),
     SITE_VERSION: JSON.stringify(hash.digest('hex').slice(0, 16)),
   }
   await buildWholeWorker(common, [worker, doctorWorker], sdkWorker, compiled('web/whole-worker.js'))
   await bundle({ 'service-worker': compiled('web/page/service-worker.js') }, 'iife', { define })
   const inputs = [shared, ...built].flatMap(({ metafile }) => Object.keys(metafile.inputs))
-  inputs.push('node_modules/@nymproject/sdk/web-worker-0.js')
+  inputs.push('node_modules/@nymproject/sdk/web-worker-0.js', `${libheifFolder}/libheif.js`)
   // This file is written last, so that the service worker does not download it.
   writeFileSync(join(site, 'LICENSES.txt'), licensesOf(root, bundledPackages(root, inputs)))
   return inputs

@@ -8,9 +8,10 @@ import { join, sep } from 'node:path'
  * @returns the packages, sorted and without duplicates
  */
 export function bundledPackages(root, inputs) {
-  const folders = inputs.map(
-    (file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file.replaceAll(sep, '/'))?.[0],
-  )
+  // esbuild also lists the files that a package leaves out of browser builds.
+  const folders = inputs
+    .filter((file) => !file.startsWith('(disabled):'))
+    .map((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file.replaceAll(sep, '/'))?.[0])
   const found = new Map()
   for (const folder of new Set(folders)) {
     if (folder === undefined) continue
@@ -31,6 +32,28 @@ const missingLicenses = {
   '@zxcvbn-ts/language-common': 'node_modules/@zxcvbn-ts/core/LICENSE.txt',
 }
 
+/** The LGPL and the MPL require saying where the source is. The LGPL also requires the text of the GPL. */
+const copyleftPackages = {
+  'libheif-js': {
+    notice: [
+      'The files libheif.js and libheif.wasm are unmodified copies from this package. They contain libheif and libde265,',
+      'copyright Dirk Farin and struktur AG, which are covered by the GNU LGPL 3. Rookery loads them at run time to decode',
+      'HEIC pictures. You may replace them with your own build. Source and build scripts:',
+      'https://github.com/strukturag/libheif',
+      'https://github.com/strukturag/libde265',
+      'https://github.com/catdad-experiments/libheif-js',
+    ],
+    license: 'libheif-wasm/LICENSE',
+  },
+  mediabunny: {
+    notice: [
+      'The file video-worker.js contains this package, unmodified. Its source is in the folder src of the npm package,',
+      'and at https://github.com/Vanilagy/mediabunny',
+    ],
+    license: 'LICENSE',
+  },
+}
+
 /**
  * Returns the text of LICENSES.txt: Rookery's license, then the licenses and notices of the packages.
  * @throws Error if the license text of a package is unknown
@@ -39,6 +62,10 @@ export function licensesOf(root, packages) {
   const entry = (title, files) =>
     `${title}\n\n${files.map((file) => readFileSync(file, 'utf8').trim()).join('\n\n')}\n`
   const entries = packages.map(({ name, version, license, place }) => {
+    const title = `${name} ${version} (${license})`
+    const copyleft = copyleftPackages[name]
+    if (copyleft)
+      return entry([title, '', ...copyleft.notice].join('\n'), [join(place, copyleft.license)])
     const names = readdirSync(place)
       .filter((one) => legalFile.test(one))
       .sort()
@@ -49,7 +76,7 @@ export function licensesOf(root, packages) {
       }
       files.unshift(join(root, missingLicenses[name]))
     }
-    return entry(`${name} ${version} (${license})`, files)
+    return entry(title, files)
   })
   return [entry('Rookery (Apache-2.0)', [join(root, 'LICENSE')]), ...entries].join('\n----\n\n')
 }

@@ -40,6 +40,8 @@ export interface ContentSecurityPolicies {
   readonly pageHeader: string
   /** The policy of the worker that runs the Nym client. Browsers take it from the header of the worker's script. */
   readonly mixnetWorker: string
+  /** The HEIC decoder is WebAssembly, which the page itself may not run. */
+  readonly heicWorker: string
   readonly serviceWorker: string
 }
 
@@ -69,6 +71,11 @@ export function contentSecurityPoliciesFor({
       'default-src': "'none'",
       'script-src': "'self' 'wasm-unsafe-eval'",
       'connect-src': ["'self'", gateways, ...apis].join(' '),
+    }),
+    heicWorker: formatCspDirectives({
+      'default-src': "'none'",
+      'script-src': "'self' 'wasm-unsafe-eval'",
+      'connect-src': "'self'",
     }),
     serviceWorker: formatCspDirectives({ 'default-src': "'none'", 'connect-src': "'self'" }),
   }

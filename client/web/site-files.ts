@@ -43,6 +43,7 @@ const types: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.json': 'application/json',
+  '.wasm': 'application/wasm',
   '.webmanifest': 'application/manifest+json',
   '.txt': 'text/plain; charset=utf-8',
   '.svg': 'image/svg+xml',
@@ -74,6 +75,7 @@ export function loadSiteFiles(configuration: SiteConfiguration): SiteFiles {
 
 function cspForPath(path: string, policies: ContentSecurityPolicies): string {
   if (path === 'worker.js' || path === sdkWorkerDefault) return policies.mixnetWorker
+  if (path === 'heic-worker.js') return policies.heicWorker
   return path === serviceWorkerFile ? policies.serviceWorker : policies.pageHeader
 }
 

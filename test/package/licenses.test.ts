@@ -7,7 +7,8 @@ import { repositoryFile } from '../support/vectors.js'
 
 /** Returns the title of each entry, and whether the entry contains the grant of a license. */
 function entriesOf(text: string): Map<string, boolean> {
-  const grant = /Permission is hereby granted|Grant of Copyright License/
+  const grant =
+    /Permission is hereby granted|Grant of Copyright License|Each Contributor hereby grants|GNU GENERAL PUBLIC LICENSE/
   const entries = text.split('\n----\n\n')
   return new Map(entries.map((entry) => [entry.split(' ')[0] ?? '', grant.test(entry)]))
 }
@@ -30,6 +31,8 @@ t.test('the chat site has the licenses of its own code and of its packages', asy
     'Rookery',
     'preact',
     'ts-mls',
+    'libheif-js',
+    'mediabunny',
     '@nymproject/sdk',
     '@zxcvbn-ts/language-common',
   ]) {

@@ -100,3 +100,15 @@ t.test('the data used today survives a reload, and is reset at local midnight', 
   localStorage.setItem('rookery data used', `${Date.now()} much`)
   t.equal(new PageTraffic(publicNetwork).bytesToday.value, 0, 'a damaged note is ignored')
 })
+
+t.test('Save data, a muted chat and the setting each stop automatic downloads', async (t) => {
+  setUpBrowser(t)
+  const traffic = new PageTraffic(publicNetwork)
+  t.equal(traffic.downloadsPicturesIn({ isMuted: false }), true)
+  t.equal(traffic.downloadsPicturesIn({ isMuted: true }), false)
+  settings.value = { ...initialSettings, downloadsPictures: false }
+  t.equal(traffic.downloadsPicturesIn({ isMuted: false }), false)
+  settings.value = { ...initialSettings, downloadsPictures: true, trafficMode: 'save-data' }
+  t.equal(traffic.downloadsPicturesIn({ isMuted: false }), false)
+  settings.value = initialSettings
+})

@@ -6,7 +6,7 @@ import { ClientError } from '../../core/errors.js'
 import { lookup } from '../../core/names/lookup.js'
 import type { Clock, RandomBytes } from '../../core/ports.js'
 import { isRefusedFor } from '../../core/requests/failures.js'
-import type { Message } from '../events.js'
+import type { Conversation, Message } from '../events.js'
 import { withNodeByKey } from '../mail/home-nodes.js'
 import type { Messenger } from '../messenger.js'
 import type { MessageStore } from '../store/message-store.js'
@@ -30,7 +30,7 @@ export interface FileTransfersDeps {
   readonly clock: Clock
   readonly random: RandomBytes
   /** Whether small pictures from accepted contacts are downloaded before the user opens them. */
-  readonly fetchesPictures: boolean
+  readonly fetchesPictures: boolean | ((conversation: Conversation) => boolean)
   /** Is called for each failed attempt of an upload and for each failed download, for the problem report. */
   readonly onProblem?: (during: 'upload' | 'download', error: unknown) => void
 }

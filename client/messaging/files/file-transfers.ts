@@ -314,7 +314,7 @@ export class FileTransfers {
    * key.
    */
   #schedulePicturePrefetch(message: Message, { type, size }: AttachedFile): void {
-    const { clock, random, messenger, context } = this.#deps
+    const { clock, random, messenger, context, fetchesPictures } = this.#deps
     const isWanted = type.startsWith('image/') && size <= prefetchBytesMax
     const { standing } = messenger.conversation(message.conversation) ?? {}
     if (!isWanted || message.isDoubtful || standing !== 'open' || context === undefined) return
@@ -323,6 +323,9 @@ export class FileTransfers {
       prefetchDelayMs.min + ((prefetchDelayMs.max - prefetchDelayMs.min) * randomByte) / 255
     this.#runBackgroundTask(async () => {
       await sleep(delayMs, { clock, signal: this.#closing.signal })
+      const conversation = messenger.conversation(message.conversation)
+      if (conversation === undefined) return
+      if (typeof fetchesPictures === 'function' && !fetchesPictures(conversation)) return
       for await (const _ of this.streamFileContent(message.key)) {
         // Reading the chunks saves them locally, so the picture appears at once when the user opens it.
       }

@@ -11,6 +11,7 @@ import {
   withoutMetadata,
 } from '../../library/browser.js'
 import { isDiskFull } from './account/disk-full.js'
+import { convertIfHeic } from './media/heic.js'
 import { sendablePictureTypeOf } from './picture-types.js'
 
 /** The number of leading bytes from which the file type is detected. */
@@ -25,6 +26,8 @@ export interface FileInspection {
   readonly original?: ShrunkPicture['original']
   /** The scaled-down picture. Undefined also if the browser does not let the page scale it. */
   readonly picture?: ShrunkPicture
+  /** The picture in a form that this browser can show. */
+  readonly shown?: Blob
   /** Undefined if the file is not a video. */
   readonly video?: VideoDescription
   /** The file without its location, time and camera metadata. Undefined if the metadata cannot be removed. */
@@ -43,12 +46,13 @@ export async function filesSentTogether(files: readonly File[]): Promise<readonl
   return pictures
 }
 
-export async function inspectFile(file: File): Promise<FileInspection> {
+export async function inspectFile(file: File, signal?: AbortSignal): Promise<FileInspection> {
   try {
     const head = await headOf(file)
     const type = mediaTypeOf(head)
     // A file that looks like a picture but cannot be decoded is sent as an ordinary file.
-    const scaled = sendablePictureTypeOf(head) && (await scalePicture(file).catch(() => ({})))
+    const scaled =
+      sendablePictureTypeOf(head) && (await scalePicture(file, signal).catch(() => ({})))
     const plain = await tryStripFileMetadata(file)
     if (!type.startsWith('video/')) return { file, type, plain, ...(scaled || {}) }
     const isSendable = plain !== undefined && plain.size <= fileSizeMax
@@ -63,17 +67,21 @@ async function headOf(file: File): Promise<Uint8Array> {
   return new Uint8Array(await file.slice(0, headBytes).arrayBuffer())
 }
 
-async function scalePicture(file: File): Promise<Pick<FileInspection, 'original' | 'picture'>> {
+async function scalePicture(
+  chosen: File,
+  signal: AbortSignal | undefined,
+): Promise<Pick<FileInspection, 'original' | 'picture' | 'shown'>> {
+  const file = await convertIfHeic(chosen, signal)
   try {
     const picture = await shrinkPicture(file)
-    return { original: picture.original, picture }
+    return { original: picture.original, picture, shown: picture.content }
   } catch (error) {
     if (!(error instanceof DOMException && error.name === 'NotAllowedError')) throw error
     // The picture was decoded within the pixel limit, and only the canvas could not be read.
     const bitmap = await createImageBitmap(file, { imageOrientation: 'from-image' })
     const { width, height } = bitmap
     bitmap.close()
-    return { original: { width, height } }
+    return { original: { width, height }, shown: file }
   }
 }
 

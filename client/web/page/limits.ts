@@ -79,6 +79,27 @@ export const smallFilePixelsMax = 4_096 * 4_096
  */
 export const largeFilePixelsMax = 8_192 * 8_192
 
+/** The number of leading bytes in which a HEIC picture must state its size. */
+export const heicHeadBytes = 2 ** 20
+
+/** The time limit for decoding a HEIC picture. It includes the first download of the decoder, on a slow network. */
+export const heicTimeoutMs = 180_000
+
+/** A video up to this size is sent as it is. */
+export const unreducedVideoBytesMax = 2 ** 20
+
+/**
+ * The bits a second of a reduced video: the range for its pictures, and the rate of encoded sound. The AAC encoder of
+ * Windows accepts no lower one.
+ */
+export const videoBitrates = { min: 200_000, max: 2_000_000, sound: 96_000 }
+
+/** The most pixels in a frame of a reduced video. */
+export const videoPixelsMax = 1_280 * 720
+
+/** The most frames a second of a reduced video. */
+export const videoFrameRateMax = 30
+
 /** Pictures up to this size are downloaded automatically. */
 export const autoLoadBytesMax = 300_000
 
@@ -109,3 +130,6 @@ export const nameLookupDelayMs = 700
  * The time after which the user may repeat a join request. Before that, the members may simply not have seen it yet.
  */
 export const joinAskAgainMs = 86_400_000
+
+/** The time for which an open page relies on the nodes' answer about who receives reports. */
+export const reportRecipientCheckMs = 3_600_000

@@ -42,6 +42,7 @@ import type { MessageSearch } from './account/message-search.js'
 import { loadPageValue, savePageValue } from './account/page-store.js'
 import { createPersistedSignal } from './account/persisted-signal.js'
 import { ProfileStore } from './account/profiles.js'
+import { SendOrder } from './account/send-order.js'
 import { settings } from './account/settings.js'
 import { PageTraffic } from './account/traffic.js'
 import { UnsavedEdits } from './account/unsaved-edits.js'
@@ -73,6 +74,8 @@ export interface AccountSession {
   readonly reminders: BackupReminders
   readonly waking: LazyPushNotifications
   readonly traffic: PageTraffic
+  /** Whether a name received reports of abuse when the nodes were last asked. */
+  readonly receivesReports: Signal<boolean>
   readonly home: string
   readonly secret: string
   /** The settings section that sets or removes the passphrase that the page asks for when it opens. */
@@ -377,6 +380,8 @@ export class PageController {
     const chats = new ChatListStore(account, localEntries)
     const drafts = new DraftsByConversation(localEntries)
     account.onEvent((event) => drafts.handleEvent(event))
+    const sendOrder = new SendOrder()
+    const onSaved = (conversation: string): void => chats.answered(conversation)
     const session: AccountSession = {
       account,
       chats,
@@ -388,12 +393,13 @@ export class PageController {
       }),
       stopVisibilitySync: syncOnVisibilityChange(account),
       drafts,
-      unsent: new UnsentMessages(account, localEntries, (conversation) =>
-        chats.answered(conversation),
-      ),
-      unsentFiles: new UnsentFiles(account, localEntries, home, (conversation) =>
-        chats.answered(conversation),
-      ),
+      unsent: new UnsentMessages(account, localEntries, onSaved, sendOrder),
+      unsentFiles: new UnsentFiles(account, localEntries, home, onSaved, sendOrder),
+      receivesReports: createPersistedSignal(localEntries, 'receives reports', {
+        none: false,
+        parse: Boolean,
+        format: String,
+      }),
       files: new MessageFiles(account),
       transfers: new HistoryTransfers(account),
       edits: new UnsavedEdits(account, localEntries, (conversation, text) =>

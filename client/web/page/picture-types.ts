@@ -12,6 +12,7 @@ const extensions: Readonly<Record<string, string>> = {
   'image/gif': 'gif',
   'image/webp': 'webp',
   'image/avif': 'avif',
+  'image/heic': 'heic',
 }
 
 /**
@@ -28,8 +29,12 @@ export function decodablePictureBlobOf(
   parts: readonly Uint8Array<ArrayBuffer>[],
 ): Blob | undefined {
   const content = concatBytes(...parts)
-  const isSmall = content.length <= inputLimits.smallPictureBytesMax
-  return pictureBlobIfWithinLimit(content, isSmall ? smallFilePixelsMax : largeFilePixelsMax)
+  return pictureBlobIfWithinLimit(content, pixelLimitForFile(content.length))
+}
+
+/** Returns the most pixels that the page decodes from a received file of this size. */
+export function pixelLimitForFile(bytes: number): number {
+  return bytes <= inputLimits.smallPictureBytesMax ? smallFilePixelsMax : largeFilePixelsMax
 }
 
 /** Returns the preview that came with a message, or undefined if the page may not decode it. */

@@ -1,6 +1,6 @@
 /**
  * The service worker. It caches the page so that it opens without its server, and handles pushes. All files of a
- * version are cached together, and the build supplies their names.
+ * version are cached together, and the build supplies their names. Only the large media converters wait for their first use.
  */
 import { loadPageValue } from './account/page-store.js'
 import {
@@ -15,6 +15,7 @@ import { type PushNotificationTexts, pushNotificationTexts } from './i18n/push-t
 import { serviceWorkerInstallTimeoutMs, serviceWorkerResponseTimeoutMs } from './limits.js'
 
 declare const SITE_FILES: readonly string[]
+declare const ON_DEMAND_FILES: readonly string[]
 declare const SITE_VERSION: string
 
 interface ExtendableEvent extends Event {
@@ -218,9 +219,13 @@ async function respondFromCache(request: Request): Promise<Response> {
   const cache = await caches.open(cacheName)
   const cached = await cache.match(request, { ignoreSearch: true })
   // A new Response takes the URL of the request, including the query from which a worker reads its startup options.
-  return cached === undefined
-    ? fetchWithTimeout(request, serviceWorkerResponseTimeoutMs)
-    : new Response(cached.body, cached)
+  if (cached !== undefined) return new Response(cached.body, cached)
+  const response = await fetchWithTimeout(request, serviceWorkerResponseTimeoutMs)
+  if (response.ok && ON_DEMAND_FILES.some((file) => request.url.endsWith(`/${file}`))) {
+    // The file is still usable if the disk is full.
+    await cache.put(request, response.clone()).catch(() => {})
+  }
+  return response
 }
 
 async function respondNetworkFirst(request: Request): Promise<Response> {

@@ -7,6 +7,7 @@ import { FileTransfers } from '../../../client/messaging/files/file-transfers.js
 import type { Standing } from '../../../client/messaging/store/rows/conversation-rows.js'
 import type { HistoryRow } from '../../../client/messaging/store/rows/history-rows.js'
 import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
+import { until } from '../../support/until.js'
 import {
   clientOf,
   createFakeBlobStore,
@@ -15,7 +16,7 @@ import {
   jumpingClock,
 } from './fake-blob-stores.js'
 
-async function bob(standing: Standing) {
+async function bob(standing: Standing, fetchesPictures: true | (() => boolean) = true) {
   const memory = createInMemoryMessageStore()
   const home = createFakeBlobStore()
   const clock = jumpingClock()
@@ -33,7 +34,7 @@ async function bob(standing: Standing) {
     messenger,
     memory,
     clock,
-    fetchesPictures: true,
+    fetchesPictures,
     random: (length) => new Uint8Array(randomBytes(length)),
     context: { openFresh: async () => clientOf(home) } as unknown as Context,
     homesOf: async () => [home.key],
@@ -99,4 +100,18 @@ t.test('downloads no pictures from strangers', async (t) => {
   const { comes, files } = await bob('request')
   t.equal((await comes(10)).tookMs, undefined)
   await files.close()
+})
+
+t.test('a function decides about each picture', async (t) => {
+  const answers = [false, true]
+  const { comes, files, memory } = await bob('open', () => answers.shift() === true)
+  await comes(10)
+  await until(() => answers.length === 1)
+  const { key } = await comes(10)
+  await until(async () => (await memory.all('pieces')).length > 0)
+  await files.close()
+  t.strictSame(
+    (await memory.all('files')).map((file) => file.key),
+    [key],
+  )
 })

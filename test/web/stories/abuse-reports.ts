@@ -21,15 +21,20 @@ export async function abuseReports(t: Test, { browser, site, register }: Stage):
 
   const reportIn = (selector: string) =>
     page.locator(selector).getByRole('button', { name: 'Report', exact: true }).click()
+  const offers = page.getByRole('button', { name: 'Report', exact: true })
+  await page.locator('.notice.request').waitFor()
+  t.equal(await offers.count(), 0, 'nobody receives reports yet')
+
+  const { moderators } = await register(reportRecipient)
+  await page.reload()
   await reportIn('.notice')
-  await rita.see('have not announced anybody')
+  await rita.see('does not prove who wrote')
   await page.keyboard.press('Escape')
   await page.locator('.conversation .who').click()
   await reportIn('dialog')
-  await rita.see('have not announced anybody')
+  await rita.see('does not prove who wrote')
   await page.keyboard.press('Escape')
 
-  const { moderators } = await register(reportRecipient)
   const row = page.locator('.message', { hasText: 'a second insult' })
   await row.hover()
   await row.getByRole('button', { name: 'More', exact: true }).click()

@@ -1,4 +1,4 @@
-/** Tests albums, the steps of the picture viewer, and videos on the chat page. */
+/** Tests albums, the steps of the picture viewer, HEIC photos and videos on the chat page. */
 import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,11 +6,15 @@ import type { Test } from 'tap'
 import { type IncomingMessage, newMessageId } from '../../../client/library/index.js'
 import { autoLoadBytesMax } from '../../../client/web/page/limits.js'
 import { matches } from '../../support/matches.js'
+import { until } from '../../support/until.js'
 import { repositoryFile } from '../../support/vectors.js'
 import { accessibilityFaults } from '../accessibility.js'
+import { driveChromium } from '../browsers/driver.js'
 import { ChatUser } from '../chat-user.js'
 import { drawnPicture } from '../sample-picture.js'
 import type { Stage } from '../stage.js'
+import { coloursOf, heicPhoto, paddedVideo, playLastVideo } from './camera-files.js'
+import { differences, turned } from './quartered-picture.js'
 
 const screens = { phone: { width: 390, height: 844 }, desktop: { width: 1280, height: 720 } }
 
@@ -18,6 +22,7 @@ export async function albumsAndVideos(t: Test, { browser, site, register }: Stag
   const { vic } = await register('vic')
   const val = await ChatUser.open(await browser.newContext({ hasTouch: true }), site.url)
   const { page } = val
+  const driver = driveChromium(page)
   await val.register('val')
   await val.talkTo('vic')
   await val.write('hello vic')
@@ -53,6 +58,16 @@ export async function albumsAndVideos(t: Test, { browser, site, register }: Stag
   const picture = await drawnPicture(page, 400, 300)
   const video = readFileSync(repositoryFile('test/fixtures/videos/android.mp4'))
 
+  const cachedConverters = () =>
+    page.evaluate(async () => {
+      await navigator.serviceWorker.ready
+      const cached: string[] = []
+      for (const name of ['libheif.js', 'libheif.wasm', 'video-worker.js'])
+        if (await caches.match(name)) cached.push(name)
+      return cached
+    })
+  t.strictSame(await cachedConverters(), [], 'the converters are not downloaded in advance')
+
   await t.test('eleven pictures are split, and those that remain are one album', async (t) => {
     await choose(...Array.from({ length: 11 }, (_, i) => [`${i}.jpg`, picture] as const))
     await val.see('Send 10 pictures')
@@ -70,8 +85,9 @@ export async function albumsAndVideos(t: Test, { browser, site, register }: Stag
       '2/3 ',
     ])
     t.equal(new Set(got.map(({ album }) => album?.id)).size, 1)
-    await page.locator('.album.out .message .state').nth(2).waitFor()
-    t.equal(await page.locator('.album').count(), 1)
+    await page.locator('.album.out .open img').nth(2).waitFor()
+    for (const part of ['', 'time', '.state', '.tools', '.tiles ~ .said .text'])
+      t.equal(await page.locator(`.album ${part}`).count(), 1, `one .album ${part}`)
     await inspect(t, 'sent-album')
   })
 
@@ -114,7 +130,11 @@ export async function albumsAndVideos(t: Test, { browser, site, register }: Stag
   await t.test(
     'a video is refused beforehand, or leaves with a poster and no location',
     async (t) => {
-      await choose(['long.mp4', Buffer.concat([video, Buffer.alloc(12 * 1_048_576)])])
+      await choose([
+        'long.mp4',
+        Buffer.concat([video.subarray(0, 32), Buffer.alloc(12 * 1_048_576)]),
+      ])
+      await val.see('This video is damaged')
       await val.see('Too large: 12 MB, the limit is 10 MB. Shorten the video')
       t.ok(await sendButton.isDisabled())
       await inspect(t, 'large-video')
@@ -158,6 +178,95 @@ export async function albumsAndVideos(t: Test, { browser, site, register }: Stag
     await other.getByRole('button', { name: 'Save' }).click()
     t.equal((await saving).suggestedFilename(), 'unknown.mp4')
     await inspect(t, 'player')
+  })
+
+  await t.test('an album is forwarded and deleted as one message', async (t) => {
+    const albums = page.locator('.album.out')
+    const press = (name: string) => dialog.getByRole('button', { name, exact: true }).click()
+    const chooseInMenu = async (name: string) => {
+      await albums.last().getByRole('button', { name: 'More', exact: true }).press('Enter')
+      await press(name)
+    }
+    await chooseInMenu('Forward')
+    await page
+      .getByRole('dialog', { name: 'Forward to' })
+      .getByRole('checkbox', { name: 'vic' })
+      .check()
+    await press('Forward')
+    const got = [await vicGets(), await vicGets(), await vicGets()]
+    t.strictSame(got.map(({ album }) => `${album?.index}/${album?.count}`).sort(), [
+      '0/3',
+      '1/3',
+      '2/3',
+    ])
+    await page.locator('.outcome').getByRole('button', { name: 'Close' }).click()
+    await chooseInMenu('Delete')
+    await press('Delete for everyone')
+    await val.see('(3×)')
+    await until(
+      async () => (await vic.history('@val')).filter(({ note }) => note === 'deleted').length === 3,
+    )
+    await chooseInMenu('Select')
+    await val.see('1 selected')
+    await val.button('Delete')
+    await press('Delete for me')
+    await albums.waitFor({ state: 'detached' })
+  })
+
+  await t.test('a HEIC photo arrives as an upright picture in its colours', async (t) => {
+    await choose(['cut.heic', heicPhoto.subarray(0, heicPhoto.indexOf('mdat') + 20)])
+    await val.see('Could not convert cut.heic')
+    await close()
+    await choose(['IMG_1.heic', heicPhoto])
+    await dialog.locator('img').waitFor()
+    t.strictSame(differences(await coloursOf(driver, 'dialog img'), turned), [])
+    await sendButton.click()
+    matches(t, (await vicGets()).file, { name: '', type: 'image/webp', width: 180, height: 320 })
+    await vic.sendFile('val', heicPhoto, { text: 'Original' })
+    await page
+      .locator('.message', { hasText: 'Original' })
+      .getByRole('button', { name: /^Download the picture/ })
+      .click()
+    await driver.see('img[alt=Original]')
+    t.strictSame(differences(await coloursOf(driver, 'img[alt=Original]'), turned), [])
+  })
+
+  await t.test('a large video is reduced, and keeps its rotation and sound', async (t) => {
+    await choose(['IMG_2.mov', paddedVideo(12, 'quarters.hd.mp4')])
+    await val.see('Reduced from 12 MB')
+    await inspect(t, 'reduced-video')
+    await sendButton.click()
+    const content = Buffer.concat(await Array.fromAsync(vic.fileOf((await vicGets()).key)))
+    t.notMatch(content.toString('latin1'), /by the lake|loci/)
+    const { facts, colours } = await playLastVideo(driver, 'IMG_2.mp4')
+    t.strictSame(facts, { size: [720, 1_280], seconds: 4, hasSound: true })
+    t.strictSame(differences(colours, turned), [])
+    t.equal((await cachedConverters()).length, 3, 'the converters now work offline')
+  })
+
+  await t.test('a reduction can be cancelled, and a part sent instead', async (t) => {
+    // The next conversion never reaches its worker, so it cannot finish before the click.
+    await page.evaluate(() => {
+      const { postMessage } = Worker.prototype
+      Worker.prototype.postMessage = function (...given: Parameters<typeof postMessage>) {
+        if (given[0]?.conversion === undefined) return postMessage.apply(this, given)
+        Worker.prototype.postMessage = postMessage
+        document.body.dataset.converting = ''
+      }
+    })
+    await choose(['part.mp4', paddedVideo(12)])
+    await driver.see('[data-converting] progress')
+    t.ok(await sendButton.isDisabled())
+    await inspect(t, 'reducing')
+    await val.button('Cancel')
+    await until(() => !page.workers().some((worker) => worker.url().endsWith('video-worker.js')))
+    await dialog.getByRole('slider', { name: 'Start' }).fill('15')
+    await dialog.getByRole('slider', { name: 'End' }).fill('35')
+    t.ok(await sendButton.isDisabled())
+    await inspect(t, 'trimming')
+    await val.button('Trim')
+    await sendButton.click()
+    t.equal(Math.round(((await vicGets()).file?.durationMs ?? 0) / 1_000), 2)
   })
 
   t.strictSame(val.faults, [], 'the page had no error')

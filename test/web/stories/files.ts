@@ -178,6 +178,8 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
       await search.fill('zebra')
       const results = fay.page.locator('nav.list .found')
       await results.waitFor()
+      // The default mode on a local mixnet is Save data, which downloads nothing unasked.
+      await row.getByRole('button', { name: /^Download the picture/ }).click()
       await row.getByRole('button', { name: 'Open the picture' }).click()
       await fay.page.locator('dialog.viewer img').waitFor()
       await fred.deleteForAll(key)

@@ -7,7 +7,14 @@ import { openFirefox, skipFirefox } from '../browsers/firefox.js'
 import { openWebKit, skipWebKit } from '../browsers/webkit.js'
 import { heldUpright } from '../sample-picture.js'
 import type { Stage } from '../stage.js'
-import { differences, drawQuarters, measureQuarters, quarters } from './quartered-picture.js'
+import { coloursOf, paddedVideo, playLastVideo, srgbHeicPhoto } from './camera-files.js'
+import {
+  differences,
+  drawQuarters,
+  measureQuarters,
+  quarters,
+  turned,
+} from './quartered-picture.js'
 import { voiceAcrossBrowsers } from './voice-across-browsers.js'
 
 interface User {
@@ -22,6 +29,9 @@ interface Scene {
   /** The paths of a camera's JPEG, which is 1,200 by 2,000 pixels once turned, and of a small square one. */
   readonly photo: string
   readonly square: string
+  /** The paths of a phone's HEIC photo, and of its video, which is over the limit. */
+  readonly heic: string
+  readonly video: string
 }
 
 const browsers = [
@@ -43,9 +53,6 @@ const browsers = [
   { name: 'kit', title: 'WebKit', skip: skipWebKit, open: openWebKit, scrambles: false },
 ]
 
-/** The quarters of the photo after its quarter turn to the right. */
-const turned = [2, 0, 3, 1].map((index) => quarters[index] ?? [])
-
 export async function otherBrowsers(t: Test, { browser, site, register }: Stage): Promise<void> {
   const folder = temporaryFolder('rookery-pictures-')
   t.teardown(() => folder.remove())
@@ -55,7 +62,10 @@ export async function otherBrowsers(t: Test, { browser, site, register }: Stage)
   const [photo, square] = [join(folder.path, 'IMG_0815.jpg'), join(folder.path, 'square.jpg')]
   writeFileSync(photo, heldUpright(await drawQuarters(peer.driver, 2_500, 1_600)))
   writeFileSync(square, await drawQuarters(peer.driver, 96, 96))
-  const scene = { peer, photo, square }
+  const [heic, video] = [join(folder.path, 'IMG_1.heic'), join(folder.path, 'clip.mov')]
+  writeFileSync(heic, srgbHeicPhoto)
+  writeFileSync(video, paddedVideo(12))
+  const scene = { peer, photo, square, heic, video }
 
   const users = [peer]
   for (const { name, title, skip, open, scrambles } of browsers) {
@@ -66,6 +76,7 @@ export async function otherBrowsers(t: Test, { browser, site, register }: Stage)
       await chat(user, peer)
       await exchangePictures(inner, user, scene, { scrambles })
       await reload(inner, user)
+      await sendCameraFiles(inner, user, scene, { scrambles })
       await setProfilePicture(inner, user, scene, { scrambles })
       if (scrambles) await user.driver.close()
       else users.push(user)
@@ -150,6 +161,34 @@ async function exchangePictures(
     const shown = await shownQuarters(to, peer, receivedPicture)
     t.strictSame(differences(shown, turned), [], `the colours that ${to.driver.name} shows`)
   }
+}
+
+async function sendCameraFiles(
+  t: Test,
+  user: User,
+  { peer, heic, video }: Scene,
+  { scrambles }: { readonly scrambles: boolean },
+): Promise<void> {
+  const { driver } = user
+  await driver.type('main input[type=file]', heic)
+  await driver.see('dialog[open] img')
+  await driver.click('dialog[open] button', 'Send')
+  await peer.driver.click('.message.in [aria-label^="Download the picture"]')
+  const photo = '.message.in:last-child .open img'
+  await peer.driver.see(photo)
+  t.strictSame(differences(await coloursOf(peer.driver, photo), turned), [], 'the HEIC photo')
+
+  await driver.type('main input[type=file]', video)
+  if (scrambles) {
+    await driver.see('dialog[open]', 'This browser cannot reduce this video.')
+    await saveScreenshot(user, 'trim')
+    await driver.click('dialog[open] button', 'Trim')
+  }
+  await driver.see('dialog[open]', 'Reduced from 12')
+  await driver.click('dialog[open] button', 'Send')
+  const { facts, colours } = await playLastVideo(peer.driver, 'clip.mp4')
+  t.strictSame(facts, { size: [180, 320], seconds: scrambles ? 3 : 4, hasSound: true })
+  t.strictSame(differences(colours, turned), [], 'the video')
 }
 
 const receivedPicture = '.message.in .picture img:not(.preview)'

@@ -10,6 +10,9 @@ export const quarters = [
   [240, 210, 50],
 ]
 
+/** The quarters after a quarter turn to the right. */
+export const turned = [2, 0, 3, 1].map((index) => quarters[index] ?? [])
+
 /** Lossy encoding changes a plain colour by less than this, out of 255. */
 const errorMax = 20
 

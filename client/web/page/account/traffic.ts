@@ -52,6 +52,11 @@ export class PageTraffic {
     })
   }
 
+  /** Whether small pictures are downloaded automatically in an accepted chat. Components that call this follow changes. */
+  downloadsPicturesIn({ isMuted }: { readonly isMuted?: boolean }): boolean {
+    return !isMuted && this.mode.value !== 'save-data' && settings.value.downloadsPictures !== false
+  }
+
   /** Applies the mode from now on. The page calls this once it has a name: before that, there is nothing to hide. */
   startCoverTraffic(): void {
     this.#stopCover ??= this.mode.subscribe((mode) => this.control.setMode(mode))

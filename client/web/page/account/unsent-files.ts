@@ -21,6 +21,7 @@ import {
   savePageValue,
 } from './page-store.js'
 import { SaveQueue } from './save-queue.js'
+import { type PendingItem, SendOrder } from './send-order.js'
 
 /** The metadata that is sent with a file. */
 export type FileMetadata = Pick<
@@ -39,10 +40,9 @@ export interface OutgoingFile<Metadata = FileMetadata> {
   readonly metadata: Metadata
 }
 
-export interface UnsentFile extends FileMetadata {
+export interface UnsentFile extends FileMetadata, PendingItem {
   /** An increasing sequence number that identifies and orders the files. */
   readonly number: number
-  readonly conversation: string
   readonly size: number
   /** True for a voice recording that the user has not confirmed yet. It is not sent until `release` is called. */
   readonly isHeld?: boolean
@@ -87,11 +87,10 @@ export class UnsentFiles {
   readonly #localEntries: EncryptedLocalStorage
   readonly #home: string
   readonly #onSaved: (conversation: string) => void
-  /** The highest number that was given out. Its file may not be stored yet. */
-  #lastNumber = 0
+  readonly #order: SendOrder
   #saved: Promise<void> = Promise.resolve()
   readonly #queue = new SaveQueue<UnsentFile>({
-    left: () => this.all.peek().filter(isReadyToSend),
+    left: () => this.all.peek().filter((file) => isReadyToSend(file) && this.#order.isNext(file)),
     save: (file) => {
       this.#saved = this.#submitFileToLibrary(file)
       return this.#saved
@@ -104,6 +103,7 @@ export class UnsentFiles {
     localEntries: EncryptedLocalStorage,
     home: string,
     onSaved: (conversation: string) => void,
+    order: SendOrder = new SendOrder(),
   ) {
     this.#account = account
     this.#localEntries = localEntries
@@ -114,6 +114,11 @@ export class UnsentFiles {
       return entry === undefined ? [] : [unsentFileFromEntry(entry)]
     })
     this.all = signal(found)
+    this.#order = order
+    order.addQueue({
+      pending: () => this.all.peek().filter(isReadyToSend),
+      resume: () => this.retrySending(),
+    })
     void this.#removeOrphanedContents(Date.now()).catch(() => {})
     this.retrySending()
   }
@@ -158,7 +163,8 @@ export class UnsentFiles {
   }
 
   /** Sends a recording that was stored by `hold`. */
-  sendHeldRecording({ isHeld: _, ...file }: UnsentFile): void {
+  sendHeldRecording({ isHeld: _, ...held }: UnsentFile): void {
+    const file = { ...held, sentNumber: this.#nextEntryNumber() }
     const entry = this.#readEntry(file.number)
     if (entry === undefined) return
     this.#writeEntry(file, entry.key)
@@ -176,13 +182,7 @@ export class UnsentFiles {
   }
 
   #nextEntryNumber(): number {
-    const last = Math.max(
-      this.#lastNumber,
-      ...this.#localEntries.listEntryNumbers(entryName),
-      this.all.peek().at(-1)?.number ?? 0,
-    )
-    this.#lastNumber = Math.max(Date.now(), last + 1)
-    return this.#lastNumber
+    return this.#order.nextNumber(this.#localEntries.listEntryNumbers(entryName))
   }
 
   /** Stores all contents first, and then all entries at once, so that a closing page leaves no partial album. */
@@ -249,7 +249,15 @@ export class UnsentFiles {
   }
 
   async #sendUnlessAlreadySent(rookery: Rookery, file: UnsentFile): Promise<void> {
-    const { number, conversation, size: _, triedAtMs, triedAfterPlace: __, ...options } = file
+    const {
+      number,
+      conversation,
+      size: _,
+      triedAtMs,
+      triedAfterPlace: __,
+      sentNumber: ___,
+      ...options
+    } = file
     const entry = this.#readEntry(number)
     if (entry === undefined) return
     // The page may have closed, or the connection failed, just after the home database saved the file. It must not be
@@ -280,6 +288,7 @@ export class UnsentFiles {
     this.all.value = this.all.peek().filter((one) => one.number !== number)
     const problems = new Map(this.problems.peek())
     if (problems.delete(number)) this.problems.value = problems
+    this.#order.resume()
     await deletePageValue(contentKeyOf(number, this.#home))
   }
 

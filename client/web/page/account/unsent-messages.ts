@@ -12,6 +12,7 @@ import {
   type SendOptions,
 } from '../../../library/browser.js'
 import type { EncryptedLocalStorage } from './encrypted-local-storage.js'
+import { SendOrder } from './send-order.js'
 
 export interface UnsentMessage {
   /** An increasing sequence number that orders the messages. */
@@ -43,6 +44,7 @@ export class UnsentMessages {
   readonly #account: SavingAccount
   readonly #localEntries: EncryptedLocalStorage
   readonly #onSaved: (conversation: string) => void
+  readonly #order: SendOrder
   readonly #unsubscribe: () => void
   #isSaving = false
   /** The promise of the running or most recent save. */
@@ -58,10 +60,13 @@ export class UnsentMessages {
     account: SavingAccount,
     localEntries: EncryptedLocalStorage,
     onSaved: (conversation: string) => void = () => {},
+    order: SendOrder = new SendOrder(),
   ) {
     this.#account = account
     this.#localEntries = localEntries
     this.#onSaved = onSaved
+    this.#order = order
+    order.addQueue({ pending: () => this.all.peek(), resume: () => this.#startSubmittingIfIdle() })
     // A newly trusted key or a change of the group may have removed the obstacle, so blocked messages are retried.
     this.#unsubscribe = account.onEvent((event) => {
       if (event.kind === 'contact-changed') this.#retryAll()
@@ -80,14 +85,8 @@ export class UnsentMessages {
   }
 
   queueForSending(conversation: string, text: string, replyTo: string | undefined): void {
-    const last = Math.max(
-      0,
-      ...this.#localEntries.listEntryNumbers(unsentEntryName),
-      this.all.value.at(-1)?.number ?? 0,
-    )
     const unsent: UnsentMessage = {
-      // The clock keeps numbers from being reused, even if another tab is still removing the entries that it has saved.
-      number: Math.max(Date.now(), last + 1),
+      number: this.#order.nextNumber(this.#localEntries.listEntryNumbers(unsentEntryName)),
       conversation,
       id: newMessageId(),
       text,
@@ -175,10 +174,11 @@ export class UnsentMessages {
 
   #nextMessageToSubmit(): UnsentMessage | undefined {
     const { value: problems } = this.problems
-    const free = this.all.value.find(({ conversation }) => !problems.has(conversation))
+    const due = this.all.value.filter((unsent) => this.#order.isNext(unsent))
+    const free = due.find(({ conversation }) => !problems.has(conversation))
     if (free !== undefined || !this.#isDiskRetryDue) return free
     this.#isDiskRetryDue = false
-    return this.all.value.find(({ conversation }) => isStorageError(problems.get(conversation)))
+    return due.find(({ conversation }) => isStorageError(problems.get(conversation)))
   }
 
   /** Schedules a retry after a full disk. The error stays on screen until a save succeeds. */
@@ -204,6 +204,8 @@ export class UnsentMessages {
       const rookery = await instance
       // The message may have been discarded while no Rookery instance was available.
       if (!this.all.peek().includes(unsent)) return
+      // At startup, the stored files are loaded after the stored texts.
+      if (!this.#order.isNext(unsent)) return
       await sendDirectOrGroupMessage(rookery, unsent)
     } catch (problem) {
       // If the Rookery instance was replaced meanwhile, the error is ignored and the message is retried with the new
@@ -220,6 +222,7 @@ export class UnsentMessages {
   #remove({ number }: UnsentMessage): void {
     this.#localEntries.remove(unsentEntryName, number)
     this.all.value = this.all.value.filter((one) => one.number !== number)
+    this.#order.resume()
   }
 }
 

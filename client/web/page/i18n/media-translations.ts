@@ -8,7 +8,26 @@ const english = {
   play: (facts: string) => `Play the video, ${facts}`,
   unplayable: 'This browser cannot play the video. Save it, and open it with another program.',
   shorten: 'Shorten the video, or record it at a lower resolution.',
-  stripped: 'The location and the time are removed from the video. Its file name stays as it is.',
+  stripped: 'The location and the time are removed from the video. Its file name is sent with it.',
+  reducing: 'Reducing the video …',
+  reduced: (from: string, to: string) => `Reduced from ${from} to ${to}.`,
+  reduce: 'Reduce the video',
+  obstacles: {
+    notLoaded: 'The video converter could not be downloaded from this site. Check your connection.',
+    unreadable: 'This video is damaged or has an unknown format, so it cannot be reduced.',
+    cannotEncode: 'This browser cannot reduce this video.',
+    tooLong: 'This video is too long to send in one piece.',
+    cancelled: 'The video is not reduced.',
+    partTooLarge: 'The result is still too large. Choose a shorter part.',
+    cannotTrim: 'This part could not be cut out. Start earlier, or use another program.',
+  },
+  choosePart: (length: string, limit: string) => `Choose up to ${length} to fit into ${limit}`,
+  start: 'Start',
+  end: 'End',
+  trim: 'Trim',
+  otherPart: 'Choose another part',
+  notConverted: (name: string) =>
+    `Could not convert ${name}. The picture may be damaged or too large, or the converter could not be downloaded. Recipients may only be able to save it.`,
   unchanged: 'A video of this format is sent unchanged, and may reveal where it was recorded.',
   mayTell:
     'This file may reveal where it was recorded, and that could not be removed. Export a copy as MP4 and send that.',
@@ -30,7 +49,28 @@ const german: typeof english = {
   unplayable:
     'Dieser Browser kann das Video nicht abspielen. Speichere es und öffne es mit einem anderen Programm.',
   shorten: 'Kürze das Video oder nimm es mit geringerer Auflösung auf.',
-  stripped: 'Ort und Zeit werden aus dem Video entfernt. Der Dateiname bleibt, wie er ist.',
+  stripped: 'Ort und Zeit werden aus dem Video entfernt. Der Dateiname wird mitgesendet.',
+  reducing: 'Das Video wird verkleinert …',
+  reduced: (from, to) => `Von ${from} auf ${to} verkleinert.`,
+  reduce: 'Video verkleinern',
+  obstacles: {
+    notLoaded: 'Der Videokonverter ließ sich nicht von dieser Seite laden. Prüfe deine Verbindung.',
+    unreadable:
+      'Dieses Video ist beschädigt oder hat ein unbekanntes Format und lässt sich nicht verkleinern.',
+    cannotEncode: 'Dieser Browser kann dieses Video nicht verkleinern.',
+    tooLong: 'Dieses Video ist zu lang, um es am Stück zu senden.',
+    cancelled: 'Das Video ist nicht verkleinert.',
+    partTooLarge: 'Das Ergebnis ist noch zu groß. Wähle einen kürzeren Ausschnitt.',
+    cannotTrim:
+      'Dieser Teil ließ sich nicht ausschneiden. Beginne früher oder nimm ein anderes Programm.',
+  },
+  choosePart: (length, limit) => `Wähle bis zu ${length}, damit es in ${limit} passt`,
+  start: 'Anfang',
+  end: 'Ende',
+  trim: 'Kürzen',
+  otherPart: 'Anderen Ausschnitt wählen',
+  notConverted: (name) =>
+    `${name} ließ sich nicht umwandeln. Das Bild ist vielleicht beschädigt oder zu groß, oder der Konverter ließ sich nicht laden. Empfänger können es womöglich nur speichern.`,
   unchanged:
     'Ein Video in diesem Format wird unverändert gesendet und kann verraten, wo es aufgenommen wurde.',
   mayTell:

@@ -24,6 +24,11 @@ const english = {
       cost: 'About 850 MB an hour.',
     },
   },
+  downloads: {
+    name: 'Download small pictures automatically',
+    text: 'Only in chats that you have accepted and not muted. Videos and other files always wait for a tap.',
+    saving: 'While you save data, every picture and file waits for a tap.',
+  },
   usedToday: (size: string) => `Data used today: ${size}`,
 }
 
@@ -48,6 +53,11 @@ const german: typeof english = {
         'Verbirgt, wann du Nachrichten und Dateien sendest und ob du die geöffnete Seite gerade nutzt.',
       cost: 'Etwa 850 MB pro Stunde.',
     },
+  },
+  downloads: {
+    name: 'Kleine Bilder automatisch laden',
+    text: 'Nur in Chats, die du angenommen und nicht stummgeschaltet hast. Videos und andere Dateien laden immer erst beim Antippen.',
+    saving: 'Solange du Daten sparst, laden alle Bilder und Dateien erst beim Antippen.',
   },
   usedToday: (size) => `Heute verbraucht: ${size}`,
 }

@@ -38,7 +38,9 @@ export function AbuseReportDialog(props: AbuseReportProps) {
     run(async () => {
       const rookery = await session.account.waitForOnlineRookery()
       const messages = await messagesToChooseFrom(rookery, subject)
-      setChoices({ messages, to: await rookery.contacts.reportRecipient() })
+      const to = await rookery.contacts.reportRecipient()
+      session.receivesReports.value = to !== undefined
+      setChoices({ messages, to })
     })
   useEffect(() => void load(), [])
   return (

@@ -8,13 +8,13 @@ import { playableAudioBlobOf } from '../audio-types.js'
 import { mediaTranslations } from '../i18n/media-translations.js'
 import { translations } from '../i18n/translations.js'
 import { autoLoadBytesMax } from '../limits.js'
-import { decodablePictureBlobOf } from '../picture-types.js'
 import { saveBlobAsDownload } from '../save-blob.js'
 import { AudioPlayer } from './audio-player.js'
 import { FileIconNameAndSize } from './file-name.js'
 import { formatFileSize, formatPercentDone } from './format-sizes.js'
 import { Icon } from './icon.js'
 import { ErrorAlert } from './problem.js'
+import { useDecodedPicture } from './use-decoded-picture.js'
 import { useContentWhenNear, useFileLoading } from './use-file-content.js'
 import { useObjectUrl } from './use-object-url.js'
 import { viewedPicture } from './viewed-picture.js'
@@ -26,15 +26,15 @@ export interface FileButtonProps {
 }
 
 interface PictureAttachmentProps extends FileButtonProps {
-  /** Whether the user has accepted this conversation, so that small pictures may load automatically. */
-  readonly isAccepted: boolean
+  /** Whether small pictures of this conversation are downloaded automatically. */
+  readonly downloadsPictures: boolean
   readonly frame: RefObject<Element | null>
 }
 
 export function PictureAttachment({
   message,
   file,
-  isAccepted,
+  downloadsPictures,
   files,
   frame,
 }: PictureAttachmentProps) {
@@ -42,10 +42,10 @@ export function PictureAttachment({
   const loading = useFileLoading(message, files)
   const { isComing, problem, load } = loading
   const { size, name } = file
-  const loadsAutomatically = isAccepted && !message.isDoubtful && size <= autoLoadBytesMax
+  const loadsAutomatically = downloadsPictures && !message.isDoubtful && size <= autoLoadBytesMax
   const fileChunks = useContentWhenNear(message, files, frame, loading, loadsAutomatically)
   const { value: content } = fileChunks
-  const picture = useMemo(() => content && decodablePictureBlobOf(content), [content])
+  const picture = useDecodedPicture(content)
   const url = useObjectUrl(picture)
   const isTransferring =
     isComing.value || files.transferProgressSignalOf(message.key).value !== undefined

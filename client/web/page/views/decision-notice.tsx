@@ -5,6 +5,7 @@ import type { AccountSession } from '../page.js'
 import { navigateToConversation } from '../route.js'
 import type { Dialog } from './dialogs.js'
 import { keyChangeText } from './format-text.js'
+import { IfReportsReceived } from './if-reports-received.js'
 import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
 
@@ -20,7 +21,7 @@ interface DecisionProps {
 }
 
 export function DecisionNotice({
-  session: { account, chats },
+  session,
   conversation,
   onDialog,
   initiator,
@@ -28,6 +29,7 @@ export function DecisionNotice({
   memberWithChangedKey,
   lookAlikeWarning,
 }: DecisionProps) {
+  const { account, chats } = session
   const { request, changed, blocked, notes } = translations.value
   const task = useAsyncTaskState()
   const isGroup = !conversation.startsWith('@')
@@ -118,9 +120,11 @@ export function DecisionNotice({
         {request.block}
       </button>
       {!isGroup && (
-        <button type="button" onClick={() => onDialog({ kind: 'abuse-report', name: initiator })}>
-          {request.report}
-        </button>
+        <IfReportsReceived session={session}>
+          <button type="button" onClick={() => onDialog({ kind: 'abuse-report', name: initiator })}>
+            {request.report}
+          </button>
+        </IfReportsReceived>
       )}
       <dl>
         <dt>{request.dismiss}</dt>

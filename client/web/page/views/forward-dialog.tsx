@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { type Conversation, displayTitleOf, type Message } from '../../../library/browser.js'
 import { Forwarding, isForwardable } from '../account/forwarding.js'
 import { foldForSearch } from '../account/search-matching.js'
+import { logEntriesOf } from '../albums.js'
 import { selectionTranslations } from '../i18n/selection-translations.js'
 import { errorDisplayText } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
@@ -54,7 +55,7 @@ export function ForwardDialog({ session, messages, onDone, onClose }: ForwardDia
     ...matching,
   ]
   return (
-    <Modal title={words.forwardTitle(forwardable.length)} onClose={onClose}>
+    <Modal title={words.forwardTitle(logEntriesOf(forwardable).length)} onClose={onClose}>
       <form
         onSubmit={(event) => {
           event.preventDefault()

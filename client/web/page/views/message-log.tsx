@@ -8,18 +8,17 @@ import {
   shownAtMs,
 } from '../../../library/browser.js'
 import type { OpenChat } from '../account/open-chat.js'
+import { type LogEntry, logEntriesOf, messageOfEntry } from '../albums.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { isSameDay } from '../today.js'
-import { rowsWithAlbums } from './album-rows.js'
 import type { ComposerState } from './composer-state.js'
 import type { Dialog } from './dialogs.js'
 import { formatDateWithWeekday } from './format-text.js'
 import { Icon } from './icon.js'
 import { lazyComponent } from './lazy-component.js'
 import { MessageRow } from './message-row.js'
-import { unsavedMessagesIn } from './unsaved-messages.js'
-import { UnsentFileRows } from './unsent-file-rows.js'
+import { isUnsavedFile, unsavedMessagesIn } from './unsaved-messages.js'
 import { useLogScroll } from './use-log-scroll.js'
 import { useLongPress } from './use-long-press.js'
 import { useMessageActions } from './use-message-actions.js'
@@ -94,17 +93,27 @@ export function MessageLog(props: MessageLogProps) {
   const byId = new Map(messages.map((message) => [message.id, message]))
   const replyTargetOf = ({ replyTo }: Message) =>
     replyTo === undefined ? undefined : byId.get(replyTo)
+  const entries = logEntriesOf(messages)
+  /** Returns the entries that contain the given messages. A selection may include rows that are not rendered. */
+  const entriesWith = (keys: readonly string[]) =>
+    (rows.isCut ? logEntriesOf(open.messages.value) : entries).filter((entry) =>
+      entry.messages.some(({ key }) => keys.includes(key)),
+    )
   const { actions, menu, selected, forwarded, problem } = useMessageActions(
     session,
     writing,
     log,
     unsaved,
     replyTargetOf,
+    (shown) => entriesWith(shown.map(({ key }) => key)).flatMap((entry) => entry.messages),
   )
   const confirmation = useSignal<string | undefined>(undefined)
   const selectedKeys = selected.value && new Set(selected.value)
   const members = open.key.startsWith('@') ? undefined : (facts?.members ?? noMembers)
-  const isChangeable = (message: Message) => isAccepted && saved.includes(message)
+  const isSaved = (entry: LogEntry) =>
+    !unsaved.some(({ message }) => entry.messages.includes(message))
+  const downloadsPictures =
+    isAccepted && facts !== undefined && session.traffic.downloadsPicturesIn(facts)
   useLongPress(log, (pressed) => {
     const row = pressed.closest('.message')
     const message = messages.find(({ key }) => row?.id === `message-${key}`)
@@ -112,7 +121,8 @@ export function MessageLog(props: MessageLogProps) {
     if (row === null || message === undefined || pressed.closest('.text a, .pick')) return undefined
     return () => actions.current.show(message, row, 'all')
   })
-  const menuMessage = messages.find(({ key, kind }) => key === menu.value?.key && kind === 'text')
+  const [menuEntry] = menu.value ? entriesWith([menu.value.key]) : []
+  const menuMessage = menuEntry && messageOfEntry(menuEntry)
   // The jump button has a text label only if newer messages exist. Otherwise it is small, to leave space for reading.
   const hasJumpLabel = open.hasNewer.value || view.news > 0
   return (
@@ -135,8 +145,10 @@ export function MessageLog(props: MessageLogProps) {
         )}
         <ol>
           {/* The list is flat: nested arrays match by index, so loading earlier messages would recreate all rows. */}
-          {rowsWithAlbums(messages, (message, i) => {
-            const previous = messages[i - 1]
+          {entries.flatMap((entry, i) => {
+            const message = messageOfEntry(entry)
+            const { messages: parts, count } = entry
+            const previous = entries[i - 1]?.messages.at(-1)
             const isNewDay =
               previous === undefined || !isSameDay(shownAtMs(previous), shownAtMs(message))
             return [
@@ -148,26 +160,29 @@ export function MessageLog(props: MessageLogProps) {
               <MessageRow
                 key={message.key}
                 message={message}
+                parts={count !== undefined || parts.length > 1 ? parts : undefined}
+                downloadsPictures={downloadsPictures}
                 ownName={ownName}
                 called={profiles.byName.value.get(message.sender)?.displayName}
                 answered={replyTargetOf(message)}
                 isContinuation={!isNewDay && isSameMessageGroup(previous, message)}
-                isLast={!hasMoreBelow && i === messages.length - 1}
+                isLast={!hasMoreBelow && i === entries.length - 1}
                 members={members}
-                isSelected={i < saved.length ? selectedKeys?.has(message.key) : undefined}
-                isFound={message.place === at}
+                isSelected={
+                  isSaved(entry)
+                    ? selectedKeys && parts.some(({ key }) => selectedKeys.has(key))
+                    : undefined
+                }
+                isFound={parts.some(({ place }) => place === at)}
                 edit={edits.pendingEditOf(message.key)}
-                isSaved={i < saved.length}
-                isWritable={isWritable}
-                isChangeable={isAccepted && i < saved.length}
+                isSaved={isSaved(entry)}
+                isWritable={isWritable && !isUnsavedFile(message)}
+                isChangeable={isAccepted && isSaved(entry)}
                 actions={actions}
               />,
             ]
           })}
         </ol>
-        {!hasMoreBelow && (
-          <UnsentFileRows session={session} conversation={open.key} saved={saved} />
-        )}
         {(hasMoreBelow || view.isAway) && (
           <button
             type="button"
@@ -190,7 +205,7 @@ export function MessageLog(props: MessageLogProps) {
       <DismissibleNotice text={confirmation} role="status" />
       {selectedKeys && (
         <SelectionBar
-          messages={open.messages.value.filter(({ key }) => selectedKeys.has(key))}
+          messages={entriesWith([...selectedKeys]).map(messageOfEntry)}
           ownName={ownName}
           isChangeable={isAccepted}
           isAdmin={isAdminOf(facts, ownName)}
@@ -211,16 +226,17 @@ export function MessageLog(props: MessageLogProps) {
           }}
         />
       )}
-      {menu.value !== undefined && menuMessage !== undefined && (
+      {menu.value !== undefined && menuEntry && menuMessage?.kind === 'text' && (
         <MessageMenu
-          key={menuMessage.key}
+          key={menu.value.key}
+          session={session}
           message={menuMessage}
           ownName={ownName}
           spot={menu.value.spot}
           isReactionsOnly={menu.value.isReactionsOnly}
-          isWritable={isWritable}
-          isChangeable={isChangeable(menuMessage)}
-          isSaved={saved.includes(menuMessage)}
+          isWritable={isWritable && !isUnsavedFile(menuMessage)}
+          isChangeable={isAccepted && isSaved(menuEntry)}
+          isSaved={isSaved(menuEntry)}
           isAdmin={isAdminOf(facts, ownName)}
           actions={actions.current}
           onDialog={props.onDialog}

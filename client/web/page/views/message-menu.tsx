@@ -7,10 +7,12 @@ import { isForwardable } from '../account/forwarding.js'
 import { deviceTranslations } from '../i18n/device-translations.js'
 import { selectionTranslations } from '../i18n/selection-translations.js'
 import { translations } from '../i18n/translations.js'
+import type { AccountSession } from '../page.js'
 import { DeleteQuestion } from './delete-question.js'
 import type { Dialog } from './dialogs.js'
 import { EmojiButtons } from './emoji-buttons.js'
 import { Icon } from './icon.js'
+import { IfReportsReceived } from './if-reports-received.js'
 import { groupReactionsByEmoji, reactorNamesText } from './reactions.js'
 import { type AnchorRect, PopupMenuSheet } from './sheet.js'
 import type { MessageActions } from './use-message-actions.js'
@@ -19,6 +21,7 @@ import type { MessageActions } from './use-message-actions.js'
 const quickEmoji = ['👍', '❤️', '😂', '😮', '😢', '🙏']
 
 export interface MessageMenuProps {
+  readonly session: AccountSession
   readonly message: Message
   readonly ownName: string
   readonly spot: AnchorRect
@@ -153,17 +156,19 @@ export function MessageMenu(props: MessageMenuProps) {
             </button>
           )}
           {!isOwn && (
-            <button
-              type="button"
-              class="item"
-              onClick={() =>
-                closeAndRun(() =>
-                  props.onDialog({ kind: 'abuse-report', name: message.sender, message }),
-                )
-              }
-            >
-              <Icon name="failed" /> {translations.value.request.report}
-            </button>
+            <IfReportsReceived session={props.session}>
+              <button
+                type="button"
+                class="item"
+                onClick={() =>
+                  closeAndRun(() =>
+                    props.onDialog({ kind: 'abuse-report', name: message.sender, message }),
+                  )
+                }
+              >
+                <Icon name="failed" /> {translations.value.request.report}
+              </button>
+            </IfReportsReceived>
           )}
           <button
             type="button"

@@ -1,4 +1,4 @@
-/** Renders one message, with its delivery state, edits and reactions. */
+/** Renders one message or album, with its delivery state, edits and reactions. */
 
 import { useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
@@ -16,9 +16,10 @@ import { findPollLink } from '../links.js'
 import { DisplayAndRegisteredName } from './avatar.js'
 import { dateTimeText, formatTimeOfDay, systemMessageText } from './format-text.js'
 import { Icon } from './icon.js'
-import { MessageAttachment } from './message-file.js'
+import { AlbumGrid, MessageAttachment } from './message-file.js'
 import {
   iconStateOf,
+  leastProgressOf,
   overallDeliveryText,
   RecipientDeliveryList,
   shownTextDeliveryProgress,
@@ -29,10 +30,15 @@ import { CollapsibleMessageText } from './message-text.js'
 import { MessageToolbar } from './message-toolbar.js'
 import { PollCard } from './poll-card.js'
 import { ReactionChips } from './reactions.js'
+import { isUnsavedFile } from './unsaved-messages.js'
 import type { MessageActions } from './use-message-actions.js'
 
 interface MessageRowProps {
   readonly message: Message
+  /** The messages that this row stands for, if it is an album or a repeated notice. */
+  readonly parts: readonly Message[] | undefined
+  /** Whether small pictures are downloaded automatically. */
+  readonly downloadsPictures: boolean
   readonly ownName: string
   /** The sender's display name. */
   readonly called: string | undefined
@@ -61,8 +67,8 @@ interface MessageRowProps {
 export function MessageRow(props: MessageRowProps) {
   const { message, ownName, called, answered, edit, isContinuation, isLast, members, isFound } =
     props
-  const { isSelected, isSaved, isWritable, isChangeable, actions } = props
-  const { talk, chats } = translations.value
+  const { parts, downloadsPictures, isSelected, isSaved, isWritable, isChangeable, actions } = props
+  const { talk, chats, files } = translations.value
   const isDetailed = useSignal(false)
   const isHistoryOpen = useSignal(false)
   const checkbox = (label: string) =>
@@ -78,7 +84,7 @@ export function MessageRow(props: MessageRowProps) {
       </label>
     )
   if (message.kind === 'note') {
-    const note = systemMessageText(message, ownName)
+    const note = systemMessageText(message, ownName) + (parts ? ` (${parts.length}×)` : '')
     return (
       <li class={message.note === 'messages-lost' ? 'note gap' : 'note'}>
         {checkbox(note)}
@@ -93,14 +99,22 @@ export function MessageRow(props: MessageRowProps) {
   const isPoll = poll !== undefined || findPollLink(text) !== undefined
   const { reactions = [] } = message
   const voters = poll === undefined ? [] : openPollVotes(poll, reactions).flat()
-  const progress = shownTextDeliveryProgress(message, edit)
+  const all = parts ?? [message]
+  const unsavedFiles = all.filter(isUnsavedFile)
+  const progress = leastProgressOf(
+    all.map((part) => shownTextDeliveryProgress(part, part.key === message.key ? edit : undefined)),
+  )
   const state = iconStateOf(progress)
   const hasFailed = state === 'failed' || state === 'expired'
   // If the last message is withheld, the reason is shown automatically, because the sender is waiting for a reply.
   const showsDeliveries = hasFailed || isDetailed.value || (state === 'held' && isLast)
-  const classes = ['message', direction, isContinuation && 'next', isFound && 'found'].filter(
-    Boolean,
-  )
+  const classes = [
+    'message',
+    direction,
+    parts && 'album',
+    isContinuation && 'next',
+    isFound && 'found',
+  ].filter(Boolean)
   const atMs = shownAtMs(message)
   const isBeingSaved = !(isSaved && edit === undefined) && !hasFailed
   const stateShown = isBeingSaved ? talk.saving : overallDeliveryText(progress)
@@ -119,11 +133,19 @@ export function MessageRow(props: MessageRowProps) {
           </p>
         )}
         {answered !== undefined && <RepliedMessageQuote answered={answered} ownName={ownName} />}
-        {message.file !== undefined && (
+        {parts && (
+          <AlbumGrid
+            message={message}
+            parts={parts}
+            downloadsPictures={downloadsPictures}
+            actions={actions}
+          />
+        )}
+        {!parts && message.file !== undefined && (
           <MessageAttachment
             message={message}
             file={message.file}
-            isAccepted={isChangeable}
+            downloadsPictures={downloadsPictures}
             actions={actions}
           />
         )}
@@ -180,11 +202,23 @@ export function MessageRow(props: MessageRowProps) {
             {talk.again}
           </button>
         )}
-        {hasFailed && isWritable && !(isSaved && edit === undefined) && (
-          <button type="button" class="link" onClick={() => actions.current?.takeBack(message)}>
-            {talk.edit}
+        {hasFailed && unsavedFiles.length > 0 && (
+          <button
+            type="button"
+            class="link"
+            onClick={() => actions.current?.discardFiles(unsavedFiles)}
+          >
+            {files.discard}
           </button>
         )}
+        {hasFailed &&
+          isWritable &&
+          unsavedFiles.length === 0 &&
+          !(isSaved && edit === undefined) && (
+            <button type="button" class="link" onClick={() => actions.current?.takeBack(message)}>
+              {talk.edit}
+            </button>
+          )}
         <ReactionChips
           message={message}
           reactions={reactions.filter(({ name }) => !voters.includes(name))}

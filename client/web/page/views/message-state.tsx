@@ -43,6 +43,37 @@ export function shownTextDeliveryProgress(
   return { state: 'failed', deliveries: { [conversation]: { state: 'failed', reason } } }
 }
 
+const statesByProgress: readonly Message['state'][] = [
+  'failed',
+  'expired',
+  'waiting',
+  'held',
+  'sent',
+  'queued',
+  'stored',
+  'delivered',
+]
+
+/** Returns the delivery state of an album: for each recipient, that of the picture which is furthest behind. */
+export function leastProgressOf(parts: readonly DeliveryProgress[]): DeliveryProgress {
+  const rankOf = ({
+    state,
+    isConfirmed,
+  }: DeliveryProgress & Pick<Delivery, 'isConfirmed'>): number =>
+    // A part without a state says nothing about the delivery.
+    state === undefined
+      ? Number.POSITIVE_INFINITY
+      : 2 * statesByProgress.indexOf(state) + (isConfirmed ? 1 : 0)
+  const lesser = <One extends DeliveryProgress>(a: One, b: One): One =>
+    rankOf(b) < rankOf(a) ? b : a
+  const { state, deliveries = {} } = parts.reduce(lesser)
+  const least = Object.entries(deliveries).map(([name, delivery]) => [
+    name,
+    parts.flatMap((part) => part.deliveries?.[name] ?? []).reduce(lesser, delivery),
+  ])
+  return { ...(state && { state }), deliveries: Object.fromEntries(least) }
+}
+
 /** Returns the state whose icon is shown. That of `delivered` needs a receipt from every recipient. */
 export function iconStateOf({ state, deliveries = {} }: DeliveryProgress): Message['state'] {
   const all = Object.values(deliveries)

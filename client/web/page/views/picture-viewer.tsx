@@ -1,17 +1,19 @@
 /** Shows a picture at full screen size, and steps through the pictures of the chat. */
 import { type Signal, useSignal } from '@preact/signals'
-import { useEffect, useMemo, useRef } from 'preact/hooks'
+import { useEffect, useRef } from 'preact/hooks'
 import { type AttachedFile, type Message, stripFormatting } from '../../../library/browser.js'
 import { hasPicture, logEntriesOf } from '../albums.js'
 import { mediaTranslations } from '../i18n/media-translations.js'
 import { translations } from '../i18n/translations.js'
-import { decodablePictureBlobOf, pictureFileName } from '../picture-types.js'
+import { isHeic } from '../media/heic.js'
+import { pictureFileName } from '../picture-types.js'
 import { saveBlobAsDownload } from '../save-blob.js'
 import { saveAsUntypedDownload, TransferProgressStopButton } from './attachments.js'
 import { formatFileSize } from './format-sizes.js'
 import { Icon } from './icon.js'
 import { PicturePreview } from './picture-preview.js'
 import { ErrorAlert } from './problem.js'
+import { useDecodedPicture } from './use-decoded-picture.js'
 import { useContentWhenNear, useFileLoading } from './use-file-content.js'
 import { useModalDialog } from './use-modal-dialog.js'
 import { useObjectUrl } from './use-object-url.js'
@@ -104,15 +106,14 @@ function LargePicture({ viewed: { content, files }, message, file, save }: Large
   const screen = useRef(document.body)
   const chunks = useContentWhenNear(message, files, screen, loading, false)
   const { value: parts } = chunks
-  const picture = useMemo(
-    () => content ?? (parts && decodablePictureBlobOf(parts)),
-    [content ?? parts],
-  )
+  const picture = useDecodedPicture(content ? undefined : parts) ?? content
   const url = useObjectUrl(picture)
   useEffect(() => {
     if (picture !== undefined) {
-      const name = pictureFileName(file.name, picture.type, message.sentAtMs)
-      save.value = () => saveBlobAsDownload(picture, name)
+      // A HEIC is shown as a reduced copy, and saved as it was sent.
+      const saved = isHeic(parts?.[0]) ? new Blob(parts, { type: 'image/heic' }) : picture
+      const name = pictureFileName(file.name, saved.type, message.sentAtMs)
+      save.value = () => saveBlobAsDownload(saved, name)
     } else save.value = parts && (() => saveAsUntypedDownload(parts, file.name))
   }, [picture, parts])
   if (url !== undefined) return <img src={url} alt={message.text || labels.picture} />

@@ -15,6 +15,7 @@ import { canvasTranslations } from '../i18n/canvas-translations.js'
 import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import { mediaTranslations } from '../i18n/media-translations.js'
 import { translations } from '../i18n/translations.js'
+import { VideoReduction } from '../media/video-reduction.js'
 import type { ComposerState } from './composer-state.js'
 import { FileIconNameAndSize } from './file-name.js'
 import { formatFileSize } from './format-sizes.js'
@@ -23,6 +24,7 @@ import { Modal } from './modal.js'
 import { ErrorAlert } from './problem.js'
 import { useObjectUrl } from './use-object-url.js'
 import { useAsyncTaskState } from './use-task.js'
+import { VideoControls } from './video-controls.js'
 
 /**
  * Returns the free space needed to send a file. The page stores it, then the home database does, and other data may be
@@ -47,14 +49,23 @@ interface Choice extends FileInspection {
 export function SendFileDialog({ files, writing, onClose }: SendFileDialogProps) {
   const { talk } = translations.value
   const labels = chatToolTranslations.value.sending
-  const { taken, inspections, freeBytes } = useInspectedFiles(files)
+  const { taken, inspections, freeBytes, reduction } = useInspectedFiles(files)
   const wantsOriginals = useSignal(false)
   const task = useAsyncTaskState()
   const form = useRef<HTMLFormElement>(null)
   const { text } = writing.draft
-  const choices = (inspections.value ?? []).map((one) => choiceOf(one, wantsOriginals.value))
+  const state = reduction.value?.state.value
+  const isReducing = state?.kind === 'working'
+  const reduced = state?.kind === 'done' ? state.result : undefined
+  const originals = inspections.value ?? []
+  const choices = (reduced && !wantsOriginals.value ? [reduced] : originals).map((one) =>
+    choiceOf(one, wantsOriginals.value),
+  )
   const [first] = choices
   const problem = first && reasonNothingCanBeSent(choices, freeBytes.value, text.value.length)
+  // The video's controls already say why it cannot be sent yet.
+  const isExplained =
+    isReducing || (state?.kind === 'stopped' && reduction.value?.trimLimits !== undefined)
   const following = files.length - taken.value.length
   const send = async () => {
     await writing.sendFilesWithDraftCaption(await outgoingFilesOf(choices))
@@ -65,9 +76,17 @@ export function SendFileDialog({ files, writing, onClose }: SendFileDialogProps)
     inspections.value = inspections.peek()?.filter(({ file }) => file !== removed)
     form.current?.querySelector<HTMLElement>('input, textarea')?.focus()
   }
-  const canSend = first !== undefined && problem === undefined && !task.isRunning
+  const seek = (seconds: number) => {
+    const player = form.current?.querySelector('video')
+    if (player) player.currentTime = seconds
+  }
+  const canSend = first !== undefined && !isReducing && problem === undefined && !task.isRunning
   return (
-    <Modal title={titleOf(choices)} onClose={() => onClose(taken.peek())}>
+    <Modal
+      title={titleOf(choices)}
+      onClose={() => onClose(taken.peek())}
+      ignoresOutsideClicks={isReducing || reduced !== undefined}
+    >
       <form
         ref={form}
         class="sending"
@@ -78,6 +97,7 @@ export function SendFileDialog({ files, writing, onClose }: SendFileDialogProps)
       >
         {first === undefined && <p role="status">{translations.value.opening}</p>}
         {first !== undefined && choices.length === 1 && <FilePreview choice={first} />}
+        {reduction.value && <VideoControls reduction={reduction.value} onSeek={seek} />}
         {choices.length > 1 && (
           <ul class="chosen">
             {choices.map((choice) => (
@@ -93,13 +113,21 @@ export function SendFileDialog({ files, writing, onClose }: SendFileDialogProps)
         {taken.value.length === albumSizeMax && following > 0 && (
           <p>{mediaTranslations.value.following(following, albumSizeMax)}</p>
         )}
+        {choices
+          .filter(({ type, shown }) => type === 'image/heic' && !shown)
+          .map(({ file }) => (
+            <p key={file}>{mediaTranslations.value.notConverted(file.name)}</p>
+          ))}
         <OriginalsCheckbox
-          choices={choices}
+          originals={originals.filter(
+            ({ original, file }) => original || (reduced && file.size <= fileSizeMax),
+          )}
+          isChecked={wantsOriginals.value}
           onChange={(isChecked) => {
             wantsOriginals.value = isChecked
           }}
         />
-        <ErrorAlert text={problem ?? task.problem} />
+        <ErrorAlert text={isExplained ? undefined : (problem ?? task.problem)} />
         <div class="line">
           <textarea
             rows={1}
@@ -126,21 +154,27 @@ function useInspectedFiles(files: readonly File[]) {
   const taken = useSignal<readonly File[]>(files.slice(0, 1))
   const inspections = useSignal<readonly FileInspection[] | undefined>(undefined)
   const freeBytes = useSignal(0)
+  const reduction = useSignal<VideoReduction | undefined>(undefined)
   useEffect(() => {
-    let isClosed = false
+    const closing = new AbortController()
+    const { signal } = closing
     const inspectAll = async () => {
       taken.value = await filesSentTogether(files)
       freeBytes.value = await freeStorageBytes()
       const found: FileInspection[] = []
-      for (const file of taken.peek()) if (!isClosed) found.push(await inspectFile(file))
+      for (const file of taken.peek())
+        if (!signal.aborted) found.push(await inspectFile(file, signal))
+      const [first] = found
+      if (first?.video && !signal.aborted) reduction.value = new VideoReduction(first.file)
       inspections.value = found
     }
     void inspectAll()
     return () => {
-      isClosed = true
+      closing.abort()
+      reduction.peek()?.cancel()
     }
   }, [])
-  return { taken, inspections, freeBytes }
+  return { taken, inspections, freeBytes, reduction }
 }
 
 function choiceOf(inspection: FileInspection, wantsOriginal: boolean): Choice {
@@ -178,20 +212,32 @@ function titleOf([first, ...others]: readonly Choice[]): string {
 }
 
 function FilePreview({ choice }: { readonly choice: Choice }) {
-  const { file, type, original, video, sent } = choice
+  const { file, type, original, video, shown, sent } = choice
   const media = mediaTranslations.value
-  const url = useObjectUrl(original !== undefined || video?.width !== undefined ? sent : undefined)
+  const unplayable = useSignal<Blob | undefined>(undefined)
+  const url = useObjectUrl(video && unplayable.value !== sent ? sent : shown)
   if (original !== undefined)
     return url === undefined ? null : <img src={url} alt={translations.value.files.picture} />
   return (
     <>
-      {/* biome-ignore lint/a11y/useMediaCaption: the user's own video has no captions */}
-      {url !== undefined && <video src={url} controls playsInline aria-label={media.video} />}
+      {url !== undefined && (
+        // biome-ignore lint/a11y/useMediaCaption: the user's own video has no captions
+        <video
+          key={url}
+          src={url}
+          controls
+          playsInline
+          aria-label={media.video}
+          onError={() => {
+            unplayable.value = sent
+          }}
+        />
+      )}
       <div class="attached">
         <FileIconNameAndSize name={file.name} size={file.size} />
       </div>
       {video !== undefined && reasonFileCannotBeSent(choice) === undefined && (
-        <small>{type === 'video/mp4' ? media.stripped : media.unchanged}</small>
+        <small>{type === 'video/ogg' ? media.unchanged : media.stripped}</small>
       )}
     </>
   )
@@ -205,8 +251,8 @@ interface ChosenPictureProps {
 }
 
 function ChosenPicture({ choice, isFixed, onRemove }: ChosenPictureProps) {
-  const { file, original, picture, sent } = choice
-  const url = useObjectUrl(picture?.content ?? (original && sent))
+  const { file, shown } = choice
+  const url = useObjectUrl(shown)
   const label = mediaTranslations.value.remove(file.name)
   return (
     <li class="picture">
@@ -226,27 +272,28 @@ function ChosenPicture({ choice, isFixed, onRemove }: ChosenPictureProps) {
 }
 
 interface OriginalsCheckboxProps {
-  readonly choices: readonly Choice[]
+  /** The pictures, or the video that could also be sent unreduced. */
+  readonly originals: readonly FileInspection[]
+  readonly isChecked: boolean
   readonly onChange: (isChecked: boolean) => void
 }
 
-function OriginalsCheckbox({ choices, onChange }: OriginalsCheckboxProps) {
+function OriginalsCheckbox({ originals, isChecked, onChange }: OriginalsCheckboxProps) {
   const labels = chatToolTranslations.value.sending
   const canvas = canvasTranslations.value
-  const pictures = choices.filter(({ original }) => original !== undefined)
-  if (pictures.length === 0) return null
-  const isScalingBlocked = pictures.every(({ picture }) => picture === undefined)
-  const size = formatFileSize(pictures.reduce((sum, { file }) => sum + file.size, 0))
+  if (originals.length === 0) return null
+  const isScalingBlocked = originals.every(({ picture, video }) => !picture && !video)
+  const size = formatFileSize(originals.reduce((sum, { file }) => sum + file.size, 0))
   return (
     <label class="check">
       <input
         type="checkbox"
-        checked={pictures.every(({ isUnscaled }) => isUnscaled)}
+        checked={isChecked || isScalingBlocked}
         disabled={isScalingBlocked}
         onChange={({ currentTarget }) => onChange(currentTarget.checked)}
       />
       <span>
-        {pictures.length > 1 ? mediaTranslations.value.originals(size) : labels.original(size)}
+        {originals.length > 1 ? mediaTranslations.value.originals(size) : labels.original(size)}
         <small>{labels.originalText}</small>
         {isScalingBlocked && <small>{`${canvas.notReduced} ${canvas.allow}`}</small>}
       </span>

@@ -1,4 +1,4 @@
-/** The settings section for choosing the traffic mode. It also shows the data used today. */
+/** The settings section for the traffic mode and automatic downloads. It also shows the data used today. */
 import { trafficModes } from '../../../library/browser.js'
 import { updateAndSaveSettings } from '../account/settings.js'
 import type { PageTraffic } from '../account/traffic.js'
@@ -8,7 +8,8 @@ import { ErrorAlert } from './problem.js'
 import { useAsyncTaskState } from './use-task.js'
 
 export function CoverTrafficModeSetting({ traffic }: { readonly traffic: PageTraffic }) {
-  const { title, text, modes, usedToday } = trafficTranslations.value
+  const { title, text, modes, downloads, usedToday } = trafficTranslations.value
+  const savesData = traffic.mode.value === 'save-data'
   const saving = useAsyncTaskState()
   return (
     <fieldset class="traffic">
@@ -28,6 +29,20 @@ export function CoverTrafficModeSetting({ traffic }: { readonly traffic: PageTra
           </span>
         </label>
       ))}
+      <label class="check downloads">
+        <input
+          type="checkbox"
+          checked={traffic.downloadsPicturesIn({ isMuted: false })}
+          disabled={savesData}
+          onChange={({ currentTarget: { checked } }) =>
+            saving.run(() => updateAndSaveSettings({ downloadsPictures: checked }))
+          }
+        />
+        <span>
+          <strong>{downloads.name}</strong>{' '}
+          <span>{savesData ? downloads.saving : downloads.text}</span>
+        </span>
+      </label>
       <ErrorAlert text={saving.problem} />
       <p>{usedToday(formatFileSize(traffic.bytesToday.value))}</p>
     </fieldset>

@@ -1,7 +1,7 @@
 /** Hooks that load the content of a message's file, for viewing or saving. */
 import { type ReadonlySignal, type Signal, useSignal } from '@preact/signals'
 import type { RefObject } from 'preact'
-import { useEffect } from 'preact/hooks'
+import { useEffect, useRef } from 'preact/hooks'
 import type { Message } from '../../../library/browser.js'
 import type { FileChunks, MessageFiles } from '../account/message-files.js'
 import { errorDisplayText } from '../i18n/translations.js'
@@ -54,6 +54,8 @@ export function useContentWhenNear(
 ): Signal<FileChunks | undefined> {
   const fileChunks = useSignal<FileChunks | undefined>(undefined)
   const isNear = useSignal(false)
+  /** A download that the user has stopped must not start again by itself. */
+  const hasTried = useRef(false)
   useEffect(() => {
     const { current: element } = frame
     if (element === null) return
@@ -70,13 +72,14 @@ export function useContentWhenNear(
     let isCancelled = false
     let timer: ReturnType<typeof setTimeout> | undefined
     const fetch = async () => {
+      hasTried.current = true
       fileChunks.value = await load()
     }
     const loadLocalOrSchedule = async () => {
       const found = await files.readIfStoredLocally(key)
       if (isCancelled) return
       if (found !== undefined) fileChunks.value = found
-      else if (autoDownload && problem.peek() === undefined) {
+      else if (autoDownload && !hasTried.current && problem.peek() === undefined) {
         timer = setTimeout(fetch, Math.max(0, arrivedAtMs + autoDownloadDelayMs - Date.now()))
       }
     }

@@ -124,7 +124,7 @@ export function useLogScroll(log: RefObject<HTMLElement | null>, content: LogCon
 }
 
 function scrollAnchorOf(log: Element): ScrollAnchor {
-  const row = log.querySelector('li:not(.day, .album)')
+  const row = log.querySelector('li:not(.day)')
   return { row, top: row === null ? 0 : rowOffsetTopInLog(log, row) }
 }
 

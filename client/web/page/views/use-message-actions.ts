@@ -8,11 +8,12 @@ import type { MessageFiles } from '../account/message-files.js'
 import { errorDisplayText } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import type { ComposerState } from './composer-state.js'
-import { hasUploadFailed } from './message-state.js'
+import { hasFailedOrExpired, hasUploadFailed, shownTextDeliveryProgress } from './message-state.js'
 import { messagePreviewText } from './message-summary.js'
 import type { AnchorRect } from './sheet.js'
-import type { UnsavedMessage } from './unsaved-messages.js'
+import { isUnsavedFile, type UnsavedMessage } from './unsaved-messages.js'
 
+/** An action on the message that stands for an album applies to all its pictures. */
 export interface MessageActions {
   readonly account: Account
   readonly files: MessageFiles
@@ -31,6 +32,8 @@ export interface MessageActions {
   readonly stopSelecting: () => void
   /** Retries a message, edit or upload that has failed. */
   readonly retry: (message: Message) => void
+  /** Removes files that could not be saved, without sending them. */
+  readonly discardFiles: (messages: readonly Message[]) => void
   /** Moves the text of a failed message back into the composer. */
   readonly takeBack: (message: Message) => void
 }
@@ -55,11 +58,12 @@ interface ActionState {
 }
 
 export function useMessageActions(
-  { account, unsent, edits, files }: AccountSession,
+  { account, unsent, unsentFiles, edits, files }: AccountSession,
   writing: ComposerState,
   log: RefObject<HTMLElement | null>,
   unsaved: readonly UnsavedMessage[],
   replyTargetOf: (message: Message) => Message | undefined,
+  partsOf: (messages: readonly Message[]) => readonly Message[],
 ): ActionState {
   const menu = useSignal<ShownMenu | undefined>(undefined)
   const problem = useSignal<string | undefined>(undefined)
@@ -78,7 +82,23 @@ export function useMessageActions(
       problem.value = errorDisplayText(error)
     }
   }
-  const unsavedOf = (message: Message) => unsaved.find((one) => one.message === message)?.text
+  const unsavedOf = (message: Message) =>
+    unsaved.find((one) => one.message.key === message.key)?.text
+  const discardFiles = (messages: readonly Message[]) =>
+    Promise.all(
+      unsaved
+        .filter(({ message }) => messages.some(({ key }) => key === message.key))
+        .map(({ file }) => file && unsentFiles.discard(file)),
+    )
+  const retryPart = (message: Message) => {
+    const edit = edits.pendingEditOf(message.key)
+    if (!hasFailedOrExpired(shownTextDeliveryProgress(message, edit))) return
+    if (isUnsavedFile(message)) unsentFiles.retrySending()
+    else if (unsavedOf(message) !== undefined) unsent.retry(message.conversation)
+    else if (edit !== undefined) edits.retrySaving()
+    else if (hasUploadFailed(message)) void attempt(() => files.retryUpload(message.key))
+    else void attempt((rookery) => rookery.retry(message.key))
+  }
   const current: MessageActions = {
     account,
     files,
@@ -93,36 +113,44 @@ export function useMessageActions(
       writing.leaveEditKeepingChanges()
       writing.draft.answered.value = { ...message, text: messagePreviewText(message) }
     },
-    react: ({ key }, emoji) => void attempt((rookery) => rookery.react(key, emoji)),
+    react: (message, emoji) =>
+      void attempt(async (rookery) => {
+        // Other clients react to single pictures, so the user's earlier reaction may be on any of them.
+        for (const { key, reactions } of partsOf([message])) {
+          if (key === message.key) await rookery.react(key, emoji)
+          else if (reactions?.some(({ name }) => name === account.name.peek()))
+            await rookery.react(key, '')
+        }
+      }),
     edit: (message) => writing.startEditing(message),
     deleteForMe: (messages) => {
+      const parts = partsOf(messages)
       stopSelecting()
       void attempt(async (rookery) => {
         for (const text of messages.map(unsavedOf)) if (text) await unsent.tryWithdraw(text)
-        await rookery.deleteForMe(messages.map(({ key }) => key))
+        await discardFiles(parts)
+        const saved = parts.filter((part) => !isUnsavedFile(part))
+        if (saved.length > 0) await rookery.deleteForMe(saved.map(({ key }) => key))
       })
     },
     deleteForAll: (messages) => {
       stopSelecting()
       void attempt(async (rookery) => {
-        for (const { key } of messages) await rookery.deleteForAll(key)
+        for (const { key } of partsOf(messages)) await rookery.deleteForAll(key)
       })
     },
     forward: (messages) => {
-      forwarded.value = messages
+      forwarded.value = partsOf(messages)
     },
-    toggleSelected: ({ key }) => {
+    toggleSelected: (message) => {
       const keys = selected.peek() ?? []
-      selected.value = keys.includes(key) ? keys.filter((one) => one !== key) : [...keys, key]
+      const parts = partsOf([message])
+      const others = keys.filter((key) => !parts.some((part) => part.key === key))
+      selected.value = others.length < keys.length ? others : [...keys, message.key]
     },
     stopSelecting,
-    retry: (message) => {
-      const text = unsavedOf(message)
-      if (text !== undefined) unsent.retry(text.conversation)
-      else if (edits.pendingEditOf(message.key) !== undefined) edits.retrySaving()
-      else if (hasUploadFailed(message)) void attempt(() => files.retryUpload(message.key))
-      else void attempt((rookery) => rookery.retry(message.key))
-    },
+    retry: (message) => partsOf([message]).forEach(retryPart),
+    discardFiles: (messages) => void attempt(() => discardFiles(messages)),
     takeBack: async (message) => {
       const text = unsavedOf(message)
       if (text === undefined) writing.startEditing(message)
