@@ -51,6 +51,9 @@ const sendingFile = {
 const words: InputValidator = {
   take: (value, name) => (Array.isArray(value) ? listValidator(text) : text).take(value, name),
 }
+const yesOrNoOrCallback: InputValidator = {
+  take: (value, name) => (typeof value === 'function' ? callback : yesOrNo).take(value, name),
+}
 const owning = { ...timed, words }
 const newKey = { newWords: text, storesNewKey: yesOrNo }
 const changing = { ...owning, onRegistered: callback }
@@ -163,7 +166,7 @@ const commonOpenOptions = {
   assurance: oneOfValidator(assurances),
   receiptDelayMs: milliseconds,
   isDirect: yesOrNo,
-  fetchesPictures: yesOrNo,
+  fetchesPictures: yesOrNoOrCallback,
   onEvent: callback,
   signal,
 } as const satisfies InputValidators

@@ -70,9 +70,9 @@ export interface CommonOptions {
   readonly onEvent?: (event: RookeryEvent) => void
   /**
    * Downloads small pictures from accepted contacts in advance, at a random time after their message arrives, so that
-   * `fileOf` can return them at once. Defaults to false.
+   * `fileOf` can return them at once. A function decides for each picture, just before its download. Defaults to false.
    */
-  readonly fetchesPictures?: boolean
+  readonly fetchesPictures?: boolean | ((conversation: Conversation) => boolean)
   /** Aborts the opening. */
   readonly signal?: AbortSignal
 }

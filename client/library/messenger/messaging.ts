@@ -47,7 +47,7 @@ export interface MessagingDeps {
   /** Verifies signatures. Defaults to the implementation in plain JavaScript. */
   readonly signatures?: SignatureVerifier | undefined
   readonly isDirect?: boolean
-  readonly fetchesPictures?: boolean
+  readonly fetchesPictures?: FileTransfersDeps['fetchesPictures']
   /** Whether this is a send-only command, which logs in only if it has to fetch. */
   readonly isWriting?: boolean
   readonly onEvent: (event: MessengerEvent) => void

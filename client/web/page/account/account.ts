@@ -271,7 +271,7 @@ export class Account {
       mixnet,
       connection,
       isDirect,
-      fetchesPictures: true,
+      fetchesPictures: (conversation) => this.#options.traffic.downloadsPicturesIn(conversation),
       name: this.#removedFromName,
       timeoutMs: connectTimeoutMs,
       signal: this.#closing.signal,

@@ -12,6 +12,8 @@ export interface Settings {
   readonly isDirect: boolean
   /** Undefined until the user has chosen one. */
   readonly trafficMode?: TrafficMode
+  /** Whether small pictures are downloaded automatically. Undefined means yes. */
+  readonly downloadsPictures?: boolean
 }
 
 const settingsKey = 'settings'
