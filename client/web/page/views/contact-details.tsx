@@ -6,6 +6,7 @@ import type { AccountSession } from '../page.js'
 import { BlockToggleButton } from './blocked-people.js'
 import { NameCertificateView } from './certificate.js'
 import type { Dialog } from './dialogs.js'
+import { IfReportsReceived } from './if-reports-received.js'
 import { Modal } from './modal.js'
 import { PersonProfile } from './person-profile.js'
 import { QrImage } from './qr-image.js'
@@ -26,11 +27,13 @@ export function ContactDetailsDialog({ session, name, onDialog, onClose }: Conta
       <SafetyNumberSection session={session} name={name} />
       <NameCertificateView session={session} name={name} />
       <BlockToggleButton session={session} name={name} />
-      <p class="buttons">
-        <button type="button" onClick={() => onDialog({ kind: 'abuse-report', name })}>
-          {translations.value.request.report}
-        </button>
-      </p>
+      <IfReportsReceived session={session}>
+        <p class="buttons">
+          <button type="button" onClick={() => onDialog({ kind: 'abuse-report', name })}>
+            {translations.value.request.report}
+          </button>
+        </p>
+      </IfReportsReceived>
     </Modal>
   )
 }

@@ -12,6 +12,7 @@ import {
 } from '../../../library/browser.js'
 import { canvasTranslations } from '../i18n/canvas-translations.js'
 import { profileTranslations } from '../i18n/profile-translations.js'
+import { convertIfHeic } from '../media/heic.js'
 import type { AccountSession } from '../page.js'
 import { Avatar } from './avatar.js'
 import { createSubmitHandler } from './form.js'
@@ -71,7 +72,7 @@ export function OwnProfileEditor({
   }
   const pictureChangeFor = async (file: File): Promise<ProfileChange> => {
     try {
-      return { picture: await smallPicture(file) }
+      return { picture: await smallPicture(await convertIfHeic(file)) }
     } catch (error) {
       const { cause } = error as Error
       const isBlocked = cause instanceof DOMException && cause.name === 'NotAllowedError'
