@@ -220,11 +220,15 @@ async function respondFromCache(request: Request): Promise<Response> {
   const cached = await cache.match(request, { ignoreSearch: true })
   // A new Response takes the URL of the request, including the query from which a worker reads its startup options.
   if (cached !== undefined) return new Response(cached.body, cached)
-  const response = await fetchWithTimeout(request, serviceWorkerResponseTimeoutMs)
-  if (response.ok && ON_DEMAND_FILES.some((file) => request.url.endsWith(`/${file}`))) {
-    // The file is still usable if the disk is full.
-    await cache.put(request, response.clone()).catch(() => {})
-  }
+  if (!ON_DEMAND_FILES.some((file) => request.url.endsWith(`/${file}`)))
+    return fetchWithTimeout(request, serviceWorkerResponseTimeoutMs)
+  // WebKit would refuse the page's own request for a worker, because this script's policy allows no workers.
+  const response = await fetchWithTimeout(
+    new Request(request.url, { cache: 'no-cache' }),
+    serviceWorkerResponseTimeoutMs,
+  )
+  // The file is still usable if the disk is full.
+  if (response.ok) await cache.put(request, response.clone()).catch(() => {})
   return response
 }
 
