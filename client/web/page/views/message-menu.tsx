@@ -8,10 +8,12 @@ import { deviceTranslations } from '../i18n/device-translations.js'
 import { selectionTranslations } from '../i18n/selection-translations.js'
 import { translations } from '../i18n/translations.js'
 import { textDirectionOf } from '../text-direction.js'
+import type { AccountSession } from '../page.js'
 import { DeleteQuestion } from './delete-question.js'
 import type { Dialog } from './dialogs.js'
 import { EmojiButtons } from './emoji-buttons.js'
 import { Icon } from './icon.js'
+import { IfReportsReceived } from './if-reports-received.js'
 import { groupReactionsByEmoji, reactorNamesText } from './reactions.js'
 import { type AnchorRect, PopupMenuSheet } from './sheet.js'
 import type { MessageActions } from './use-message-actions.js'
@@ -20,6 +22,7 @@ import type { MessageActions } from './use-message-actions.js'
 const quickEmoji = ['👍', '❤️', '😂', '😮', '😢', '🙏']
 
 export interface MessageMenuProps {
+  readonly session: AccountSession
   readonly message: Message
   readonly ownName: string
   readonly spot: AnchorRect
@@ -154,17 +157,19 @@ export function MessageMenu(props: MessageMenuProps) {
             </button>
           )}
           {!isOwn && (
-            <button
-              type="button"
-              class="item"
-              onClick={() =>
-                closeAndRun(() =>
-                  props.onDialog({ kind: 'abuse-report', name: message.sender, message }),
-                )
-              }
-            >
-              <Icon name="failed" /> {translations.value.request.report}
-            </button>
+            <IfReportsReceived session={props.session}>
+              <button
+                type="button"
+                class="item"
+                onClick={() =>
+                  closeAndRun(() =>
+                    props.onDialog({ kind: 'abuse-report', name: message.sender, message }),
+                  )
+                }
+              >
+                <Icon name="failed" /> {translations.value.request.report}
+              </button>
+            </IfReportsReceived>
           )}
           <button
             type="button"
