@@ -7,7 +7,9 @@ export function displayTitleOf({
   title,
   key,
   isNotes,
-}: Pick<Conversation, 'kind' | 'title' | 'key' | 'isNotes'>): string {
+}: Pick<Conversation, 'kind' | 'title' | 'key'> & {
+  readonly isNotes?: boolean | undefined
+}): string {
   if (isNotes) return 'Notes to self'
   return kind === 'pair' ? key.slice(1) : title
 }

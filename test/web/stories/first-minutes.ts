@@ -1,5 +1,6 @@
 /** A new user on a phone follows the checklist, gets a request, makes a group and looks through the settings. */
 import type { Test } from 'tap'
+import { smallJpeg } from '../../support/small-jpeg.js'
 import { until } from '../../support/until.js'
 import { accessibilityFaults } from '../accessibility.js'
 import { ChatUser } from '../chat-user.js'
@@ -92,6 +93,46 @@ export async function firstMinutes(t: Test, { browser, site, register }: Stage):
     await nadia.open('Rowing')
     await t.resolves(mark.waitFor({ state: 'detached' }))
     await showList()
+  })
+
+  await t.test('a group gets a picture, which another member can remove', async (t) => {
+    await nadia.open('Rowing')
+    await page.locator('.who').click()
+    const buffer = Buffer.from(smallJpeg(0xc0))
+    await dialog
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'boat.jpg', mimeType: 'image/jpeg', buffer })
+    await dialog.locator('img.avatar.group').waitFor()
+    t.strictSame(await accessibilityFaults(page), [])
+    await nadia.button('Close')
+    const [{ key }] = await nils.groups.list()
+    await until(async () => (await nils.groups.picture(key)) !== undefined)
+    await nils.groups.setPicture(key, new Uint8Array())
+    await page.locator('main').getByText('nils changed the group’s picture.').waitFor()
+    await page.locator('.who svg.avatar').waitFor()
+    await showList()
+  })
+
+  await t.test("the button and the user's own name open the same notes", async (t) => {
+    await nadia.button('New chat')
+    await nadia.button('Notes to self')
+    await nadia.write('Buy oars')
+    t.strictSame(await accessibilityFaults(page), [])
+    await showList()
+    await nadia.talkTo('Notes to self', 'nadia')
+    await nadia.hears('Buy oars')
+    await showList()
+  })
+
+  await t.test('the device has a date and a name, which the user can change', async (t) => {
+    await nadia.settings('Devices')
+    await nadia.see(/^In use since /)
+    await nadia.button(/^Rename: Chrome/)
+    await nadia.fill('Name of the device', 'Phone')
+    await page.keyboard.press('Enter')
+    await dialog.getByRole('button', { name: 'Rename: Phone' }).waitFor()
+    t.strictSame(await accessibilityFaults(page), [])
+    await nadia.button('Close')
   })
 
   await t.test('the tabs and the close button of the settings stay in view', async (t) => {

@@ -44,7 +44,8 @@ export class ChatListStore {
   /** Whether a chat that the user has started or accepted has a message. */
   readonly hasChatted: ReadonlySignal<boolean> = computed(() =>
     this.ordered.value.some(
-      ({ conversation, last }) => conversation.standing !== 'request' && last !== undefined,
+      ({ conversation, last }) =>
+        conversation.standing !== 'request' && !conversation.isNotes && last !== undefined,
     ),
   )
   readonly #account: Account

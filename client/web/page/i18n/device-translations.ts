@@ -69,6 +69,11 @@ const english = {
     addNow: 'Add the device',
     addWithout: 'Add without a backup',
     here: 'this device',
+    unnamed: 'Unnamed device',
+    name: 'Name of the device',
+    rename: 'Rename',
+    saveName: 'Save',
+    since: (date: string) => `In use since ${date}`,
     remove: 'Remove',
     removeSure: (device: string) =>
       `Remove ${device}? It will no longer send or receive your messages.`,
@@ -215,6 +220,11 @@ const german: typeof english = {
     addNow: 'Gerät hinzufügen',
     addWithout: 'Ohne Sicherung hinzufügen',
     here: 'dieses Gerät',
+    unnamed: 'Unbenanntes Gerät',
+    name: 'Name des Geräts',
+    rename: 'Umbenennen',
+    saveName: 'Speichern',
+    since: (date) => `In Gebrauch seit ${date}`,
     remove: 'Entfernen',
     removeSure: (device) =>
       `${device} entfernen? Es kann deine Nachrichten dann nicht mehr senden oder empfangen.`,

@@ -1,14 +1,15 @@
 /** The rows of the chat list. */
 
 import { truncateEnd } from '../../../../proto/basics/truncate.js'
-import { displayTitleOf, isAllowedTo, type Message, shownAtMs } from '../../../library/browser.js'
+import { isAllowedTo, type Message, shownAtMs } from '../../../library/browser.js'
 import type { ChatListEntry } from '../account/chats.js'
 import { attentionTranslations } from '../i18n/attention-translations.js'
 import { translations } from '../i18n/translations.js'
 import { conversationHrefOf } from '../links.js'
 import type { AccountSession } from '../page.js'
 import { textDirectionOf } from '../text-direction.js'
-import { Avatar, PersonAvatar, PersonName } from './avatar.js'
+import { ChatAvatar, PersonName } from './avatar.js'
+import { chatTitleOf } from './chat-title.js'
 import { shortTimeText, systemMessageText } from './format-text.js'
 import { Icon } from './icon.js'
 import { messagePreviewText } from './message-summary.js'
@@ -47,7 +48,7 @@ function ChatListRow({
   const { key } = conversation
   const { drafts } = session
   const text = translations.value.chats
-  const title = displayTitleOf(conversation)
+  const title = chatTitleOf(conversation)
   const isGroup = conversation.kind === 'group'
   const { isMuted, isPinned } = conversation
   const mayApprove = isAllowedTo(conversation, session.account.name.value ?? '', 'invite')
@@ -61,7 +62,7 @@ function ChatListRow({
       class="row"
       aria-current={isOpen ? 'page' : undefined}
     >
-      {isGroup ? <Avatar name={title} isGroup /> : <PersonAvatar session={session} name={title} />}
+      <ChatAvatar session={session} conversation={key} />
       <span class="title">{isGroup ? title : <PersonName session={session} name={title} />}</span>
       {last !== undefined && <time>{shortTimeText(shownAtMs(last))}</time>}
       {draft === '' ? (

@@ -2,7 +2,6 @@
 
 import { useSignal } from '@preact/signals'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
-import { displayTitleOf } from '../../../library/browser.js'
 import type { ChatListEntry } from '../account/chats.js'
 import { isTransferActive } from '../account/history-transfers.js'
 import { isQueryLongEnough } from '../account/search-query.js'
@@ -10,6 +9,7 @@ import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { newVersion } from '../updates.js'
 import { ChatListRows } from './chat-list-rows.js'
+import { chatTitleOf } from './chat-title.js'
 import { ConnectionStatusLine } from './connection-status-line.js'
 import type { Dialog, SearchResultPosition } from './dialogs.js'
 import { FederationRecoveryNotice } from './federation-recovery-notice.js'
@@ -71,7 +71,7 @@ export function ChatList({ session, opened, onDialog, onFound }: ChatListProps) 
     const chat = all.find(({ conversation }) => row?.id === `chat-${conversation.key}`)
     if (row === null || chat === undefined) return undefined
     const { key: conversation } = chat.conversation
-    const title = displayTitleOf(chat.conversation)
+    const title = chatTitleOf(chat.conversation)
     const anchor = row.getBoundingClientRect()
     return () => onDialog({ kind: 'chat-menu', conversation, title, spot: anchor })
   })

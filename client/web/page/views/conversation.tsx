@@ -1,13 +1,15 @@
 /** The open conversation: its header, its messages and the composer. */
 
 import { useEffect, useMemo } from 'preact/hooks'
-import { displayTitleOf, isAllowedTo } from '../../../library/browser.js'
+import { isAllowedTo } from '../../../library/browser.js'
 import { OpenChat } from '../account/open-chat.js'
+import { notesTranslations } from '../i18n/notes-translations.js'
 import { translations } from '../i18n/translations.js'
 import { conversationHrefOf } from '../links.js'
 import type { AccountSession } from '../page.js'
-import { Avatar, PersonAvatar } from './avatar.js'
+import { ChatAvatar } from './avatar.js'
 import { ChatPictureViewer, FileDropAndVoiceRecorder } from './chat-files.js'
+import { chatTitleOf } from './chat-title.js'
 import { Composer } from './composer.js'
 import { ComposerState } from './composer-state.js'
 import { ConnectionStatusLine } from './connection-status-line.js'
@@ -43,7 +45,7 @@ export function ConversationView({ session, conversation, at, onDialog }: Conver
   const writing = useMemo(() => new ComposerState(session, open), [session, open])
   const chat = chats.byKey.value.get(conversation)
   const info = chat?.conversation
-  const title = info === undefined ? conversation.replace(/^@/, '') : displayTitleOf(info)
+  const title = info === undefined ? conversation.replace(/^@/, '') : chatTitleOf(info)
   const isGroup = !conversation.startsWith('@')
   const detailsDialog: Dialog = isGroup
     ? { kind: 'group', conversation }
@@ -73,14 +75,12 @@ export function ConversationView({ session, conversation, at, onDialog }: Conver
           <Icon name="back" />
         </a>
         <button type="button" class="who" onClick={() => onDialog(detailsDialog)}>
-          {isGroup ? (
-            <Avatar name={title} isGroup />
-          ) : (
-            <PersonAvatar session={session} name={title} />
-          )}
+          <ChatAvatar session={session} conversation={conversation} />
           <h2>{displayName ?? title}</h2>
           {displayName !== undefined && <span>{title}</span>}
-          {info !== undefined && isGroup && <span>{info.members.join(', ')}</span>}
+          {info !== undefined && isGroup && (
+            <span>{info.isNotes ? notesTranslations.value.audience : info.members.join(', ')}</span>
+          )}
         </button>
         {info !== undefined && info.lifetimeMs > 0 && (
           <button

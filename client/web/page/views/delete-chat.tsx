@@ -2,6 +2,7 @@
 import { displayTitleOf, needsSuccessorAdminOnLeave } from '../../../library/browser.js'
 import { dialogTranslations } from '../i18n/dialog-translations.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
+import { notesTranslations } from '../i18n/notes-translations.js'
 import { translations } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
 import { navigateToConversation, route } from '../route.js'
@@ -21,9 +22,10 @@ export function DeleteChatDialog({ session, conversation: key, onClose }: Delete
   const task = useAsyncTaskState()
   const info = session.chats.byKey.value.get(key)?.conversation
   if (info === undefined) return null
-  const { kind, standing } = info
+  const { kind, standing, isNotes } = info
   const isGroup = kind === 'group'
   const title = displayTitleOf(info)
+  const question = isGroup ? deleting.groupTitle(title) : deleting.title(title)
   const remove = async () => {
     const isDone = await task.run(async () => {
       // Unsent messages are discarded first, because one that was sent afterwards would recreate the chat.
@@ -36,14 +38,14 @@ export function DeleteChatDialog({ session, conversation: key, onClose }: Delete
     if (route.peek().conversation === key) navigateToConversation(undefined)
   }
   return (
-    <Modal title={isGroup ? deleting.groupTitle(title) : deleting.title(title)} onClose={onClose}>
-      {isGroup && standing === 'open' && <p>{deleting.leaving}</p>}
+    <Modal title={isNotes ? notesTranslations.value.deleteTitle : question} onClose={onClose}>
+      {isGroup && !isNotes && standing === 'open' && <p>{deleting.leaving}</p>}
       {standing === 'open' &&
         needsSuccessorAdminOnLeave(info, session.account.name.value ?? '') && (
           <p>{groupAdminTranslations.value.succession}</p>
         )}
       <p>{deleting.text}</p>
-      <p>{isGroup ? deleting.groupLater : deleting.later(title)}</p>
+      {!isNotes && <p>{isGroup ? deleting.groupLater : deleting.later(title)}</p>}
       <ErrorAlert text={task.problem} />
       <p class="buttons">
         <button type="button" onClick={onClose}>

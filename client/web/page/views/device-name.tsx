@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks'
 import { type Device, type DeviceLabel, inputLimits } from '../../../library/browser.js'
 import { deviceTranslations } from '../i18n/device-translations.js'
 import { createSubmitHandler } from './form.js'
+import { formatLongDate } from './format-text.js'
 
 interface DeviceNameProps {
   readonly device: Device
@@ -39,7 +40,7 @@ export function DeviceName({ device: { fingerprint, isHere }, label, onRename }:
     <>
       <span class="device-name">
         <bdi>{name}</bdi>
-        {label?.sinceMs ? <small>{labels.since(new Date(label.sinceMs))}</small> : null}
+        {label?.sinceMs ? <small>{labels.since(formatLongDate(label.sinceMs))}</small> : null}
         <small>
           {fingerprint} {isHere && `(${labels.here})`}
         </small>

@@ -1,14 +1,15 @@
 /** The dialog in which the user chooses the chats to which messages are forwarded. */
 import { useSignal } from '@preact/signals'
 import { useEffect, useState } from 'preact/hooks'
-import { type Conversation, displayTitleOf, type Message } from '../../../library/browser.js'
+import type { Conversation, Message } from '../../../library/browser.js'
 import { Forwarding, isForwardable } from '../account/forwarding.js'
 import { foldForSearch } from '../account/search-matching.js'
 import { logEntriesOf } from '../albums.js'
 import { selectionTranslations } from '../i18n/selection-translations.js'
 import { errorDisplayText } from '../i18n/translations.js'
 import type { AccountSession } from '../page.js'
-import { Avatar, PersonAvatar, PersonName } from './avatar.js'
+import { ChatAvatar, PersonName } from './avatar.js'
+import { chatTitleOf } from './chat-title.js'
 import { Modal } from './modal.js'
 import { ErrorAlert } from './problem.js'
 
@@ -40,11 +41,11 @@ export function ForwardDialog({ session, messages, onDone, onClose }: ForwardDia
     const rookery = await session.account.waitForSendableRookery()
     const failures = await forwarding.run(rookery, keys, controller.signal)
     if (running.peek() === controller) running.value = undefined
-    if (failures.size === 0) onDone(words.forwardedTo(targets.map(displayTitleOf).join(', ')))
+    if (failures.size === 0) onDone(words.forwardedTo(targets.map(chatTitleOf).join(', ')))
     if (controller.signal.aborted) return
     problems.value = targets
       .filter(({ key }) => failures.has(key))
-      .map((one) => words.failedFor(displayTitleOf(one), errorDisplayText(failures.get(one.key))))
+      .map((one) => words.failedFor(chatTitleOf(one), errorDisplayText(failures.get(one.key))))
   }
   const done = keys.reduce((sum, key) => sum + (forwarding.counts.value.get(key) ?? 0), 0)
   const all = keys.length * forwardable.length
@@ -111,7 +112,7 @@ function writableChatsMatching({ chats, profiles }: AccountSession, query: strin
       const name = chat.kind === 'group' ? '' : chat.key.slice(1)
       const contact = chats.contacts.value.get(name)
       if (chat.standing !== 'open' || contact?.isBlocked || contact?.suspension) return false
-      const names = `${displayTitleOf(chat)}\n${profiles.byName.value.get(name)?.displayName ?? ''}`
+      const names = `${chatTitleOf(chat)}\n${profiles.byName.value.get(name)?.displayName ?? ''}`
       return foldForSearch(names).includes(foldForSearch(query.trim()))
     })
 }
@@ -125,12 +126,12 @@ interface TargetChoiceProps {
 }
 
 function TargetChoice({ session, chat, isChosen, isDisabled, onToggle }: TargetChoiceProps) {
-  const title = displayTitleOf(chat)
+  const title = chatTitleOf(chat)
   const isGroup = chat.kind === 'group'
   return (
     <label class="check person">
       <input type="checkbox" checked={isChosen} disabled={isDisabled} onChange={onToggle} />
-      {isGroup ? <Avatar name={title} isGroup /> : <PersonAvatar session={session} name={title} />}
+      <ChatAvatar session={session} conversation={chat.key} />
       {isGroup ? title : <PersonName session={session} name={title} />}
     </label>
   )

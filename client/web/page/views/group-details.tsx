@@ -10,8 +10,10 @@ import {
 } from '../../../library/browser.js'
 import { dialogTranslations } from '../i18n/dialog-translations.js'
 import { groupAdminTranslations } from '../i18n/group-admin-translations.js'
+import { notesTranslations } from '../i18n/notes-translations.js'
 import type { AccountSession } from '../page.js'
 import { requirePossibleName } from '../typed-names.js'
+import { ChatAvatar } from './avatar.js'
 import { ConfirmButton } from './confirm-button.js'
 import { ContactPicker, pickedNames } from './contact-picker.js'
 import { createSubmitHandler } from './form.js'
@@ -20,6 +22,7 @@ import { GroupMembers } from './group-members.js'
 import { GroupPermissions } from './group-permissions.js'
 import { LookAlikeWarning } from './look-alike-warning.js'
 import { Modal } from './modal.js'
+import { PictureButtons } from './picture-buttons.js'
 import { ErrorAlert } from './problem.js'
 import { useLookAlikeWarnings } from './use-look-alike-warnings.js'
 import { useAsyncTaskState } from './use-task.js'
@@ -40,9 +43,16 @@ export function GroupDetailsDialog({
   const { group } = dialogTranslations.value
   const { account, chats } = session
   const task = useAsyncTaskState()
+  const pictureTask = useAsyncTaskState()
   const lookAlikes = useLookAlikeWarnings(chats)
   const info = chats.byKey.value.get(key)?.conversation
   if (info === undefined) return null
+  if (info.isNotes)
+    return (
+      <Modal title={notesTranslations.value.title} onClose={onClose}>
+        <p>{notesTranslations.value.about}</p>
+      </Modal>
+    )
   const change = (work: (groups: Rookery['groups']) => Promise<unknown>) =>
     task.run(async () => {
       await work((await account.waitForOnlineRookery()).groups)
@@ -65,6 +75,17 @@ export function GroupDetailsDialog({
   const isMember = info.standing === 'open'
   return (
     <Modal title={group.title(title)} onClose={onClose}>
+      <div class="person large">
+        <ChatAvatar session={session} conversation={key} />
+        {isMember && isAllowedTo(info, ownName, 'rename') && (
+          <PictureButtons
+            task={pictureTask}
+            hasPicture={info.picture !== undefined}
+            save={(picture) => account.change(({ groups }) => groups.setPicture(key, picture))}
+          />
+        )}
+      </div>
+      <ErrorAlert text={pictureTask.problem} />
       {info.creator !== ownName && <p>{group.madeBy(info.creator)}</p>}
       <h3>{group.members}</h3>
       <GroupMembers

@@ -3,6 +3,7 @@ import { useRef } from 'preact/hooks'
 import { smallPicture } from '../../../library/browser.js'
 import { canvasTranslations } from '../i18n/canvas-translations.js'
 import { profileTranslations } from '../i18n/profile-translations.js'
+import { convertIfHeic } from '../media/heic.js'
 import type { useAsyncTaskState } from './use-task.js'
 
 interface PictureButtonsProps {
@@ -47,7 +48,7 @@ export function PictureButtons({ task, hasPicture, save }: PictureButtonsProps) 
 
 async function readPicture(file: File): Promise<Uint8Array> {
   try {
-    return await smallPicture(file)
+    return await smallPicture(await convertIfHeic(file))
   } catch (error) {
     const { cause } = error as Error
     const isBlocked = cause instanceof DOMException && cause.name === 'NotAllowedError'

@@ -2,18 +2,14 @@
 
 import { useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
-import {
-  displayTitleOf,
-  type Message,
-  type RookeryEvent,
-  shownAtMs,
-} from '../../../library/browser.js'
+import { type Message, type RookeryEvent, shownAtMs } from '../../../library/browser.js'
 import { MessageSearch } from '../account/message-search.js'
 import { applyEventToResults, foldForSearch } from '../account/search-matching.js'
 import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
 import { searchDelayMs, searchResultsMax } from '../limits.js'
 import type { AccountSession } from '../page.js'
 import { ChatListRows } from './chat-list-rows.js'
+import { chatTitleOf } from './chat-title.js'
 import type { SearchResultPosition } from './dialogs.js'
 import { shortTimeText } from './format-text.js'
 import { messagePreviewText } from './message-summary.js'
@@ -65,7 +61,7 @@ export function MessageSearchResults({
   const { byName } = session.profiles
   const named = session.chats.ordered.value.filter(({ conversation }) => {
     const displayName = byName.value.get(conversation.key.slice(1))?.displayName ?? ''
-    const names = foldForSearch(`${displayTitleOf(conversation)}\n${displayName}`)
+    const names = foldForSearch(`${chatTitleOf(conversation)}\n${displayName}`)
     return names.includes(foldForSearch(query.trim()))
   })
   // No event reports a dismissed message request.
@@ -98,5 +94,5 @@ export function MessageSearchResults({
 
 function conversationTitle({ chats }: AccountSession, { conversation }: Message): string {
   const chat = chats.byKey.value.get(conversation)
-  return chat === undefined ? conversation.slice(1) : displayTitleOf(chat.conversation)
+  return chat === undefined ? conversation.slice(1) : chatTitleOf(chat.conversation)
 }

@@ -3,6 +3,7 @@
  */
 
 import { chatToolTranslations } from '../i18n/chat-tool-translations.js'
+import { notesTranslations } from '../i18n/notes-translations.js'
 import { findChatLink, parseRoute } from '../links.js'
 import type { AccountSession } from '../page.js'
 import { isLinkToOtherFederation, parseTypedName, requirePossibleName } from '../typed-names.js'
@@ -32,6 +33,11 @@ export function StartChatDialog({ session, onClose, onOpen, onGroup, onJoin }: S
   const { start } = chatToolTranslations.value
   const { account, chats } = session
   const task = useAsyncTaskState()
+  const openNotes = async () => {
+    const { key } = await account.change(({ groups }) => groups.notes())
+    await chats.refresh(key)
+    onOpen(key)
+  }
   const open = async (typed: string) => {
     if (isLinkToOtherFederation(typed, session.invite.federationId))
       throw new Error(start.elsewhere)
@@ -43,6 +49,7 @@ export function StartChatDialog({ session, onClose, onOpen, onGroup, onJoin }: S
       return onOpen(linked)
     }
     const name = requirePossibleName(parseTypedName(typed))
+    if (name === account.name.value) return openNotes()
     const key = `@${name}`
     // The name cannot be looked up while offline. A message to it then waits, and its state later shows whether the
     // name exists.
@@ -72,6 +79,9 @@ export function StartChatDialog({ session, onClose, onOpen, onGroup, onJoin }: S
           </button>
           <button type="button" onClick={onGroup}>
             {start.group}
+          </button>
+          <button type="button" disabled={task.isRunning} onClick={() => task.run(openNotes)}>
+            {notesTranslations.value.title}
           </button>
         </p>
       </form>
