@@ -78,6 +78,7 @@ export async function otherBrowsers(t: Test, { browser, site, register }: Stage)
       await reload(inner, user)
       await sendCameraFiles(inner, user, scene, { scrambles })
       await setProfilePicture(inner, user, scene, { scrambles })
+      if (!scrambles) await firstSteps(inner, user, scene)
       if (scrambles) await user.driver.close()
       else users.push(user)
     }
@@ -258,6 +259,35 @@ async function setProfilePicture(
   await peer.driver.see('.who img.avatar')
   const shown = await shownQuarters(peer, peer, '.who img.avatar')
   t.strictSame(differences(shown, scrambles ? quarters : turned), [], 'the profile picture arrives')
+}
+
+/** Uses the checklist, the notes, the contact picker, a group's picture and the list of devices. */
+async function firstSteps(t: Test, user: User, { peer, square }: Scene): Promise<void> {
+  const { driver } = user
+  await driver.see('nav.list', 'Keep your name safe')
+  await driver.click('button', 'New chat')
+  await driver.click('dialog[open] button', 'Notes to self')
+  await driver.see('main h2', 'Notes to self')
+  await write(user, 'example.org/menu שלום')
+  await driver.see('.message.out [dir=rtl] a[href="https://example.org/menu"]')
+
+  await driver.click('button', 'New chat')
+  await driver.click('dialog[open] button', 'New group')
+  await driver.click('dialog[open] .contact-picker input[type=checkbox]')
+  await driver.type('dialog[open] input', 'Duet')
+  await driver.click('dialog[open] button', 'Create group')
+  await driver.see('.who', 'Duet')
+  await driver.see('.who', peer.name)
+  await driver.click('.who')
+  await driver.type('dialog[open] input[type=file]', square)
+  await driver.see('dialog[open] img.avatar.group')
+  await saveScreenshot(user, 'group')
+  await driver.click('dialog[open] button', 'Close')
+
+  await driver.click('button', 'Settings')
+  await driver.click('[role=tab]', 'Devices')
+  await t.resolves(driver.see('.device-name', 'In use since'), 'the first steps work')
+  await driver.click('dialog[open] button', 'Close')
 }
 
 /** Saves a screenshot if `ROOKERY_SCREENSHOTS` names a folder. */
