@@ -3,6 +3,7 @@
  * between.
  */
 import t from 'tap'
+import { Forwarding } from '../../client/web/page/account/forwarding.js'
 import 'fake-indexeddb/auto'
 import '../library/page-locks.js'
 import type { Rookery } from '../../client/library/index.js'
@@ -92,3 +93,42 @@ t.test(
     t.strictSame(sent, ['map', 'bye'])
   },
 )
+
+t.test('a discarded file is never sent, and a forward waits for the earlier files', async (t) => {
+  replaceGlobal(t, 'localStorage', emptyStorage())
+  replaceGlobal(t, 'indexedDB', new IDBFactory())
+  const notes = new EncryptedLocalStorage(openVault(new Uint8Array(32).fill(7)), emptyStorage())
+  const sent: string[] = []
+  const history = Promise.withResolvers()
+  const rookery = Promise.resolve({
+    history: () => history.promise,
+    sendFile: async (_to, _content, { name }) => sent.push(name),
+    forward: async (key) => sent.push(key),
+  })
+  const order = new SendOrder()
+  const files = new UnsentFiles(
+    { waitForSendableRookery: () => rookery },
+    notes,
+    'home',
+    () => {},
+    order,
+  )
+  t.teardown(() => files.close())
+  await files.queueForSending(
+    '@bob',
+    ['wrong', 'right'].map((name) => ({
+      content: new Uint8Array(9),
+      metadata: { name, text: '' },
+    })),
+  )
+  const forwarded = new Forwarding([{ key: 'forward' }], order).run(
+    await rookery,
+    ['@bob'],
+    new AbortController().signal,
+  )
+  const discarded = files.discard(files.all.value[0])
+  history.resolve([])
+  await Promise.all([discarded, forwarded])
+  t.strictSame(sent, ['right', 'forward'])
+  t.equal(files.problems.value.size, 0)
+})

@@ -36,7 +36,8 @@ export async function removeLostDevices(
     // A backup supplies the key, so the command need not ask for words first.
     const location = known === 'elsewhere' && backup !== undefined ? 'device' : known
     const { result, isOnPaper } = await replaceOwnerKey(
-      context,
+      // In this command, --yes confirms only the removal, and does not choose a paper key.
+      { ...context, options: { ...context.options, yes: false } },
       { ...options, name, location },
       (keys) => removeOtherDevices(context, calls, { ...options, backup }, keys),
     )

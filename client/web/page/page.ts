@@ -68,6 +68,7 @@ export interface AccountSession {
   readonly drafts: DraftsByConversation
   readonly unsent: UnsentMessages
   readonly unsentFiles: UnsentFiles
+  readonly sendOrder: SendOrder
   readonly edits: UnsavedEdits
   readonly files: MessageFiles
   readonly transfers: HistoryTransfers
@@ -395,6 +396,7 @@ export class PageController {
       drafts,
       unsent: new UnsentMessages(account, localEntries, onSaved, sendOrder),
       unsentFiles: new UnsentFiles(account, localEntries, home, onSaved, sendOrder),
+      sendOrder,
       receivesReports: createPersistedSignal(localEntries, 'receives reports', {
         none: false,
         parse: Boolean,

@@ -1,6 +1,7 @@
 /** Forwards several messages to several chats. After a failure or a stop, another run sends only what is missing. */
 import { type Signal, signal } from '@preact/signals'
 import { type Message, newMessageId, type Rookery, readOpenPoll } from '../../../library/browser.js'
+import { SendOrder } from './send-order.js'
 
 export function isForwardable({ kind, text }: Message): boolean {
   return kind === 'text' && readOpenPoll(text) === undefined
@@ -10,11 +11,13 @@ export class Forwarding {
   /** How many of the messages each chat has been given, by conversation key. */
   readonly counts: Signal<ReadonlyMap<string, number>> = signal(new Map())
   readonly #messages: readonly Message[]
+  readonly #order: SendOrder
   /** The copies of an album's pictures form a new album in each chat. These are the new ids. */
   readonly #albumIds = new Map<string, string>()
 
   /** @param messages Oldest first. */
-  constructor(messages: readonly Message[]) {
+  constructor(messages: readonly Message[], order: SendOrder = new SendOrder()) {
+    this.#order = order
     this.#messages = messages
   }
 
@@ -30,6 +33,7 @@ export class Forwarding {
     const failures = new Map<string, unknown>()
     for (const target of targets) {
       try {
+        await this.#order.untilSaved(target, signal)
         let count = this.counts.peek().get(target) ?? 0
         for (const message of this.#messages.slice(count)) {
           signal.throwIfAborted()

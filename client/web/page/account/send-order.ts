@@ -18,6 +18,7 @@ export function sendPositionOf({ number, sentNumber }: PendingItem): number {
 
 export class SendOrder {
   readonly #queues: PendingQueue[] = []
+  readonly #waiters = new Set<() => void>()
   #lastNumber = 0
 
   addQueue(queue: PendingQueue): void {
@@ -41,8 +42,25 @@ export class SendOrder {
     return !this.#queues.some((queue) => queue.pending().some(isEarlier))
   }
 
+  /** Resolves when everything that the user has sent in a conversation so far is saved or discarded, or `signal` aborts. */
+  untilSaved(conversation: string, signal: AbortSignal): Promise<void> {
+    const item = { conversation, number: this.nextNumber([]) }
+    return new Promise((resolve) => {
+      const check = (): void => {
+        if (!signal.aborted && !this.isNext(item)) return
+        this.#waiters.delete(check)
+        signal.removeEventListener('abort', check)
+        resolve()
+      }
+      this.#waiters.add(check)
+      signal.addEventListener('abort', check)
+      check()
+    })
+  }
+
   /** Lets all queues continue, after an item has left one of them. */
   resume(): void {
     for (const queue of this.#queues) queue.resume()
+    for (const check of this.#waiters) check()
   }
 }

@@ -88,13 +88,9 @@ export class UnsentFiles {
   readonly #home: string
   readonly #onSaved: (conversation: string) => void
   readonly #order: SendOrder
-  #saved: Promise<void> = Promise.resolve()
   readonly #queue = new SaveQueue<UnsentFile>({
     left: () => this.all.peek().filter((file) => isReadyToSend(file) && this.#order.isNext(file)),
-    save: (file) => {
-      this.#saved = this.#submitFileToLibrary(file)
-      return this.#saved
-    },
+    save: (file) => this.#submitFileToLibrary(file),
     tryDelays,
   })
 
@@ -219,11 +215,8 @@ export class UnsentFiles {
     this.#queue.startSavingIfIdle()
   }
 
-  /**
-   * Removes a file without sending it. A save that is already running completes first, so the file may still be sent.
-   */
+  /** Removes a file without sending it. A file that the library is already saving is still sent, and then stays visible. */
   async discard(file: Pick<UnsentFile, 'number'>): Promise<void> {
-    await this.#saved
     await this.#remove(file)
   }
 
@@ -266,6 +259,8 @@ export class UnsentFiles {
     const last = await rookery.history(conversation, { limit })
     if (last.some((message) => isSentAs(entry, message))) return
     const content = await this.loadDecryptedContent(file)
+    // The user may have discarded the file meanwhile.
+    if (this.#readEntry(number) === undefined) return
     if (content === undefined) throw new LostFileError()
     const tried: UnsentFile = {
       ...file,

@@ -53,7 +53,12 @@ const english = {
     about: 'About',
     federation: 'Community ID',
   },
-  picker: { search: 'Search, or enter a new name', people: 'People from your chats' },
+  picker: {
+    search: 'Search, or enter a new name',
+    people: 'People from your chats',
+    tick: (word: string) =>
+      `Tick the person you mean. For somebody else with that name, write @${word}.`,
+  },
   group: {
     title: (title: string) => `About ${title}`,
     create: 'New group',
@@ -159,7 +164,12 @@ const german: typeof english = {
     about: 'Info',
     federation: 'Community-ID',
   },
-  picker: { search: 'Suchen oder Namen eingeben', people: 'Leute aus deinen Chats' },
+  picker: {
+    search: 'Suchen oder Namen eingeben',
+    people: 'Leute aus deinen Chats',
+    tick: (word) =>
+      `Wähle die gemeinte Person aus. Für jemand anderen mit diesem Namen schreibe @${word}.`,
+  },
   group: {
     title: (title) => `Über ${title}`,
     create: 'Neue Gruppe',

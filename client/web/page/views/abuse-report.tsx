@@ -93,7 +93,10 @@ function AbuseReportForm(props: AbuseReportProps & ReportChoices & { readonly to
                 type="checkbox"
                 name="message"
                 value={message.key}
-                defaultChecked={message.key === subject.message?.key}
+                defaultChecked={
+                  message.key === subject.message?.key ||
+                  (message.album !== undefined && message.album.id === subject.message?.album?.id)
+                }
               />
               <span class="person">
                 <span>

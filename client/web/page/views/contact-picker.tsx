@@ -58,6 +58,13 @@ export function ContactPicker(props: ContactPickerProps) {
     found.length > 0
       ? undefined
       : words.map((word) => partialNameErrorText(word, grammar)).find(Boolean)
+  // A word that finds a known person must not add the stranger who has exactly that name.
+  const searchWord = (onPick ? [] : words).find(
+    (word) =>
+      !people.includes(word) &&
+      !typed.toLowerCase().includes(`@${word}`) &&
+      people.some((name) => matchesPerson(namesOf(name), word)),
+  )
   const toggle = (name: string): void => {
     if (ticked.includes(name)) setChosen(ticked.filter((other) => other !== name))
     else {
@@ -74,6 +81,7 @@ export function ContactPicker(props: ContactPickerProps) {
       <label>
         {label}
         <input
+          ref={(input) => input?.setCustomValidity(searchWord ? picker.tick(searchWord) : '')}
           name="typed"
           required={isRequired && ticked.length === 0}
           autocomplete="off"

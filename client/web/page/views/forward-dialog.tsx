@@ -25,7 +25,7 @@ interface ForwardDialogProps {
 export function ForwardDialog({ session, messages, onDone, onClose }: ForwardDialogProps) {
   const words = selectionTranslations.value
   const forwardable = messages.filter(isForwardable)
-  const [forwarding] = useState(() => new Forwarding(forwardable))
+  const [forwarding] = useState(() => new Forwarding(forwardable, session.sendOrder))
   const query = useSignal('')
   const chosen = useSignal<readonly Conversation[]>([])
   const problems = useSignal<readonly string[]>([])

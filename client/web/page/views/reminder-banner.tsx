@@ -42,7 +42,10 @@ export function BackupOrDiskFullBanner({ session: { chats, reminders }, onDialog
   if (isDiskFull.value) return <DiskFullBanner onDialog={onDialog} />
   const reminder = reminders.reminder.value
   if (reminder === undefined || reminder === 'words') return null
-  if (reminder === 'backup' && !chats.hasChatted.value) return null
+  const hasNotes = chats.ordered.value.some(
+    ({ conversation, last }) => conversation.isNotes && last,
+  )
+  if (reminder === 'backup' && !chats.hasChatted.value && !hasNotes) return null
   return (
     <section class="banner">
       <BackupReminder reminder={reminder} state={reminders} onDialog={onDialog} />

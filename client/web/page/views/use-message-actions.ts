@@ -84,8 +84,9 @@ export function useMessageActions(
   }
   const unsavedOf = (message: Message) =>
     unsaved.find((one) => one.message.key === message.key)?.text
+  // The next page deletes a content that cannot be deleted now.
   const discardFiles = (messages: readonly Message[]) =>
-    Promise.all(
+    Promise.allSettled(
       unsaved
         .filter(({ message }) => messages.some(({ key }) => key === message.key))
         .map(({ file }) => file && unsentFiles.discard(file)),
@@ -126,9 +127,9 @@ export function useMessageActions(
     deleteForMe: (messages) => {
       const parts = partsOf(messages)
       stopSelecting()
+      void discardFiles(parts)
       void attempt(async (rookery) => {
         for (const text of messages.map(unsavedOf)) if (text) await unsent.tryWithdraw(text)
-        await discardFiles(parts)
         const saved = parts.filter((part) => !isUnsavedFile(part))
         if (saved.length > 0) await rookery.deleteForMe(saved.map(({ key }) => key))
       })
@@ -150,7 +151,7 @@ export function useMessageActions(
     },
     stopSelecting,
     retry: (message) => partsOf([message]).forEach(retryPart),
-    discardFiles: (messages) => void attempt(() => discardFiles(messages)),
+    discardFiles: (messages) => void discardFiles(messages),
     takeBack: async (message) => {
       const text = unsavedOf(message)
       if (text === undefined) writing.startEditing(message)
