@@ -101,7 +101,7 @@ for (const name of ['videos/lake.webm', 'recordings/chromium.webm', 'recordings/
     const original = fixture(name)
     const result = stripped(original)
     const metadata = /by the lake|48\.8577|Lavf|Chrome|QTmuxing/
-    t.match(original.toString('latin1'), metadata)
+    t.ok(metadata.test(original.toString('latin1')))
     t.notMatch(result.toString('latin1'), metadata)
     t.equal((await inputOf(result).getMetadataTags()).creationTime, undefined)
     t.strictSame(await packetsOf(result), await packetsOf(original))

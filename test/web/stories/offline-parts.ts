@@ -55,6 +55,7 @@ export async function offlineLanguage(t: Test, browser: Browser): Promise<void> 
   await page.getByText(/^Diese Adresse ist nicht erreichbar\./).waitFor()
   await page.getByRole('button', { name: 'Schließen' }).click()
   await page.getByText('Hast du schon einen Namen?').click()
+  await page.getByText('Gib deine 24 Wörter ein', { exact: true }).click()
   await page.getByLabel('Name auf deinem Zettel').fill('ann')
   await page.getByLabel('Deine 24 Wörter in der richtigen Reihenfolge').fill('abandon abilty')
   await page.getByRole('button', { name: 'Namen zurückholen' }).click()
