@@ -4,7 +4,7 @@ import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from '
 import { createServer, type IncomingHttpHeaders, request } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
-import { text } from 'node:stream/consumers'
+import { buffer } from 'node:stream/consumers'
 import t, { type Test } from 'tap'
 import { createCommandContext } from '../../client/cli/command-context.js'
 import { serveHomeToOtherProcesses } from '../../client/cli/share-home.js'
@@ -39,6 +39,7 @@ interface Answer {
   readonly status: number | undefined
   readonly headers: IncomingHttpHeaders
   readonly body: string
+  readonly bytes: Uint8Array
 }
 
 /** Makes a request with `node:http`, because `fetch` does not allow setting the Host header. */
@@ -46,7 +47,8 @@ function ask(url: string, { method = 'GET', headers = {} }: Asked = {}): Promise
   return new Promise((resolve, reject) => {
     const asked = request(url, { method, headers, agent: false }, async (response) => {
       const { statusCode: status, headers } = response
-      resolve({ status, headers, body: await text(response) })
+      const bytes = await buffer(response)
+      resolve({ status, headers, bytes, body: bytes.toString() })
     })
     asked.on('error', reject).end()
   })
@@ -87,14 +89,14 @@ t.test('serves every file completely, with its content type and security policy'
   const told: PageConfiguration = JSON.parse((await ask(`${url}configuration.json`)).body)
   t.strictSame(told, configuration)
   for (const [path, file] of loadSiteFiles(configuration)) {
-    const { status, headers, body } = await ask(url + path)
+    const { status, headers, bytes } = await ask(url + path)
     matches(
       t,
       { status, headers },
       { status: 200, headers: { 'content-type': /^\w+\/[\w+]+/ } },
       path,
     )
-    t.equal(sha256(body), file.sha256, path)
+    t.equal(sha256(bytes), file.sha256, path)
   }
 })
 

@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs'
 import { ALL_FORMATS, BufferSource, EncodedPacketSink, Input } from 'mediabunny'
 import t from 'tap'
 import { stripMetadata } from '../../../client/messaging/files/picture-details/strip-metadata.js'
+import { matches } from '../../support/matches.js'
 import { repositoryFile } from '../../support/vectors.js'
 
 const fixture = (path: string) => readFileSync(repositoryFile(`test/fixtures/${path}`))
@@ -101,7 +102,7 @@ for (const name of ['videos/lake.webm', 'recordings/chromium.webm', 'recordings/
     const original = fixture(name)
     const result = stripped(original)
     const metadata = /by the lake|48\.8577|Lavf|Chrome|QTmuxing/
-    t.match(original.toString('latin1'), metadata)
+    matches(t, original.toString('latin1'), metadata)
     t.notMatch(result.toString('latin1'), metadata)
     t.equal((await inputOf(result).getMetadataTags()).creationTime, undefined)
     t.strictSame(await packetsOf(result), await packetsOf(original))
