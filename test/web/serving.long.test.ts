@@ -39,7 +39,7 @@ interface Answer {
   readonly status: number | undefined
   readonly headers: IncomingHttpHeaders
   readonly body: string
-  readonly bytes: Buffer
+  readonly bytes: Uint8Array
 }
 
 /** Makes a request with `node:http`, because `fetch` does not allow setting the Host header. */
