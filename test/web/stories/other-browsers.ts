@@ -274,7 +274,7 @@ async function firstSteps(t: Test, user: User, { peer, square }: Scene): Promise
   await driver.click('button', 'New chat')
   await driver.click('dialog[open] button', 'New group')
   await driver.click('dialog[open] .contact-picker input[type=checkbox]')
-  await driver.type('dialog[open] input', 'Duet')
+  await driver.type('dialog[open] input[name=title]', 'Duet')
   await driver.click('dialog[open] button', 'Create group')
   await driver.see('.who', 'Duet')
   await driver.see('.who', peer.name)

@@ -50,7 +50,8 @@ export function PictureAttachment({
   const isTransferring =
     isComing.value || files.transferProgressSignalOf(message.key).value !== undefined
   const fetch = async () => {
-    fileChunks.value = await load()
+    const loaded = await load()
+    fileChunks.value ??= loaded
   }
   const open = () => {
     if (picture === undefined) return
@@ -139,7 +140,8 @@ export function VoiceAttachment({ message, file, files }: FileButtonProps) {
     )
   }
   const fetch = async () => {
-    fileChunks.value = await load()
+    const loaded = await load()
+    fileChunks.value ??= loaded
   }
   return (
     <>

@@ -73,12 +73,14 @@ export function useContentWhenNear(
     let timer: ReturnType<typeof setTimeout> | undefined
     const fetch = async () => {
       hasTried.current = true
-      fileChunks.value = await load()
+      const loaded = await load()
+      fileChunks.value ??= loaded
     }
     const loadLocalOrSchedule = async () => {
       const found = await files.readIfStoredLocally(key)
       if (isCancelled) return
-      if (found !== undefined) fileChunks.value = found
+      // The download may have set the content too. Replacing it would decode a picture again, which flickers.
+      if (found !== undefined) fileChunks.value ??= found
       else if (autoDownload && !hasTried.current && problem.peek() === undefined) {
         timer = setTimeout(fetch, Math.max(0, arrivedAtMs + autoDownloadDelayMs - Date.now()))
       }
