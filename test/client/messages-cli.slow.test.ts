@@ -185,7 +185,8 @@ t.test('offline, sent messages wait and stored ones can be read', async (t) => {
   const kept = await run('inbox', ' CAROL', '--all', '--json')
   matches(t, kept.json(), { conversations: [{ key: '@carol', messages: [{ text: typed }] }] })
   matches(t, await run('login'), { exitCode: 5, stdout: '' })
-  matches(t, await run('send', 'alice', 'x'), { exitCode: 2, stderr: /./ })
+  // The first note creates a group, which needs a node.
+  matches(t, await run('send', 'alice', 'x'), { exitCode: 5, stderr: /./ })
 })
 
 t.test('conversations can be archived and deleted, and their messages can disappear', async (t) => {
