@@ -7,7 +7,7 @@ import type { DeviceLabel, DeviceLabelsContent } from '../content/device-labels.
 import { hasVisibleCharacter } from '../content/group-title.js'
 import { toShowable } from '../content/showable.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
-import { isFromFuture, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { isFromFuture, type MessengerDeps, nextSettingTimeMs } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import { sendDeviceLabelsIfNeeded } from '../send/send-device-labels.js'
 import { groupsForOwnDevices } from '../send/sync-own-devices.js'
@@ -34,10 +34,7 @@ export async function renameDevice(
       throw new ClientError('invalid-input', `'${deps.name}' has no such device.`)
     const { deviceLabels = [] } = own
     const { namedAtMs: knownMs = 0, sinceMs = 0 } = findByDevice(deviceLabels, device) ?? {}
-    const namedAtMs = Math.max(
-      Math.floor(deps.timeMs()),
-      isFromFuture(deps, knownMs) ? 0 : knownMs + 1,
-    )
+    const namedAtMs = nextSettingTimeMs(deps, knownMs)
     transaction.put('contacts', {
       ...own,
       deviceLabels: [...withoutDevice(deviceLabels, device), { device, name, namedAtMs, sinceMs }],

@@ -18,7 +18,11 @@ import {
   queueGroupChange,
 } from '../membership/pending-changes.js'
 import { assertPermission } from '../membership/permissions.js'
-import { isFromFuture, type MessengerDeps, newRequestDeadline } from '../runtime/messenger-deps.js'
+import {
+  type MessengerDeps,
+  newRequestDeadline,
+  nextSettingTimeMs,
+} from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import { encryptAndQueueSetting, requireWritableGroup } from '../send/outgoing-messages.js'
 import { flushReceipts } from '../send/receipts.js'
@@ -199,10 +203,7 @@ export async function setGroupTitle(
     assertNotNotes(transaction, key, deps.name)
     assertNotSuspended(deps)
     const { titleSetAtMs: knownMs = 0 } = before
-    const setAtMs = Math.max(
-      Math.floor(deps.timeMs()),
-      isFromFuture(deps, knownMs) ? 0 : knownMs + 1,
-    )
+    const setAtMs = nextSettingTimeMs(deps, knownMs)
     await encryptAndQueueSetting(deps, transaction, group, {
       kind: 'group-note',
       note: 'renamed',

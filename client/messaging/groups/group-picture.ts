@@ -8,7 +8,7 @@ import { addSystemMessage } from '../conversations/history.js'
 import { requireGroupConversation } from '../membership/group-states.js'
 import { assertPermission } from '../membership/permissions.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
-import { isFromFuture, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { isFromFuture, type MessengerDeps, nextSettingTimeMs } from '../runtime/messenger-deps.js'
 import { encryptAndQueueSetting, requireWritableGroup } from '../send/outgoing-messages.js'
 import { groupPictures } from '../store/group-records.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -32,8 +32,7 @@ export function setGroupPicture(
     assertNotSuspended(deps)
     const known = groupPictures.find(transaction, key)
     if (picture.length === 0 && !known?.picture.length) return
-    const knownMs = known === undefined || isFromFuture(deps, known.atMs) ? 0 : known.atMs
-    const setAtMs = Math.max(Math.floor(deps.timeMs()), knownMs + 1)
+    const setAtMs = nextSettingTimeMs(deps, known?.atMs ?? 0)
     const content = { kind: 'group-picture', picture, setAtMs, isReported: false } as const
     await refreshReaders(deps, transaction, group)
     const devicesOf = (name: string): Uint8Array[] =>

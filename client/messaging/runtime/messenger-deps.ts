@@ -90,6 +90,11 @@ export function isFromFuture({ timeMs }: MessengerDeps, setAtMs: number): boolea
   return setAtMs > timeMs() + clockAheadMsMax
 }
 
+/** Dates a change after the setting that it replaces, even if the clocks disagree, unless that setting's date is impossible. */
+export function nextSettingTimeMs(deps: MessengerDeps, knownMs: number): number {
+  return Math.max(Math.floor(deps.timeMs()), isFromFuture(deps, knownMs) ? 0 : knownMs + 1)
+}
+
 /** Returns the longest delay before a retry, a delivery check or a request for missing commits. */
 export function longestRetryDelayMs({ catchUpMs, checkMaxMs, repeatMaxMs }: Timings): number {
   return Math.max(catchUpMs, checkMaxMs, repeatMaxMs)
