@@ -100,7 +100,9 @@ async function sendProfileToName(
   const needsProfile = ({ deviceKey }: LeafRow) => {
     const before = told[bytesToHex(deviceKey)]
     if (before === undefined || !equalBytes(before.id, own.id)) return true
-    return !before.isConfirmed && Math.abs(deps.timeMs() - before.atMs) >= againMs
+    if (before.isConfirmed) return false
+    const mayBeDropped = before.group !== key && isGroupGivenUp(transaction, before)
+    return mayBeDropped || Math.abs(deps.timeMs() - before.atMs) >= againMs
   }
   const leaves = group.members.filter((one) => one.name === name && one.leafIndex !== group.ownLeaf)
   const lacking = await leavesSupportingProfiles(
@@ -112,7 +114,7 @@ async function sendProfileToName(
   if (lacking.length === 0) return
   const newRecords = lacking.map(({ deviceKey }): [string, SentProfile] => [
     bytesToHex(deviceKey),
-    { id: own.id, atMs: deps.timeMs(), isConfirmed: false },
+    { id: own.id, atMs: deps.timeMs(), group: key, isConfirmed: false },
   ])
   const kept = Object.entries(told).filter(([device]) => nameListsDevice(transaction, name, device))
   transaction.put('profiles', { ...row, told: Object.fromEntries([...kept, ...newRecords]) })
@@ -136,6 +138,11 @@ async function sendProfileToName(
         ...(name === deps.name ? { isCopy: true } : { isAside: group.isConfirmed }),
       },
     )
+}
+
+/** Whether the MLS group that carried a profile was replaced or deleted, which drops its unsent envelopes. */
+function isGroupGivenUp(reading: RowReader, { group }: SentProfile): boolean {
+  return group !== undefined && reading.find('groups', group)?.isSuperseded !== false
 }
 
 async function loadProfileContent(

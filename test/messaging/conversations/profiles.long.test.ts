@@ -279,3 +279,21 @@ t.test('a released client gets a display name without its emoji, and so shows it
     ['Robert Bell', 'Robert 🌻 Bell'],
   )
 })
+
+t.test('a profile arrives although both sides have started the chat at once', async (t) => {
+  const place = createWorld(420)
+  const { clock, office } = place
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  t.teardown(() => closeAll(alice, bob))
+  await alice.messenger.setProfile({ displayName: 'Alice Bell' })
+  // Her envelopes are still in the outbox when his later MLS group replaces hers.
+  office.full.add('bob')
+  await alice.messenger.send('bob', 'Tea?')
+  await clock.pass(5_000)
+  await bob.messenger.send('alice', 'Coffee?')
+  await clock.pass(5_000)
+  office.full.delete('bob')
+  await clock.pass(hourMs)
+  t.strictSame((await bob.texts('@alice')).sort(), ['Coffee?', 'Tea?'])
+  t.strictSame(shown(bob), [{ name: 'alice', displayName: 'Alice Bell' }])
+})

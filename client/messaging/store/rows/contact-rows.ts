@@ -107,6 +107,8 @@ export interface ProfileRow extends Row {
 export interface SentProfile {
   readonly id: Uint8Array
   readonly atMs: number
+  /** The MLS group in which an unconfirmed profile was sent. */
+  readonly group?: string
   /** Whether the device has confirmed that it has the profile. */
   readonly isConfirmed: boolean
 }
