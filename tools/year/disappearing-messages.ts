@@ -76,7 +76,7 @@ export class LifetimeChecker {
   }
 
   recordLifetimeSetting(device: Device, conversation: string, lifetimeMs: number): void {
-    const key = sharedKey(device, conversation)
+    const key = this.#sharedKey(device, conversation)
     this.#currentLifetimes.set(key, lifetimeMs)
     const shortestMs = this.#shortestLifetimes.get(key) ?? Infinity
     if (lifetimeMs > 0) this.#shortestLifetimes.set(key, Math.min(lifetimeMs, shortestMs))
@@ -87,7 +87,7 @@ export class LifetimeChecker {
    * must keep their lifetimes.
    */
   markLifetimeUncertain(name: string, conversation: string): void {
-    const key = sharedKey({ name }, conversation)
+    const key = this.#sharedKey({ name }, conversation)
     this.#currentLifetimes.set(key, Number.NaN)
     for (const one of this.#lifetimes.values())
       if (one.conversation === key) one.forgedTimerAtMs ??= Date.now()
@@ -101,13 +101,13 @@ export class LifetimeChecker {
     const writtenAtMs = this.#nowMs
     const { conversation } = message
     const isUncertain =
-      (this.#currentLifetimes.get(sharedKey(device, conversation)) ?? 0) !== lifetimeMs
+      (this.#currentLifetimes.get(this.#sharedKey(device, conversation)) ?? 0) !== lifetimeMs
     this.#lifetimes.set(firstLineOf(message.text), {
       ms: lifetimeMs,
       writtenAtMs,
       device,
       isUncertain,
-      conversation: sharedKey(device, conversation),
+      conversation: this.#sharedKey(device, conversation),
     })
     this.recordMessageShown(device, message)
     // A reply counts as reading only for a user who has a client of 0.3.0.
@@ -135,7 +135,7 @@ export class LifetimeChecker {
     one.leftAtMs = this.#nowMs
     // A message with a file is sent later than it was written, and gets any lifetime that was set in the meantime.
     one.isUncertain ||=
-      (this.#currentLifetimes.get(sharedKey(device, message.conversation)) ?? 0) !== one.ms
+      (this.#currentLifetimes.get(this.#sharedKey(device, message.conversation)) ?? 0) !== one.ms
   }
 
   #repliesSentByUserIn({ name }: Device, conversation: string) {
@@ -170,7 +170,7 @@ export class LifetimeChecker {
       repliedAtMs: answeredAtMs,
       isDoubtful: message.isDoubtful === true,
       overtakingMs: device.isReleased
-        ? this.#currentLifetimes.get(sharedKey(device, message.conversation))
+        ? this.#currentLifetimes.get(this.#sharedKey(device, message.conversation))
         : undefined,
     })
   }
@@ -276,6 +276,13 @@ export class LifetimeChecker {
     return (device === one.device ? (leftAtMs ?? Number.POSITIVE_INFINITY) : one.atMs) + ms
   }
 
+  /** Returns a key that is the same for both sides of a direct conversation, and for a group and its successors, which keep its timer. */
+  #sharedKey({ name }: Pick<Device, 'name'>, conversation: string): string {
+    return conversation.startsWith('@')
+      ? [name, conversation.slice(1)].sort().join()
+      : this.#simulation.ledger.rights.firstGroupInSuccessorChain(conversation)
+  }
+
   get #nowMs(): number {
     return this.#simulation.town.time.elapsedMs
   }
@@ -287,12 +294,5 @@ export class LifetimeChecker {
  */
 const countsAsReadAtMs = ({ atMs, readAtMs = Number.POSITIVE_INFINITY }: ShownMessage) =>
   Math.min(readAtMs, atMs + expiryUnreadMsMax)
-
-/**
- * Returns a key for a conversation that is the same for all participants. The usual key of a direct conversation is
- * not, because each side uses the other's name.
- */
-const sharedKey = ({ name }: Pick<Device, 'name'>, conversation: string) =>
-  conversation.startsWith('@') ? [name, conversation.slice(1)].sort().join() : conversation
 
 const formatHours = (ms: number) => (ms / hourMs).toFixed(0)

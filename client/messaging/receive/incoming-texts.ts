@@ -21,11 +21,10 @@ import {
   positionFromTimestamps,
   putChangedMessage,
 } from '../conversations/history.js'
-import { applicableLifetime, copyExpiryMs } from '../conversations/message-expiry.js'
+import { copyExpiryMs } from '../conversations/message-expiry.js'
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
 import { findMessageKey } from '../legacy/message-keys.js'
 import { startExpiryOnReply } from '../legacy/read-by-reply.js'
-import { isBackAfterAbsence } from '../membership/own-absence.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { nextCopyDueAtMs, releaseCopiesAfterReply } from '../send/own-copies.js'
 import { scheduleReceipt, scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
@@ -35,6 +34,7 @@ import { withVersionIfNew } from '../store/message-versions.js'
 import type { Delivery, HistoryRow, MessageVersion } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../streams/streams.js'
+import { chooseLifetime } from './incoming-lifetimes.js'
 
 export async function handleText(
   deps: MessengerDeps,
@@ -200,27 +200,7 @@ async function putNewText(
   const { audience, conversation, sender, isAfterRemoval, isBrought } = context
   const arrivedAtMs = context.datedAtMs ?? context.arrivedAtMs
   const { text, sentAtMs, replyTo, file } = content
-  // The conversation's lifetime is the fallback, because older clients and new members state none.
-  const {
-    lifetime: current,
-    lifetimeSinceMs = 0,
-    isLifetimeUnconfirmed,
-  } = transaction.find('conversations', conversation.key) ?? {}
-  // A message can be read after an announcement that arrived later, at another home node.
-  const known = arrivedAtMs >= lifetimeSinceMs ? current : undefined
-  // A late message may have been written before the setting. The time limit keeps a member from backdating messages for good.
-  const { setAtMs = 0 } = current ?? {}
-  const isFromBefore =
-    sentAtMs < setAtMs && arrivedAtMs < (lifetimeSinceMs || setAtMs) + deps.timings.outboxMs
-  // Until an admin has told us the lifetime, each member's messages get the lifetime that they state.
-  const isBelieved =
-    isLifetimeUnconfirmed ||
-    isBackAfterAbsence(deps, transaction) ||
-    known !== current ||
-    isFromBefore ||
-    context.senderRights.includes('timer')
-  const stated = isBelieved ? content.lifetime : known
-  const lifetime = stated ?? applicableLifetime(known, sentAtMs)
+  const lifetime = chooseLifetime(deps, transaction, { ...context, arrivedAtMs }, content)
   const id = content.kind === 'edit' ? content.of : content.id
   const key = messageKeyOf(conversation.key, sender.name, id)
   const contact = transaction.find('contacts', sender.name)

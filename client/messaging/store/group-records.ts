@@ -194,3 +194,7 @@ export const groupPictures: GroupRecords<{
   readonly picture: Uint8Array
   readonly digest: string
 }> = recordsOfKind('picture')
+
+/** When a member's first message arrived after an admin had set the lifetime at `setAtMs`. The id is the member's name. */
+export const firstMessagesUnderLifetime: GroupRecords<{ readonly setAtMs: number }> =
+  recordsOfKind('first-under-lifetime')

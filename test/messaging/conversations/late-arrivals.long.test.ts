@@ -292,3 +292,21 @@ t.test('a device asks its sibling again when that has got an answer from the aut
   await clock.pass(10 * minute)
   t.equal(await countFilled(), 2)
 })
+
+t.test('such a timer also spares the earlier messages of a member who was away', async (t) => {
+  const { clock, alice, bob, phone, key } = await createSettledGroup(14)
+  await alice.messenger.changeRoles(key, { restrict: ['timer'] })
+  await clock.pass(hour)
+  const send = await takeOver(phone, key)
+  const beforeMs = clock.nowMs() - minute
+  await alice.messenger.setLifetime(key, day)
+  await clock.pass(15 * day)
+  await send(bob, textOf(1, beforeMs))
+  await send(bob, textOf(2, clock.nowMs()))
+  await clock.pass(15 * day)
+  await send(bob, textOf(3, beforeMs))
+  t.strictSame(await bob.texts(key), ['1', '3'], 'the second has expired unread')
+  await bob.messenger.noteShown((await bob.messenger.history(key)).map((one) => one.key))
+  await clock.pass(2 * day)
+  t.strictSame(await bob.texts(key), ['1'])
+})

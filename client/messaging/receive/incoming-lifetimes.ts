@@ -1,0 +1,55 @@
+/** Decides whether an incoming message gets the lifetime that it states, or that of its conversation. */
+
+import type { MessageContext } from '../account/message-context.js'
+import type { TextContent } from '../content/content.js'
+import type { MessageLifetime } from '../content/message-lifetime.js'
+import { applicableLifetime } from '../conversations/message-expiry.js'
+import { isBackAfterAbsence } from '../membership/own-absence.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { firstMessagesUnderLifetime } from '../store/group-records.js'
+import type { Transaction } from '../store/transactions.js'
+
+type Dated = Pick<TextContent, 'sentAtMs' | 'lifetime'>
+
+export function chooseLifetime(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  context: MessageContext,
+  content: Dated,
+): MessageLifetime | undefined {
+  const {
+    lifetime: current,
+    lifetimeSinceMs = 0,
+    isLifetimeUnconfirmed,
+  } = transaction.find('conversations', context.conversation.key) ?? {}
+  // A message can be read after an announcement that arrived later, at another home node.
+  const known = context.arrivedAtMs >= lifetimeSinceMs ? current : undefined
+  // Until an admin has told us the lifetime, each member's messages get the lifetime that they state.
+  const isBelieved =
+    isLifetimeUnconfirmed ||
+    isBackAfterAbsence(deps, transaction) ||
+    known !== current ||
+    context.senderRights.includes('timer') ||
+    (current && recordAndCheckIsEarlier(deps, transaction, context, content, current))
+  // The conversation's lifetime is the fallback, because older clients and new members state none.
+  return (isBelieved ? content.lifetime : known) ?? applicableLifetime(known, content.sentAtMs)
+}
+
+/**
+ * Whether a late message counts as written before the setting. A time limit keeps a member from backdating messages for good.
+ * It starts with her first message after the setting, because she may have been away.
+ */
+function recordAndCheckIsEarlier(
+  { timings }: MessengerDeps,
+  transaction: Transaction,
+  { group, sender, arrivedAtMs }: MessageContext,
+  { sentAtMs }: Dated,
+  { setAtMs }: MessageLifetime,
+): boolean {
+  let first = firstMessagesUnderLifetime.find(transaction, group.key, sender.name)
+  if (first?.setAtMs !== setAtMs) {
+    first = { atMs: arrivedAtMs, setAtMs }
+    firstMessagesUnderLifetime.put(transaction, group.key, first, sender.name)
+  }
+  return sentAtMs < setAtMs && arrivedAtMs < first.atMs + timings.outboxMs
+}
