@@ -5,14 +5,11 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { build } from 'esbuild'
-import { minifySync } from 'oxc-minify'
 import { bundledPackages, licensesOf } from './bundled-licenses.mjs'
 import { narrowEntry } from './narrow-entry.mjs'
 import { oneFirstLoad } from './one-first-load.mjs'
 import { buildSharedCrypto } from './shared-crypto.mjs'
 import { shortMessages } from './short-messages.mjs'
-
-const target = 'es2022'
 
 /** libheif is under the LGPL. Its files are copied unchanged, so that anybody can replace them. */
 const libheifFiles = ['libheif.js', 'libheif.wasm']
@@ -40,20 +37,6 @@ async function buildWholeWorker(common, scripts, sdkWorker, outfile) {
     define: { importScripts: 'startNymSdk' },
     banner: { js: `function startNymSdk() {\n${sdk}\n}` },
   })
-}
-
-/**
- * Minifies a bundled script again, in place, which saves about 4 % of the compressed size. Oxc drops calls of
- * `decodeURIComponent` and similar functions whose result is unused, so the page cannot validate input that way.
- */
-function minifyAgain(file, format) {
-  const { code, errors } = minifySync(file, readFileSync(file, 'utf8'), {
-    module: format === 'esm',
-    compress: { target },
-    codegen: { asciiOnly: true },
-  })
-  if (errors.length > 0) throw new Error(`${file}: ${errors[0].message}`)
-  writeFileSync(file, code)
 }
 
 /** The packages of @hpke declare `sideEffects: false`, but their `esm/package.json` hides that from esbuild. */
@@ -84,7 +67,7 @@ export async function buildWeb(root) {
     bundle: true,
     minify: true,
     outdir: site,
-    target,
+    target: 'es2022',
     platform: 'browser',
     legalComments: 'none',
     preserveSymlinks: true,
@@ -123,9 +106,6 @@ export async function buildWeb(root) {
       plugins: [...common.plugins, shared.workerPlugin],
     }),
   ])
-  for (const file of readdirSync(site).filter((name) => name.endsWith('.js'))) {
-    minifyAgain(join(site, file), /^((\w+-)?worker|crypto-\w+)\.js$/.test(file) ? 'iife' : 'esm')
-  }
   for (const file of libheifFiles) cpSync(join(root, libheifFolder, file), join(site, file))
   const files = readdirSync(site).sort()
   const hash = createHash('sha256')
