@@ -380,3 +380,6 @@ export const nymchatValuesMax = 10_000
  * than a reply takes through the mixnet.
  */
 export const nymchatConfirmMs = 10_000
+
+/** The size of an encoded record set, with its signature. */
+export const recordSetBytesMax = 4_096

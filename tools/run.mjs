@@ -16,6 +16,7 @@ const programs = new Map([
   ['demo-community', ['dist/tools/demo/community.js']],
   ['demo-disaster', ['dist/tools/demo/disaster.js']],
   ['demo-nymchat', ['dist/tools/demo/nymchat.js']],
+  ['demo-service', ['dist/tools/demo/service.js']],
   ['demo-vote', ['dist/tools/demo/vote.js']],
   ['test', ['dist/tools/test-runner/main.js']],
   ['check', ['dist/tools/test-runner/main.js', '--tier', 'checks']],

@@ -6,6 +6,7 @@ import { build } from 'esbuild'
 
 const globalName = 'rookeryCrypto'
 const namespace = 'shared crypto'
+const hasOwnCopy = /[/\\](@(noble|scure)[/\\]|record-values\.js$)/
 
 /** The exports of the script. The build fails if the page or the worker imports another name from these modules. */
 const exportsByModule = {
@@ -54,10 +55,10 @@ function pluginLoadingWith(loadStatement) {
     name: namespace,
     setup({ onResolve, onLoad }) {
       onResolve({ filter: /./, namespace }, ({ path }) => ({ path, external: true }))
-      // Packages that load on demand, such as the curve of secret polls, keep their own copies. The functions that they
+      // Modules that load on demand, such as the curve of secret polls and the check of records, keep their own copies. The functions that they
       // alone need would otherwise be part of the first load.
       onResolve({ filter: /^@(noble|scure)\// }, ({ path, importer }) => {
-        const isShared = path in exportsByModule && !/[/\\]@(noble|scure)[/\\]/.test(importer)
+        const isShared = path in exportsByModule && !hasOwnCopy.test(importer)
         return isShared ? { path: 'tools/shared-crypto.mjs', namespace } : undefined
       })
       onLoad({ filter: /./, namespace }, () => ({ contents }))

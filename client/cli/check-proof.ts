@@ -1,12 +1,11 @@
 /** The `check-proof` command: verifies a proof file, without a home and without the network. */
 import { resolve } from 'node:path'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
-import { showDuration, showTime } from '../../proto/basics/show-time.js'
-import { newestManifestOf } from '../library/helpers.js'
-import { checkProofFile, type ProvenName } from '../library/index.js'
+import { showDuration } from '../../proto/basics/show-time.js'
+import { checkProofFile } from '../library/index.js'
 import { expandTilde } from '../platform/files/folders.js'
 import { readTextFile } from '../platform/files/text-file.js'
-import { certificateToJson, suspensionField } from '../rpc/answers/name-data.js'
+import { provenNameToJson } from '../rpc/answers/name-data.js'
 import { withUsageErrors } from '../rpc/failures.js'
 import { formatSuspension } from '../tui/text/suspension-lines.js'
 import { formatLabelValueTable } from '../tui/text/table.js'
@@ -46,24 +45,6 @@ export async function checkProof(
     ...formatLimits(data),
   ])
   return exitCodes.ok
-}
-
-function provenNameToJson(
-  { name, status, certificate, suspension, atMs, federationId, manifests, recovery }: ProvenName,
-  { isFederationChecked }: { readonly isFederationChecked: boolean },
-) {
-  const { epoch, members, quorum } = newestManifestOf(manifests).manifest
-  return {
-    name,
-    status,
-    asOf: showTime(atMs),
-    federationId,
-    isFederationChecked,
-    checkpoint: { epoch, members: members.length, quorum },
-    registration: certificate && certificateToJson(certificate, manifests),
-    ...suspensionField(suspension),
-    recovery,
-  }
 }
 
 type ProvenNameData = ReturnType<typeof provenNameToJson>

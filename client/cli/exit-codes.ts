@@ -66,6 +66,13 @@ const exitCodeByClientError: Readonly<Record<ClientErrorCode, ExitCode>> = {
   'invalid-name': exitCodes.usage,
   'invalid-input': exitCodes.usage,
   aborted: exitCodes.interrupted,
+  unconfirmed: exitCodes.unverified,
+  retired: exitCodes.notFound,
+  'no-records': exitCodes.notFound,
+  expired: exitCodes.unverified,
+  'signer-removed': exitCodes.unverified,
+  'bad-signature': exitCodes.unverified,
+  unsupported: exitCodes.failed,
 }
 
 const exitCodeByNymchatError: Readonly<Record<NymchatErrorCode, ExitCode>> = {

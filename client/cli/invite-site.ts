@@ -3,10 +3,12 @@
  * `community.example` publishes its invite in a small file.
  */
 
+import { bytesToHex } from '../../proto/basics/bytes.js'
 import { isLoopback } from '../../proto/basics/loopback.js'
 import { normalizePastedText } from '../../proto/basics/pasted-text.js'
 import { iterateStreamChunks } from '../../proto/basics/stream-chunks.js'
 import {
+  ClientError,
   describeFetchError,
   type FederationInvite,
   inviteFilePath,
@@ -17,7 +19,8 @@ import { FileError } from '../platform/files/errors.js'
 import { readStreamToEnd } from '../platform/files/read-bytes.js'
 import { decodeTextStrictly } from '../platform/files/text-encoding.js'
 import { UsageError } from '../rpc/failures.js'
-import { sitePageBytesMax, siteRedirectsMax } from './limits.js'
+import type { CommandContext } from './command-context.js'
+import { sitePageBytesMax, siteRedirectsMax, siteTimeoutMsMax } from './limits.js'
 
 /**
  * Returns the URL to fetch the invite from, if the input is the address of a web site.
@@ -118,5 +121,31 @@ async function readInviteFromBody(
   } catch (error) {
     if (!(error instanceof RefusedError)) throw error
     throw new UsageError(`${href} has no valid invite. ${error.message}`)
+  }
+}
+
+/** Downloads an invite for a command, and tells the user what the site learns. */
+export async function fetchInviteWithNotice(
+  context: CommandContext,
+  address: URL,
+): Promise<FederationInvite> {
+  const { feedback, signal, options } = context
+  feedback.doing(`Getting the invite from ${address.host}`)
+  const timeout = AbortSignal.timeout(Math.min(siteTimeoutMsMax, options.timeoutMs))
+  try {
+    const fetchOptions = { fetch, signal: AbortSignal.any([signal, timeout]) }
+    const invite = await fetchInvite(address, fetchOptions)
+    feedback.show(
+      `${address.host} has an invite for federation ${bytesToHex(invite.federationId)}.`,
+    )
+    feedback.show(
+      'That website can see who gets the invite, by your network address. An invite that begins with rookery: is more private.',
+    )
+    return invite
+  } catch (error) {
+    if (signal.aborted) throw new ClientError('aborted', 'Stopped.')
+    throw error
+  } finally {
+    feedback.done()
   }
 }

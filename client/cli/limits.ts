@@ -66,3 +66,9 @@ export const loginTimeoutMsMax = 30_000
 
 /** The number of earlier unread messages that are fetched and printed at a time. */
 export const watchPageMax = 200
+
+/** The size of a file with records or a signature. */
+export const recordFileBytesMax = 65_536
+
+/** The size of the file in which a home pins the federations of web sites. */
+export const knownSitesBytesMax = 4 * 1_024 * 1_024

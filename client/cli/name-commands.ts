@@ -5,7 +5,7 @@
 
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { countWithNoun } from '../../proto/basics/count-with-noun.js'
-import { ClientError, formatInvite, newestManifestOf, normalizeName } from '../library/helpers.js'
+import { formatInvite, newestManifestOf, normalizeName } from '../library/helpers.js'
 import { defaultHome } from '../library/home.js'
 import type { FederationRecoveryStatus, OwnerKeyLocation } from '../library/index.js'
 import { presenceToJson } from '../rpc/answers/node-data.js'
@@ -20,35 +20,41 @@ import { type ExitCode, exitCodes } from './exit-codes.js'
 import { formatNodeTable, missingMemberLines } from './format-nodes.js'
 import { formatCertificateTable } from './format-results.js'
 import { withHomeCalls } from './home-calls.js'
-import { fetchInvite, parseInviteUrl } from './invite-site.js'
+import { fetchInviteWithNotice, parseInviteUrl } from './invite-site.js'
 import {
   parseInviterNameFromLink,
   readAndDeleteInviterName,
   saveInviterNameFromLink,
 } from './inviter.js'
-import { siteTimeoutMsMax } from './limits.js'
+import { pinSiteFederation } from './known-sites.js'
 import { withConnectedClient } from './open-home.js'
 import { paperConfirmedText, rotateOwnerKey } from './paper-key.js'
 import type { PaperOptions } from './paper-options.js'
 import { printLookupResult } from './print-lookup.js'
 import { publicNameNotice } from './public-name-notice.js'
+import { parseQueryTarget, withQueryCalls } from './query-calls.js'
 import { type LookupCommandOptions, lookUpAndSaveProof, proofTargetOf } from './save-proof.js'
 import { addHomeOption } from './suggested-commands.js'
 
 const roundToTenth = (ms: number) => Math.round(ms * 10) / 10
 
 export async function runInitCommand(context: CommandContext, input: string): Promise<ExitCode> {
-  const newInvite = (await fetchInviteFromSite(context, input)) ?? input
+  const site = parseInviteUrl(input)
+  const newInvite = site ? formatInvite(await fetchInviteWithNotice(context, site)) : input
   return runLocallyOrRemotely(
     context,
-    () => joinFederation(context, newInvite),
+    () => joinFederation(context, newInvite, site),
     async (remote) => {
       throw exclusiveAccessError('rookery init', remote)
     },
   )
 }
 
-function joinFederation(context: CommandContext, newInvite: string): Promise<ExitCode> {
+function joinFederation(
+  context: CommandContext,
+  newInvite: string,
+  site: URL | undefined,
+): Promise<ExitCode> {
   return withConnectedClient(context, { newInvite }, async (opened) => {
     const { client, home, connectMs } = opened
     context.feedback.doing('Looking for more nodes')
@@ -71,6 +77,7 @@ function joinFederation(context: CommandContext, newInvite: string): Promise<Exi
       ...(hasRecovery && { federationRecovery: recovery }),
     }
     saveInviterNameFromLink(home.folder, newInvite)
+    if (site) pinSiteFederation(home.folder, site, client)
     context.feedback.done()
     context.print(data, [
       ...formatLabelValueTable([
@@ -99,37 +106,6 @@ function verificationText({ pending, accepted }: FederationRecoveryStatus): stri
 /** Tells the user on stderr that a registration cannot be undone. It asks nothing, so that scripts keep running. */
 function showPublicNameNotice({ options, feedback }: CommandContext): void {
   if (!options.json) feedback.show(publicNameNotice)
-}
-
-/**
- * Downloads the invite if the input is the address of a web site. Returns undefined for any other input, which should
- * then be an invite itself.
- */
-async function fetchInviteFromSite(
-  context: CommandContext,
-  input: string,
-): Promise<string | undefined> {
-  const address = parseInviteUrl(input)
-  if (address === undefined) return undefined
-  const { feedback, signal, options } = context
-  feedback.doing(`Getting the invite from ${address.host}`)
-  const timeout = AbortSignal.timeout(Math.min(siteTimeoutMsMax, options.timeoutMs))
-  try {
-    const fetchOptions = { fetch, signal: AbortSignal.any([signal, timeout]) }
-    const invite = await fetchInvite(address, fetchOptions)
-    feedback.show(
-      `${address.host} has an invite for federation ${bytesToHex(invite.federationId)}.`,
-    )
-    feedback.show(
-      'That website can see who gets the invite. An invite that begins with rookery: is more private.',
-    )
-    return formatInvite(invite)
-  } catch (error) {
-    if (signal.aborted) throw new ClientError('aborted', 'Stopped.')
-    throw error
-  } finally {
-    feedback.done()
-  }
 }
 
 type NameAction = 'register' | 'rotate' | 'retire'
@@ -234,9 +210,9 @@ export function lookUpAndPrintName(
   nameInput: string,
   options: LookupCommandOptions,
 ): Promise<ExitCode> {
-  const name = normalizeName(nameInput)
+  const { name, federation } = parseQueryTarget(nameInput, options.invite)
   const target = proofTargetOf(context, options)
-  return withHomeCalls(context, { isNameless: true, uses: 'names' }, async (calls) => {
+  return withQueryCalls(context, federation, async (calls) => {
     context.feedback.doing('Looking up the name')
     const startedMs = performance.now()
     const found = await (target

@@ -9,6 +9,7 @@ import type { DefinitionContext } from './definition-context.js'
 import { booleanFlagOption, type GlobalArgv } from './global-options.js'
 import { paperOptions } from './paper-options.js'
 import { publicNameNotice } from './public-name-notice.js'
+import { inviteOption } from './records/definitions.js'
 import { ownNameOption } from './send-options.js'
 
 export function defineNameCommands(y: GlobalArgv, context: DefinitionContext): GlobalArgv {
@@ -108,7 +109,8 @@ function defineLookupCommands(y: GlobalArgv, { env, running, run }: DefinitionCo
       'lookup <name>',
       'look up a name and verify who has it',
       (y) =>
-        withNameArgument(y)
+        withNameArgument(y, 'the name, or NAME@SITE')
+          .option('invite', inviteOption)
           .option('assurance', {
             type: 'string',
             requiresArg: true,
@@ -123,10 +125,10 @@ function defineLookupCommands(y: GlobalArgv, { env, running, run }: DefinitionCo
             describe: 'write the answer to this file, which anybody can verify with check-proof',
           })
           .option('force', booleanFlagOption('with --proof: overwrite an existing file')),
-      ({ name, assurance, proof, force, ...options }) =>
+      ({ name, assurance, proof, force, invite, ...options }) =>
         run(
           importNameCommands().then((m) =>
-            m.lookUpAndPrintName(running(options), name, { assurance, proof, force }),
+            m.lookUpAndPrintName(running(options), name, { assurance, proof, force, invite }),
           ),
         ),
     )

@@ -22,6 +22,7 @@ import {
 } from './global-options.js'
 import { defineMessagingCommands } from './messaging-definitions.js'
 import { defineNameCommands } from './name-definitions.js'
+import { defineRecordCommands } from './records/definitions.js'
 import { splitCommandLine } from './send-options.js'
 import { findHomeOption } from './suggested-commands.js'
 import { rewordUsageError } from './usage-errors.js'
@@ -33,6 +34,7 @@ const commandGroups: CommandGroups = {
   'People and group commands:': ['contacts', 'group', 'profile', 'invite', 'poll', 'pass'],
   'Device and backup commands:': ['devices', 'words', 'recover', 'export', 'import'],
   'Name commands:': ['whoami', 'lookup', 'check-proof', 'rotate', 'retire'],
+  'Record and signature commands:': ['records', 'resolve', 'sign', 'verify'],
   'Network commands:': ['doctor', 'nodes', 'home', 'federation'],
 }
 
@@ -104,7 +106,10 @@ async function runFederationProgram(
     })
   }
   const context: DefinitionContext = { env, running, run, text, exportToStdout }
-  const names = defineNameCommands(createGlobalParser(argv, env), context)
+  const names = defineRecordCommands(
+    defineNameCommands(createGlobalParser(argv, env), context),
+    context,
+  )
   const all = defineWebCommand(
     defineFederationCommand(defineMessagingCommands(names, context), context),
     context,

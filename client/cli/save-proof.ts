@@ -4,14 +4,15 @@ import { ClientError } from '../library/helpers.js'
 import type { Assurance } from '../library/index.js'
 import { expandTilde } from '../platform/files/folders.js'
 import { UsageError } from '../rpc/failures.js'
-import type { HomeCalls } from '../rpc/home-calls.js'
 import { isUnknownParameter } from '../rpc/older-home.js'
 import type { ResultOf } from '../rpc/server/methods.js'
 import { assertWritableTarget, type FileTarget, writeTextFile } from '../rpc/server/write-backup.js'
 import type { CommandContext } from './command-context.js'
+import type { QueryCalls } from './query-calls.js'
 
 export interface LookupCommandOptions {
   readonly assurance: Assurance
+  readonly invite?: string | undefined
   /** The path for a proof file. */
   readonly proof: string | undefined
   /** Whether to overwrite an existing file. */
@@ -42,7 +43,7 @@ export function proofTargetOf(
  * Looks a name up, and writes the proof file.
  * @throws ClientError `pending` or `outdated` if no checkpoint confirms the answer
  */
-export async function lookUpAndSaveProof({ ask }: HomeCalls, name: string, target: FileTarget) {
+export async function lookUpAndSaveProof({ ask }: QueryCalls, name: string, target: FileTarget) {
   const { proofFile, ...found } = await ask('lookup', { name, proof: true }).catch((error) => {
     if (!isUnknownParameter(error, 'proof')) throw error
     throw new UsageError('An older version of Rookery has this home open. Stop it to use --proof.')

@@ -19,7 +19,7 @@ const hintsByWord: ReadonlyMap<string, string> = new Map([
   ['leave', 'To leave a group, run: rookery group leave GROUP'],
 ])
 
-const commandsNeedingName: readonly string[] = ['register', 'lookup', 'rotate', 'retire']
+const commandsNeedingName: readonly string[] = ['register', 'lookup', 'resolve', 'rotate', 'retire']
 
 /**
  * Rewords two errors of yargs: its count of arguments where one is missing, and "Unknown argument" for an unknown

@@ -50,7 +50,7 @@ export type ClientErrorCode =
   | 'no-mailbox'
   /** The name has no device that can receive messages: none has logged in at its home nodes yet. */
   | 'no-device'
-  /** A contact's owner key has changed. Nothing is sent to the contact until the new key is accepted. */
+  /** A contact's owner key has changed. Nothing is sent to the contact until the new key is accepted. For `resolve` and `verify`, the key is not the pinned one. */
   | 'key-changed'
   /** The operators have suspended the recipient or the user's own name (`details.suspension`). */
   | 'suspended'
@@ -72,8 +72,26 @@ export type ClientErrorCode =
   | 'clock'
   /** The client's stored data is damaged or belongs to another federation. */
   | 'memory'
+  | RecordErrorCode
   | 'aborted'
   | 'closed'
+
+/** The codes that only records and signatures have. */
+export type RecordErrorCode =
+  /** No node can confirm that a name's registration is up to date, so its records and signatures are not accepted. */
+  | 'unconfirmed'
+  /** The name of the records or the signature is retired. */
+  | 'retired'
+  /** No records of the name, or none of the requested type, were found. */
+  | 'no-records'
+  /** The name's latest records have expired. */
+  | 'expired'
+  /** The name does not list the device that has signed, or has replaced the owner key of its records. */
+  | 'signer-removed'
+  /** A signature is damaged, or is for another content, namespace, name or federation. */
+  | 'bad-signature'
+  /** The name's home nodes run a version without records. */
+  | 'unsupported'
 
 /** The kind of data from a node that failed verification. */
 export type Statement =

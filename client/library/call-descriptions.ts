@@ -3,6 +3,7 @@
  * compares these tables with the interface, and refuses a missing namespace, method or parameter.
  */
 import {
+  anything,
   bytes,
   bytesOrCallback,
   callback,
@@ -13,7 +14,7 @@ import {
   text,
 } from '../../proto/basics/input-validators.js'
 import type { IncomingMessage } from './interface/messages.js'
-import { optionsSchemaOf } from './option-schemas.js'
+import { optionsSchemaOf, textOrTexts } from './option-schemas.js'
 import type { Rookery } from './rookery.js'
 
 /** For each parameter in order, an object with its name and its validator. */
@@ -72,6 +73,15 @@ function options(kind: Parameters<typeof optionsSchemaOf>[0]): InputValidators {
 export const rookeryCalls: CallDescriptions<Rookery> = {
   register: activity({ name: text }, options('registering')),
   lookup: activity({ name: text }, options('lookingUp')),
+  resolve: activity({ name: text }, options('resolving')),
+  watch: synchronous(activity({ name: text }, options('watching'))),
+  sign: passive({ content: anything }, { namespace: text }),
+  verify: activity(
+    { content: anything },
+    { signature: text },
+    { namespace: text },
+    options('verifying'),
+  ),
   send: activity({ to: text }, { text }, options('sending')),
   sendFile: activity({ to: text }, { file: object }, options('sendingFile')),
   fileOf: synchronous(activity({ key: text }, options('timed'))),
@@ -126,6 +136,12 @@ export const messageCalls: CallDescriptions<IncomingMessage> = {
 }
 
 export const callsByNamespace: { readonly [Name in Namespace]: CallDescriptions<Rookery[Name]> } = {
+  records: {
+    set: activity({ type: text }, { values: textOrTexts }, options('publishing')),
+    add: activity({ type: text }, { values: textOrTexts }, options('publishing')),
+    remove: activity({ type: text }, options('publishing')),
+    renew: activity(options('publishing')),
+  },
   groups: {
     list: passive(),
     create: activity({ title: text }, { members: listValidator(text) }, options('creatingGroup')),

@@ -16,6 +16,7 @@ export {
   type ClientErrorCode,
   type ClientErrorDetails,
   type Holder,
+  type RecordErrorCode,
   reasonOf,
 } from '../core/errors.js'
 export type { ClientEvent } from '../core/events.js'
@@ -99,6 +100,7 @@ export type * from './interface/home-nodes.js'
 export type * from './interface/messages.js'
 export type * from './interface/name-warnings.js'
 export type * from './interface/paper-keys.js'
+export type * from './interface/records.js'
 export type { CountOptions } from './polls/count-poll-file.js'
 export type * from './polls/passes.js'
 export type * from './polls/polls.js'

@@ -34,6 +34,7 @@ import { listNamesWithUsableKey } from './messenger/own-names.js'
 import { listNameWarnings, loadNameWarnings } from './own-names/watch-own-names.js'
 import { createPassesApi } from './polls/passes-api.js'
 import { createPollsApi } from './polls/polls-api.js'
+import { createLazyRecordsApi } from './records/lazy-records.js'
 import { createConfirmationRetry } from './retry-confirmation.js'
 import type { Rookery } from './rookery.js'
 import { createTrafficApi } from './traffic.js'
@@ -84,6 +85,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
   activeName.addBackgroundTask(companion)
   activeName.addBackgroundTask(homeNodeMaintenance)
   activeName.addBackgroundTask(createConfirmationRetry(activeName, deps))
+  const { renewRecords, ...records } = createLazyRecordsApi(activeName, deps)
   const recoveries = async () =>
     (await import('./federation-recovery/recovery-api.js')).createRecoveryApi({
       activeName,
@@ -99,7 +101,10 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
       { storage, client: activeName.requireClient(), name: normalizeName(text) },
       call,
       (owner) => owner.client[action](owner.name, { timeoutMs, ...call }),
-    )
+    ).then(async (changed) => {
+      await renewRecords(changed.name, call)
+      return changed
+    })
   const rookery: Rookery = {
     get name() {
       return activeName.name
@@ -165,6 +170,7 @@ export function assembleRookeryObject(deps: ActiveNameDeps, names: readonly stri
     lookup: async (name, call) => activeName.requireClient().lookup(name, { timeoutMs, ...call }),
     send: (to, text, call) => sender.send(to, text, call),
     ...files,
+    ...records,
     react: async (key, emoji) => (await messenger()).react(key, emoji),
     edit: async (key, text) => (await messenger()).edit(key, text),
     deleteForAll: async (key) => (await messenger()).deleteForAll(key),

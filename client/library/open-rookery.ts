@@ -6,15 +6,14 @@
 import { textOrCallback, yesOrNo } from '../../proto/basics/input-validators.js'
 import { unlessAborted } from '../core/deadlines.js'
 import { ClientError } from '../core/errors.js'
-import { type CarrierConfiguration, checkCarrierConfiguration } from '../mixnet/open-carrier.js'
-import { CarrierError } from '../mixnet/transport.js'
+import type { CarrierConfiguration } from '../mixnet/open-carrier.js'
 import type { ScryptCost } from '../store/cipher.js'
 import { HomeError } from '../store/errors.js'
 import { assertDatabaseNotLost, type Home, hasHome, openHome } from '../store/home.js'
 import type { PassphraseSource } from '../store/sealed-keys.js'
 import { nativeCipher } from '../store/sealing.js'
 import { parseEnteredInvite } from './homes/entered-invite.js'
-import { createTransportFactories, parseStoredMixnet } from './homes/mixnet.js'
+import { assertValidMixnet, createTransportFactories, parseStoredMixnet } from './homes/mixnet.js'
 import { openInPlace, readInvite, resolveGivenOrStoredInvite } from './homes/open-in-place.js'
 import { createInMemoryStorage, type HomeStorage } from './homes/storage-location.js'
 import { openOptionsSchema } from './option-schemas.js'
@@ -117,12 +116,7 @@ function assertOptionsCompatible({
     throw new ClientError('invalid-input', 'With memory: true openRookery needs an invite.')
   }
   if (invite !== undefined) readInvite(invite, parseEnteredInvite)
-  try {
-    if (mixnet !== undefined) checkCarrierConfiguration(mixnet)
-  } catch (cause) {
-    if (!(cause instanceof CarrierError)) throw cause
-    throw new ClientError('invalid-input', `Mixnet: ${cause.message}.`, {}, { cause })
-  }
+  if (mixnet !== undefined) assertValidMixnet(mixnet)
 }
 
 /**

@@ -48,13 +48,15 @@ const sendingFile = {
   keepDetails: yesOrNo,
   album,
 }
-const words: InputValidator = {
+export const textOrTexts: InputValidator = {
   take: (value, name) => (Array.isArray(value) ? listValidator(text) : text).take(value, name),
 }
 const yesOrNoOrCallback: InputValidator = {
   take: (value, name) => (typeof value === 'function' ? callback : yesOrNo).take(value, name),
 }
-const owning = { ...timed, words }
+const lookingUp = { ...timed, assurance: oneOfValidator(assurances) }
+const resolving = { ...lookingUp, owner: text }
+const owning = { ...timed, words: textOrTexts }
 const newKey = { newWords: text, storesNewKey: yesOrNo }
 const changing = { ...owning, onRegistered: callback }
 const leaving = { ...changing, leaveSilent: callback }
@@ -77,7 +79,11 @@ const optionsByCall = {
     homeNodes: listValidator(bytes),
     invitation: text,
   },
-  lookingUp: { ...timed, assurance: oneOfValidator(assurances) },
+  lookingUp,
+  resolving,
+  watching: { ...resolving, intervalMs: integerRangeValidator(1_000, 86_400_000) },
+  verifying: { ...resolving, name: text },
+  publishing: { ...timed, lifetimeMs: count },
   hearing: { signal, notes: yesOrNo },
   archiving: { stays: yesOrNo },
   marking: { isMuted: yesOrNo, isPinned: yesOrNo },

@@ -40,6 +40,7 @@ import type {
 } from './interface/messages.js'
 import type { NameWarningEvent, NameWarnings } from './interface/name-warnings.js'
 import type { NewKeyOptions, OwnerKeyLocation, WordsOptions } from './interface/paper-keys.js'
+import type { NameQueries, OwnRecords, SignedContent } from './interface/records.js'
 import type { Passes } from './polls/passes.js'
 import type { PollEvent, Polls } from './polls/polls.js'
 import type { ProblemReport } from './report/report.js'
@@ -143,7 +144,7 @@ export interface Traffic {
  * Each call may throw a ClientError with a stable `code`; client/core/errors.ts lists all codes. Every call about
  * messages throws `no-name` while there is no active name.
  */
-export interface Rookery {
+export interface Rookery extends NameQueries {
   /** The active name, as which this Rookery sends and receives. Undefined until a name is registered or chosen. */
   readonly name: string | undefined
   /** The id of the federation, as 64 hex digits. Users can write to each other only if they have the same one. */
@@ -181,6 +182,14 @@ export interface Rookery {
    * @throws ClientError `invalid-name`, `timeout`, `unreachable`, `no-quorum`
    */
   lookup(name: string, options?: LookupOptions): Promise<LookupResult>
+
+  /**
+   * Signs content as the active name, also offline. `verify` accepts the signature for as long as the name lists this device.
+   * @param namespace The purpose, such as `file` or `login@shop.example`. A signature is valid in no other namespace.
+   * @returns One line of text.
+   * @throws ClientError `invalid-input`, `no-name`, `not-owner`
+   */
+  sign(content: SignedContent, namespace: string): Promise<string>
 
   /**
    * Sends a message to a name. By default it resolves when a node has stored the message. It resolves earlier, with a
@@ -299,6 +308,8 @@ export interface Rookery {
   readonly nameWarnings: NameWarnings
   /** Lists and changes the nodes that store messages for the active name. */
   readonly homeNodes: HomeNodes
+  /** Changes the public records of the active name, which `resolve` returns. */
+  readonly records: OwnRecords
   /** The user's decisions after the federation has lost its quorum and was recovered. */
   readonly federationRecovery: FederationRecoveries
   /** Secret votes, in which every name of the federation has one ballot. */

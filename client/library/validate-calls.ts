@@ -62,7 +62,7 @@ export function validateOptions<Options extends object>(
 
 type Call = (...given: unknown[]) => unknown
 
-function wrapMethodsWithValidation<Part extends object>(
+export function wrapMethodsWithValidation<Part extends object>(
   part: Part,
   calls: Readonly<Record<string, CallDescription>>,
   noteActivity: () => void,

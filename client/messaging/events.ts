@@ -326,6 +326,8 @@ export type WarningCode =
   | 'home-nodes'
   /** A home node that has left the federation was replaced while it did not answer. Messages may still wait there. */
   | 'home-node-replaced'
+  /** The name's records could not be renewed, or some were withdrawn because their device was removed. */
+  | 'records'
 
 /** An event that a messenger emits. `kind` identifies it. */
 export type MessengerEvent =

@@ -1,8 +1,10 @@
-/** The storage that a home node provides for the devices of its names: waiting messages and key packages. */
+/** The storage that a home node provides for the devices of its names: waiting messages, key packages and records. */
 
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type Database from 'better-sqlite3'
 import { RefusedError } from '../../proto/errors.js'
+import type { Registration } from '../../proto/names/registration.js'
+import type { RecordSet } from '../../proto/records/record-set.js'
 import type { ContactToken } from '../../proto/requests/contact-tokens.js'
 import type {
   CommitOrder,
@@ -21,6 +23,7 @@ import { FinishedMessages } from './finished-messages.js'
 import { KeptWelcomes } from './kept-welcomes.js'
 import { includesDevice, KeyPackages, type PublishedPackages } from './key-packages.js'
 import { type ForwardProgress, MovedMailboxes, type OfferToRelay } from './moved-mailboxes.js'
+import { RecordSets } from './record-sets.js'
 import type { MailboxSettings } from './settings.js'
 import { acknowledgeBatchMax, sweepExpiredMax } from './settings.js'
 import {
@@ -41,7 +44,7 @@ export interface MailboxCounts {
   /** The number of finished messages, of which only a trace is left. */
   readonly atRest: number
   readonly keyPackageBytes: number
-  /** The percentage of the node's quota that messages and key packages use. */
+  /** The percentage of the node's quota that messages, key packages and records use. */
   readonly percentFull: number
 }
 
@@ -75,6 +78,7 @@ export class Mailboxes {
   readonly #queues: DeviceQueues
   readonly #packages: KeyPackages
   readonly #contactTokens: ContactTokenStore
+  readonly #records: RecordSets
   readonly #storage: MessageStorage
   readonly #welcomes: KeptWelcomes
   readonly #moved: MovedMailboxes
@@ -104,6 +108,7 @@ export class Mailboxes {
     this.#queues = queues
     this.#packages = packages
     this.#contactTokens = new ContactTokenStore(sql)
+    this.#records = new RecordSets(sql, roomFor)
     this.#storage = new MessageStorage({
       sql,
       totals,
@@ -241,6 +246,20 @@ export class Mailboxes {
     )
   }
 
+  /** Returns the encoded record set of a name, which is empty if there is none. */
+  recordSetOf(name: string): Uint8Array {
+    return readOrFault(() => this.#records.find(name))
+  }
+
+  /** @throws RefusedError `mailbox-full`, `busy` */
+  async storeRecordSet(set: RecordSet, registration: Registration): Promise<void> {
+    this.#database.assertQueueHasSpace()
+    await this.#database.write(() => {
+      this.#records.storeIfLater(set, registration)
+      this.#commitSlots.evictToFit()
+    })
+  }
+
   countWaitingMessages(name: string, device: Uint8Array): number {
     return readOrFault(() => this.#queues.countWaitingMessages(name, device))
   }
@@ -367,12 +386,13 @@ export class Mailboxes {
     }
   }
 
-  /** The bytes used by messages and key packages. Kept commits do not count, because they are evicted to make space. */
+  /** The bytes used by messages, key packages and records. Kept commits do not count, because they are evicted to make space. */
   get #bytesTaken(): number {
-    return this.#totals.bytesTaken + this.#packages.bytes
+    return this.#totals.bytesTaken + this.#packages.bytes + this.#records.bytes
   }
 
   #dropUnlistedDevices(name: string, devices: readonly Uint8Array[]): void {
+    if (devices.length === 0) this.#records.remove(name)
     if (this.#contactTokens.devicesOf(name).some((one) => !includesDevice(devices, one))) {
       const known = [...this.#packages.devicesOf(name), ...this.#queues.devicesOf(name)]
       const successor = known.find((one) => includesDevice(devices, one))
@@ -386,6 +406,7 @@ export class Mailboxes {
   }
 
   #hasUnlistedDevices(name: string, devices: readonly Uint8Array[]): boolean {
+    if (devices.length === 0 && this.#records.find(name).length > 0) return true
     const queued = [...this.#queues.devicesOf(name), ...this.#packages.devicesOf(name)]
     const kept = [...queued, ...this.#contactTokens.devicesOf(name)]
     return kept.some((one) => !includesDevice(devices, one))

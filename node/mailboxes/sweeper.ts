@@ -38,9 +38,10 @@ export function createSweeper(deps: SweeperDeps): Sweeper {
        OR EXISTS (SELECT 1 FROM key_packages
                   WHERE expires_at_ms IS NOT NULL AND expires_at_ms <= ?) AS due`,
   )
-  const namesAfter = sql.prepare<[string, string, string, number], { name: string }>(
+  const namesAfter = sql.prepare<[string, string, string, string, number], { name: string }>(
     `SELECT name FROM queues WHERE name > ? UNION SELECT name FROM key_packages WHERE name > ?
-     UNION SELECT name FROM contact_words WHERE name > ? ORDER BY name LIMIT ?`,
+     UNION SELECT name FROM contact_words WHERE name > ?
+     UNION SELECT name FROM record_sets WHERE name > ? ORDER BY name LIMIT ?`,
   )
   /**
    * The last name that was checked against its registration since the node started. Undefined once all were checked.
@@ -65,7 +66,7 @@ export function createSweeper(deps: SweeperDeps): Sweeper {
    * node was down, or just before a crash. Returns the last name of the batch, or undefined at the end.
    */
   function dropUnlistedDevicesBatch(after: string): string | undefined {
-    const names = namesAfter.all(after, after, after, sweepNamesMax).map(({ name }) => name)
+    const names = namesAfter.all(after, after, after, after, sweepNamesMax).map(({ name }) => name)
     for (const name of names) {
       const devices = devicesOf(name)
       if (devices !== undefined) dropUnlistedDevices(name, devices)

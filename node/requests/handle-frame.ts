@@ -42,6 +42,7 @@ import {
 } from './polls.js'
 import { answerLeavePushAddress, answerLeaveRingNumber, answerRingKey } from './push.js'
 import { createRateLimits, type RateLimits } from './rate-limits.js'
+import { answerRecords } from './records.js'
 import { answerRegister } from './register.js'
 import { ResponseCache } from './response-cache.js'
 import { answerReadCommit, answerSend, answerStatus } from './send.js'
@@ -65,6 +66,7 @@ const handlers: { readonly [Kind in RequestBody['kind']]: Handler<Kind> } = {
   'publish-key-packages': answerPublishKeyPackages,
   'take-key-package': answerTakeKeyPackage,
   'contact-words': answerContactWords,
+  records: answerRecords,
   shelve: answerShelve,
   'take-piece': answerTakePiece,
   'shelf-state': answerShelfState,
@@ -400,7 +402,7 @@ function refusalResponseOrRethrow(error: unknown, request?: RequestContext): Res
  * expensive ones.
  */
 const uncachedKinds: ReadonlySet<ResponseBody['kind']> = new Set([
-  ...(['send', 'read-commit', 'fetch', 'acknowledge', 'status'] as const),
+  ...(['send', 'read-commit', 'fetch', 'acknowledge', 'status', 'records'] as const),
   ...(['shelve', 'take-piece', 'shelf-state'] as const),
   ...(['read-poll', 'read-ballots'] as const),
 ])

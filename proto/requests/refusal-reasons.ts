@@ -7,6 +7,7 @@ import { describeReason, parameterNamesOf, type Reason } from '../reasons.js'
 import * as wire from '../wire.js'
 import { welcomeExtension } from './kept-welcomes.js'
 import { positionExtension } from './queue-position.js'
+import { recordsExtension } from './records.js'
 
 export const reasonExtension = 1
 /** The extension types of requests and responses that this version knows, in ascending order. */
@@ -14,6 +15,7 @@ export const requestExtensionTypes: readonly number[] = [
   reasonExtension,
   positionExtension,
   welcomeExtension,
+  recordsExtension,
 ]
 
 /** A refusal with a reason from the catalog. A client that does not ask for reasons gets only the message. */

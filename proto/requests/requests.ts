@@ -35,6 +35,13 @@ import { type MessageRequestBody, messageRequestToWire, readMessageRequest } fro
 import { type PollRequestBody, pollRequestToWire, readPollRequest } from './polls.js'
 import { type PushRequestBody, pushRequestToWire, readPushRequest } from './push.js'
 import { positionExtension } from './queue-position.js'
+import {
+  decodeRecordsRequest,
+  encodeRecordsRequest,
+  type RecordsRequest,
+  recordsExtension,
+  recordsRequestBytesMax,
+} from './records.js'
 import { reasonExtension, requestExtensionTypes } from './refusal-reasons.js'
 
 export * from './files.js'
@@ -113,6 +120,7 @@ export type RequestBody =
   | PushRequestBody
   | InvitationRequestBody
   | PollRequestBody
+  | RecordsRequest
 
 export interface Request {
   /** The request id, 16 random bytes. A retry reuses the id, and gets the same response. */
@@ -174,6 +182,7 @@ export function encodeRequest({ id, body, wantsReason }: Request): Uint8Array {
     [reasonExtension, wantsReason ? new Uint8Array() : undefined],
     [positionExtension, body.kind === 'login' && body.wantsPosition ? new Uint8Array() : undefined],
     [welcomeExtension, body.kind === 'send' && body.isLasting ? new Uint8Array() : undefined],
+    [recordsExtension, body.kind === 'records' ? encodeRecordsRequest(body) : undefined],
   ])
   return addVersionByte(encode(wire.Request, { id, ...requestBodyToWire(body), extensions }))
 }
@@ -213,6 +222,8 @@ function requestBodyToWire(body: RequestBody): Omit<wire.Request.$Properties, 'i
     }
     case 'logout':
       return { logout: deviceProofToWire(body) }
+    case 'records':
+      return {}
     case 'ping':
       return { ping: {} }
     case 'shelve':
@@ -271,14 +282,18 @@ export function decodeRequest(bytes: Uint8Array): Request {
     message.shelve ||
     message.openPoll ||
     message.keepPoll
-  if (!isLarge && bytes.length > smallRequestBytesMax) {
-    const reason = `A request of its kind has at most ${smallRequestBytesMax} bytes.`
+  const bytesMax = message.body ? smallRequestBytesMax : recordsRequestBytesMax
+  if (!isLarge && bytes.length > bytesMax) {
+    const reason = `A request of its kind has at most ${bytesMax} bytes.`
     throw new RefusedError('oversized', reason)
   }
   const id = expectLength(message.id, requestIdBytes, 'Request id')
   const extensions = readExtensions(message.extensions, requestExtensionTypes, 'Request')
   const wantsReason = extensions.has(reasonExtension)
-  let body = readRequestBody(message)
+  const records = extensions.get(recordsExtension)
+  if (records && message.body)
+    throw new RefusedError('malformed', 'A request for records has no other body.')
+  let body = records ? decodeRecordsRequest(records) : readRequestBody(message)
   if (body.kind === 'login' && extensions.has(positionExtension))
     body = { ...body, wantsPosition: true }
   if (body.kind === 'send' && extensions.has(welcomeExtension)) body = { ...body, isLasting: true }

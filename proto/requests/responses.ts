@@ -45,6 +45,7 @@ import { type MessageResponseBody, messageResponseToWire, readMessageResponse } 
 import { type PollResponseBody, pollResponseToWire, readPollResponse } from './polls.js'
 import { type PushResponseBody, pushResponseToWire, readPushResponse } from './push.js'
 import { decodeQueuePosition, positionExtension } from './queue-position.js'
+import { type RecordsAnswer, recordsExtension } from './records.js'
 import {
   decodeRefusalReason,
   encodeRefusalReason,
@@ -187,6 +188,7 @@ export type ResponseBody =
   | PushResponseBody
   | InvitationResponseBody
   | PollResponseBody
+  | RecordsAnswer
 
 export interface Response {
   /** The id of the request that this answers. Undefined for a push (`decided`, `expiring`, `arrived`). */
@@ -204,6 +206,7 @@ export function encodeResponse({ requestId, body }: Response): Uint8Array {
       extensions: writeExtensions([
         [reasonExtension, reason && encodeRefusalReason(reason)],
         [positionExtension, position === undefined ? undefined : uint64BigEndianBytes(position)],
+        [recordsExtension, body.kind === 'records' ? body.stored : undefined],
       ]),
     }),
   )
@@ -253,6 +256,8 @@ function responseBodyToWire(body: ResponseBody): Omit<wire.Response.$Properties,
     }
     case 'logout':
       return { logout: {} }
+    case 'records':
+      return {}
     case 'ping':
       return { ping: { timeMs: body.timeMs, sessionSeconds: body.sessionSeconds } }
     case 'refusal':
@@ -400,6 +405,8 @@ function readResponseBody(message: wire.Response): ResponseBody {
     readInvitationResponse(message) ??
     readPollResponse(message)
   if (body !== undefined) return body
+  const stored = extensions.get(recordsExtension)
+  if (stored) return { kind: 'records', stored: Uint8Array.from(stored) }
   throw new RefusedError('malformed', 'A response says something.')
 }
 

@@ -37,6 +37,8 @@ const domains = [
   'rejoin', // a device's request to be added to its group again
   'removal', // a group member's notice that a name is no longer in the group
   'setting', // an admin's signature of a group's title or lifetime
+  'records', // a device's signature of its name's record set
+  'name-signature', // a device's signature of content for another program
   'voucher', // a member's voucher for the first registration of a name
   'invitation', // the hash of an invitation code
   'knock', // a request to join a group

@@ -42,6 +42,8 @@ export function changingFederation(t: CleanUp, members: number) {
   const start = (directory = '') => cluster.start(directory, { settings })
   let followers = 0
   return {
+    network: cluster.network,
+    nowMs,
     /** Starts or restarts one of the founders. */
     startFounder: (index: number) => start(cluster.directories[index]),
     /** Sets the wall clocks of all nodes and devices forward. */

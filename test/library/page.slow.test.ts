@@ -49,6 +49,27 @@ t.test('the library runs in Chromium', { skip }, async (t) => {
   const browser = await chromium.launch(chromiumLaunchOptions())
   t.teardown(() => browser.close())
 
+  await t.test('rookery/names resolves a name and verifies a signature', async (t) => {
+    await users.bob.records.set('text', 'open')
+    const signature = await users.bob.sign('hello', 'file')
+    const resolveDir = fileURLToPath(repositoryFile('.'))
+    const stdin = { contents: "export * from 'rookery/names'", resolveDir }
+    await build({ stdin, bundle: true, format: 'esm', outfile: join(folder, 'names.js') })
+    const page = await browser.newPage()
+    await page.goto(`${url}/home.html`)
+    const options = { invite, mixnet: { ...mixnet, workerUrl: '/rookery/worker.js' }, timeoutMs: 120_000 }
+    const answers = await page.evaluate(
+      async (given) => {
+        const names = await (await import(`${location.origin}/names.js`)).openNames(given.options)
+        const { name } = await names.verify('hello', given.signature, 'file')
+        return [name, (await names.resolve(name)).values]
+      },
+      { options, signature },
+    )
+    t.strictSame(answers, ['bob', { text: ['open'] }])
+    await page.close()
+  })
+
   await t.test('the example page sends a message and shows the reply', async (t) => {
     const page = await browser.newPage()
     page.setDefaultTimeout(120_000)

@@ -13,7 +13,7 @@ t.test('a node sends extensions only to a client that knows them', async (t) => 
   const caller = new Caller(node, Date.now)
   const typesFor = async (version: number) =>
     expectKind(await caller.ask({ kind: 'hello', versions: [version] }), 'hello').extensionTypes
-  t.strictSame([await typesFor(12), await typesFor(13)], [undefined, [1, 3, 5]])
+  t.strictSame([await typesFor(12), await typesFor(13)], [undefined, [1, 3, 5, 8]])
   const refusedWith = async (...types: number[]) => {
     const readCommit = { recipient: 'nobody', order: { group: randomBytes(32) } }
     const request = { id: randomBytes(16), readCommit, extensions: types.map((type) => ({ type })) }

@@ -54,6 +54,13 @@ async function upgradeFederation(t: Test, earlier: Version): Promise<void> {
     Object.entries({ ann, ben, cleo, dan }).map(([name, user]) => user.register(name)),
   )
 
+  await t.test('older home nodes cannot keep records, but signatures work', async (t) => {
+    const refusal = { code: 'unsupported', message: /need Rookery 0\.4\.0/ }
+    await t.rejects(cleo.records.set('text', 'hello'), refusal)
+    await t.rejects(dan.resolve('cleo'), refusal)
+    t.equal((await dan.verify('a', await cleo.sign('a', 'file'), 'file')).name, 'cleo')
+  })
+
   let polls: readonly string[] = []
   await t.test('nothing is lost while the nodes are replaced one by one', (t) =>
     replaceNodes(t, federation, users, async () => {
@@ -61,6 +68,11 @@ async function upgradeFederation(t: Test, earlier: Version): Promise<void> {
       polls = await voteAcross(t, federation, earlier)
     }),
   )
+
+  await t.test('the upgraded nodes keep records', async (t) => {
+    await cleo.records.set('text', 'hello')
+    t.strictSame((await dan.resolve('cleo')).values, { text: ['hello'] })
+  })
 
   await t.test('a poll that began during the upgrade continues', (t) =>
     voteAfterUpgrade(t, federation, polls),

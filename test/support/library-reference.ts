@@ -32,6 +32,7 @@ export function makeLibraryReference(types: PackageTypes = packageTypes()): stri
     ['`rookery/helpers` and `rookery/browser`', inHelpers.filter(isIn(inPages))],
     ['`rookery/browser`', inPages.filter((one) => !isIn(inBoth)(one))],
     ['`rookery/helpers`', inHelpers],
+    ['`rookery/names`', exportsOf('./names')],
     ['`rookery/home`', exportsOf('./home')],
     ['`rookery/browser/storage`', exportsOf('./browser/storage')],
     ['`rookery/testing`', exportsOf('./testing')],

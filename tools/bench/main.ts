@@ -31,6 +31,7 @@ import { benchOutage } from './outage.js'
 import { benchPictures } from './pictures.js'
 import { benchOnPublicLikeMixnet, publicParts } from './public/index.js'
 import { benchRecovery } from './recovery.js'
+import { benchResolve } from './resolve.js'
 import { benchResponder } from './responder/index.js'
 import { benchConsensusRules } from './rules.js'
 import { benchNameServiceOverMixnet } from './service.js'
@@ -49,6 +50,7 @@ const sections = {
   names: benchNames,
   ballots: benchBallots,
   service: benchNameServiceOverMixnet,
+  resolve: benchResolve,
   mail: benchMail,
   files: benchFiles,
   pictures: benchPictures,

@@ -146,6 +146,7 @@ export class ObservationCollector implements NodeObservations {
       case 'lookup':
         for (const name of [body.name, ...(body.more ?? [])]) this.questions.push({ atMs, name })
         return
+      case 'records':
       case 'take-key-package':
         this.questions.push({ atMs, name: body.name })
         return
@@ -216,6 +217,7 @@ function observedActionOfRequest(body: RequestBody, tag: string | undefined): Ob
       return { marks, asked: [`ballot-${bytesToHex(body.ballot.ticket.key)}`] }
     case 'lookup':
       return { marks, asked: [body.name, ...(body.more ?? [])] }
+    case 'records':
     case 'take-key-package':
       return { marks, asked: [body.name] }
     case 'shelve':

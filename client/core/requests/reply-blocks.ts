@@ -29,6 +29,7 @@ const answerPackets: Partial<Record<RequestBody['kind'], number>> = {
   'take-key-package': 2,
   // Enough for a commit in an envelope of 6,000 bytes.
   'read-commit': 4,
+  records: 3,
 }
 
 /** The requests that also replace the reply blocks which the node has used for pushes, so that it can keep pushing. */

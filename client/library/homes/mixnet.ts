@@ -4,6 +4,7 @@
  */
 import type { ConnectOptions } from '../../core/connect.js'
 import { timeoutMsDefault } from '../../core/default-timeouts.js'
+import { ClientError } from '../../core/errors.js'
 import { fileIdentityStore } from '../../mixnet/file-identity-store.js'
 import {
   type CarrierConfiguration,
@@ -13,7 +14,7 @@ import {
   openSeparateCarrier,
 } from '../../mixnet/open-carrier.js'
 import { TrafficControl } from '../../mixnet/traffic-modes.js'
-import type { TransportEvents } from '../../mixnet/transport.js'
+import { CarrierError, type TransportEvents } from '../../mixnet/transport.js'
 import type { Home } from '../../store/home.js'
 
 /** Functions that open connections to a mixnet, for a program that provides its own. */
@@ -65,4 +66,14 @@ export function parseStoredMixnet(text: string): CarrierConfiguration {
   const configuration: unknown = JSON.parse(text)
   checkCarrierConfiguration(configuration)
   return configuration
+}
+
+/** Checks the option `mixnet` of a program. @throws ClientError `invalid-input` */
+export function assertValidMixnet(mixnet: CarrierConfiguration): void {
+  try {
+    checkCarrierConfiguration(mixnet)
+  } catch (cause) {
+    if (!(cause instanceof CarrierError)) throw cause
+    throw new ClientError('invalid-input', `Mixnet: ${cause.message}.`, {}, { cause })
+  }
 }

@@ -40,7 +40,7 @@ export interface CommandOptions {
   readonly onLeaving?: () => void
 }
 
-/** A task that runs in the background beside the messenger of an active name. One sends ballots, and one maintains the home nodes. */
+/** A task that runs in the background beside the messenger of an active name, such as sending ballots or renewing records. */
 export interface BackgroundTask {
   /** Resumes the work that an earlier run has left unfinished. */
   resume(): void
@@ -351,7 +351,7 @@ export class ActiveName {
         this.#open.incoming.endAllLoops()
         await this.#waitForUnsentMessages(this.#open)
       }
-      await this.#waitForDueBallots()
+      await this.#settleBackgroundTasks()
       this.#closing.abort()
       for (const task of this.#backgroundTasks) await task.close()
       // Closing the client makes an opening that is still in progress fail.
@@ -367,7 +367,7 @@ export class ActiveName {
     }
   }
 
-  async #waitForDueBallots(): Promise<void> {
+  async #settleBackgroundTasks(): Promise<void> {
     const { client, reopensSoon: goesOn = false, command } = this.#deps
     if (client === undefined || goesOn) return
     const flushMs = Math.min(flushMsMax, this.timeoutMs)

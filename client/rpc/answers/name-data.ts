@@ -1,8 +1,20 @@
 /** Certificates and lookup results in the JSON form that programs receive. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { showTime } from '../../../proto/basics/show-time.js'
-import { fingerprintOf, type ManifestChain, type QuorumView } from '../../library/helpers.js'
-import type { Certificate, LookupResult, Suspension, Verified } from '../../library/index.js'
+import {
+  fingerprintOf,
+  type ManifestChain,
+  newestManifestOf,
+  type QuorumView,
+} from '../../library/helpers.js'
+import type {
+  Certificate,
+  LookupResult,
+  ProvenName,
+  ResolvedName,
+  Suspension,
+  Verified,
+} from '../../library/index.js'
 import { freshnessToJson } from './notice-data.js'
 
 export function quorumViewToJson({ epoch, needed, agreeing, members }: QuorumView) {
@@ -89,4 +101,31 @@ export function lookupResultToJson(found: LookupResult, chain: ManifestChain) {
     ...(formerHolder && { formerFingerprint: formerHolder.fingerprint }),
     ...asked,
   }
+}
+
+export function provenNameToJson(
+  { name, status, certificate, suspension, atMs, federationId, manifests, recovery }: ProvenName,
+  { isFederationChecked }: { readonly isFederationChecked: boolean },
+) {
+  const { epoch, members, quorum } = newestManifestOf(manifests).manifest
+  return {
+    name,
+    status,
+    asOf: showTime(atMs),
+    federationId,
+    isFederationChecked,
+    checkpoint: { epoch, members: members.length, quorum },
+    registration: certificate && certificateToJson(certificate, manifests),
+    ...suspensionField(suspension),
+    recovery,
+  }
+}
+
+export function resolvedNameToJson({
+  values: _,
+  issuedAtMs,
+  expiresAtMs,
+  ...others
+}: ResolvedName) {
+  return { ...others, issuedAt: showTime(issuedAtMs), expiresAt: showTime(expiresAtMs) }
 }

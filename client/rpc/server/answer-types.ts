@@ -59,6 +59,7 @@ export interface SharedResultObjects {
   readonly transfer: ReturnType<typeof historyTransferData>
   readonly file: ReturnType<typeof fileProgressData>
   readonly device: ReturnType<typeof deviceToJson>
+  readonly 'record-set': ResultOf<'resolve'>
   readonly 'sent-message': ResultOf<'send'>
   readonly 'nymchat-text': NymchatMessageData
 }

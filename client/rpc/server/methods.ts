@@ -44,6 +44,8 @@ import {
   ownProfileData,
   readProfilePictureAsBase64,
 } from './profiles.js'
+import { queryRequests } from './query-requests.js'
+import { recordRequests } from './record-requests.js'
 import {
   addDevice,
   addHomeNodes,
@@ -61,6 +63,8 @@ const removalParameters = { leaveSilent: optionalParameter(yesOrNo), ...ownerPar
 
 export const requests = {
   ...nameRequests,
+  ...queryRequests,
+  ...recordRequests,
   ...messageRequests,
   ...chatRequests,
   ...groupLinkRequests,

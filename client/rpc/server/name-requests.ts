@@ -1,21 +1,13 @@
 /** The methods for names and for the nodes of the federation. */
-import {
-  assurances,
-  ClientError,
-  describeNameFault,
-  isTemporaryError,
-  newestManifestOf,
-  normalizeName,
-} from '../../library/helpers.js'
+import { ClientError, isTemporaryError, normalizeName } from '../../library/helpers.js'
 import {
   fetchFederationNodes,
   fetchLabelsIfPossible,
-  proofFileOf,
   registerWithoutLogin,
 } from '../../library/home.js'
 import type { NameChangeResult, Rookery } from '../../library/index.js'
 import { settledHomeData } from '../answers/json-results.js'
-import { certificateToJson, lookupResultToJson } from '../answers/name-data.js'
+import { certificateToJson } from '../answers/name-data.js'
 import {
   listedNodeToJson,
   memberLabelToJson,
@@ -24,10 +16,9 @@ import {
 } from '../answers/node-data.js'
 import { newKeyParameters, ownerParameters } from './common-parameters.js'
 import { defineMethod } from './define-method.js'
-import { enumParameter, optionalParameter, text, timeoutMs, yesOrNo } from './parameters.js'
+import { optionalParameter, text, timeoutMs, yesOrNo } from './parameters.js'
 import { requireClient } from './registration-changes.js'
 
-const nameParameters = { name: text, timeoutMs }
 const changeParameters = { name: text, ...ownerParameters }
 const noHomes: readonly ReturnType<typeof settledHomeData>[] = []
 
@@ -64,22 +55,6 @@ export const nameRequests = {
   ),
   retire: defineMethod(changeParameters, async ({ name, ...options }, { rookery }) =>
     nameChangeToJson(rookery, await rookery.retire(name, options)),
-  ),
-  lookup: defineMethod(
-    {
-      ...nameParameters,
-      assurance: optionalParameter(enumParameter(assurances)),
-      proof: optionalParameter(yesOrNo),
-    },
-    async ({ name, proof = false, ...options }, { rookery }) => {
-      const found = await rookery.lookup(name, options)
-      const { manifests } = requireClient(rookery)
-      const { names } = newestManifestOf(manifests).manifest.policy
-      const fault = found.status === 'absent' ? describeNameFault(found.name, names) : undefined
-      const proofFile = proof ? await proofFileOf({ manifests }, found) : undefined
-      const answer = { ...lookupResultToJson(found, manifests), nameFault: fault }
-      return { ...answer, ...(proofFile !== undefined && { proofFile }) }
-    },
   ),
   nodes: defineMethod(
     { ask: optionalParameter(yesOrNo), timeoutMs },

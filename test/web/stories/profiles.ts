@@ -29,7 +29,15 @@ export async function profiles(t: Test, { browser, site, register }: Stage): Pro
       await row.filter({ hasText: 'William Miller bill' }).locator('img.avatar').waitFor()
       const head = page.locator('.who')
       t.strictSame(await head.locator('h2, span').allTextContents(), ['William Miller', 'bill'])
+      await bill.records.set('url', 'https://bill.example/')
+      await bill.records.set('text', '<b>Baker</b>')
       await head.click()
+      await page.locator('.records').waitFor()
+      t.strictSame(await page.locator('.records dd').allTextContents(), [
+        'https://bill.example/',
+        '<b>Baker</b>',
+      ])
+      t.equal(await page.locator('.records dd *').count(), 0, 'records stay text')
       await ida.see('Only the name bill is registered.')
       t.strictSame(await accessibilityFaults(page), [], 'everybody can use the card')
       await ida.button('Close')

@@ -1,5 +1,5 @@
 /** The page's German texts. */
-import type { ClientErrorCode } from '../../../library/browser.js'
+import type { ClientErrorCode, RecordErrorCode } from '../../../library/browser.js'
 import type { Actor, Translations } from './english.js'
 import { germanReasons } from './german-reasons.js'
 
@@ -312,7 +312,8 @@ export const german: Translations = {
     'invalid-name': 'Das ist kein gültiger Name.',
     aborted: 'Abgebrochen.',
     closed: 'Die Verbindung wurde beendet. Lade die Seite neu.',
-  } satisfies Record<Exclude<ClientErrorCode, GenericErrorCode>, string> & Translations['problems'],
+  } satisfies Record<Exclude<ClientErrorCode, GenericErrorCode | RecordErrorCode>, string> &
+    Translations['problems'],
   otherProblem(code, reason) {
     const kind = Object.entries(genericErrorTexts).find(([one]) => one === code)
     return kind === undefined ? reason : `${kind[1]} Der Grund auf Englisch: ${reason}`

@@ -9,6 +9,7 @@ import type { Dialog } from './dialogs.js'
 import { IfReportsReceived } from './if-reports-received.js'
 import { Modal } from './modal.js'
 import { PersonProfile } from './person-profile.js'
+import { PersonRecords } from './person-records.js'
 import { QrImage } from './qr-image.js'
 import { QrScanner } from './qr-scanner.js'
 
@@ -34,6 +35,7 @@ export function ContactDetailsDialog({ session, name, onDialog, onClose }: Conta
           </button>
         </p>
       </IfReportsReceived>
+      <PersonRecords session={session} name={name} />
     </Modal>
   )
 }
