@@ -42,7 +42,7 @@ export const earlyBytesMax = 64 * 1024 * 1024
 /**
  * The number of reply blocks per sender below which a replying transport asks for more. Clients send as few as two, so
  * with a larger reserve each first response would wait for a further round trip. Clients attach extra blocks for long
- * responses instead (client/core/requests/reply-blocks.ts). docs/performance.md has the measurement.
+ * responses instead (client/core/requests/reply-blocks.ts).
  */
 export const replySurbsKeptMinDefault = 1
 

@@ -71,7 +71,7 @@ t.test('its chat page is ready for a web host', async (t) => {
   }
 })
 
-/** Serves the site with nginx, configured as in docs/web-chat.md. */
+/** Serves the site with nginx, configured as in docs/host-the-page.md. */
 async function serveByNginx(t: Test, site: string) {
   const socketPath = join(folder, 'nginx.sock')
   const configuration = join(folder, 'nginx.conf')

@@ -1,6 +1,6 @@
 /**
  * Benchmarks a node as a nymCHAT server. The real server, measured through a stand-in for nym-client, handles 25 to 50
- * lookups and 9 to 23 registrations per second (docs/performance.md).
+ * lookups and 9 to 23 registrations per second.
  *
  * The node is first measured the same way: behind the websocket of a stand-in with an in-memory mixnet, with the
  * stand-in and the clients in a separate process. Then it is measured through the local mixnet. The federation requires
