@@ -102,8 +102,10 @@ export function updateRemovalsAfterCommit(
     return ({ deviceKey }: Device): boolean => !hasKey(keys, deviceKey)
   }
   const current = new Set(after.members.map(idOf))
+  // A device that this commit removes may have left long ago, and must keep that time.
+  const kept = new Set([...current, ...before.members.map(idOf)])
   for (const { group, id, atMs } of removedDevices.list(transaction)) {
-    const isExpired = nowMs - atMs > removalRecordLifetimeMs && !current.has(id)
+    const isExpired = nowMs - atMs > removalRecordLifetimeMs && !kept.has(id)
     if (isExpired && group === after.key)
       for (const records of [removedDevices, earlierRemovals])
         records.remove(transaction, group, id)

@@ -223,3 +223,35 @@ t.test('a returning device follows the takeover of a device that was replaced si
   await clock.pass(2 * minute)
   t.strictSame(await laptop.texts(key), ['Hello', 'Waiting'])
 })
+
+t.test('a departure keeps its time if its commit follows more than 30 days later', async (t) => {
+  const { clock, alice, bob, phone, key } = await createWalks(t)
+  await alice.messenger.close()
+  await bob.messenger.leave(key)
+  await clock.pass(hour)
+  const leftAtMs = clock.nowMs()
+  await bob.messenger.close()
+  await clock.pass(31 * day)
+  const { memory } = phone
+  const timesMs = []
+  await phone.messenger.close()
+  phone.memory = {
+    ...memory,
+    commit(changes) {
+      for (const { put } of changes) if (put?.key.includes('/removed/')) timesMs.push(put.atMs)
+      return memory.commit(changes)
+    },
+  }
+  await phone.open()
+  await alice.open()
+  await clock.pass(day)
+  const { members } = await memory.get('groups', key)
+  t.notOk(
+    members.some(({ name }) => name === 'bob'),
+    'the commit has arrived',
+  )
+  t.ok(
+    timesMs.length > 0 && Math.max(...timesMs) < leftAtMs,
+    'nothing that he has sent since counts',
+  )
+})
