@@ -23,7 +23,8 @@ export const answerRecords: Handler<'records'> = async (deps, { nowMs }, { name,
   const registration = home.registration(name)
   const set = offered.length > 0 && openRecordSet(offered, registration, deps.signatures)
   if (set) assertAcceptable(set, registration, nowMs)
-  if (!home.isHomeOf(registration))
+  // A former home node still hands out its set, which the name's devices take to the new ones.
+  if (!home.isHomeOf(registration) && (set || mailboxes.recordSetOf(name).length === 0))
     throw notHomeError('The records of this name are at its home nodes.')
   if (set) await mailboxes.storeRecordSet(set, registration)
   return { kind: 'records', stored: mailboxes.recordSetOf(name) }

@@ -21,7 +21,7 @@ export interface RecordSetContent {
   readonly ownerKey: Uint8Array
   /** The sequence number of the newest registration that the signer knew. */
   readonly sequence: number
-  /** Counts the sets of one registration, from 1. */
+  /** Counts the sets, from 1. It may start again under a new registration. */
   readonly number: number
   readonly issuedAtMs: number
   readonly expiresAtMs: number

@@ -2,7 +2,8 @@
 import t, { type Test } from 'tap'
 import { systemClock } from '../../client/core/ports.js'
 import { openResolver } from '../../client/library/records/open-resolver.js'
-import { loadOwnSet, requireListedSigner } from '../../client/library/records/publish.js'
+import { loadOwnSet } from '../../client/library/records/own-set.js'
+import { requireListedSigner } from '../../client/library/records/publish.js'
 import { renewalCheckMs } from '../../client/library/records/publisher.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { recordSetNumberMax, signRecordSet } from '../../proto/records/record-set.js'
@@ -163,6 +164,10 @@ t.test('records are published, resolved and watched', async (t) => {
     await t.rejects((await openLight(answering(forged, 3))).resolve('shop'), {
       code: 'misbehaviour',
     })
+    const unsure = await openLight((body, i) =>
+      answering(i === 0 ? new Uint8Array() : forged, 3)(body, i),
+    )
+    await t.rejects(unsure.resolve('shop'), { code: 'timeout' }, 'one node cannot deny the records')
     let liars = 0
     const regular = await openLight((...given) => answering(old, liars)(...given))
     await regular.resolve('shop')
@@ -298,11 +303,47 @@ t.test('a running client renews its records, which otherwise expire', async (t) 
   await t.rejects(names.resolve('shop'), { code: 'expired' })
   t.equal(await offer(loadOwnSet(place, 'shop').set.bytes), 'stale')
 
-  await (await federation.open(nodes[0].invite, laptop.place)).rookery.start()
+  await federation.open(nodes[0].invite, laptop.place)
   await until(() => loadOwnSet(laptop.place, 'shop').set.number > 1)
   t.strictSame(
     (await names.resolve('shop')).values.text,
     ['new'],
     'a returning device undoes nothing',
   )
+})
+
+t.test(
+  'a change of the registration brings back no record that another device has revoked',
+  async (t) => {
+    const { shop, addDevice, untilReplicated } = await startShop(t)
+    const laptop = await addDevice()
+    const [first, second] = (await shop.lookup('shop')).certificate.registration.homeNodes
+    await shop.client.update('shop', { homeNodes: [first] })
+    await untilReplicated()
+    for (const [change, expected] of [
+      [() => shop.rotate('shop'), ['current']],
+      [() => shop.client.update('shop', { homeNodes: [second] }), ['current']],
+      [() => shop.devices.remove(laptop.signer.publicKey), undefined],
+    ]) {
+      await shop.records.set('text', 'revoked')
+      await laptop.rookery.records.set('text', 'current')
+      await change()
+      await untilReplicated()
+      t.strictSame((await shop.records.set('url', sampleValues.url)).values.text, expected)
+    }
+  },
+)
+
+t.test('records outlast a home node that is down, and its restart', async (t) => {
+  const { federation, nodes, shop, openLight, offer, ownSet } = await startShop(t)
+  await shop.records.set('text', 'old')
+  await offer(ownSet().bytes)
+  const old = ownSet().bytes
+  await nodes[2].close()
+  matches(t, await shop.records.set('text', 'new'), { storedAt: 2, homeNodes: 3 })
+  nodes[2] = await federation.startFounder(2)
+  await untilAcquainted(nodes)
+  const request = { kind: 'records', name: 'shop', offered: new Uint8Array() } as const
+  t.equal(bytesToHex((await new Caller(nodes[2], Date.now).ask(request)).stored), bytesToHex(old))
+  matches(t, await (await openLight()).resolve('shop'), { values: { text: ['new'] }, storedAt: 2 })
 })

@@ -107,7 +107,7 @@ function publish(
     const published = await requiringCurrentHome(change(calls))
     printRecords(context, published)
     if (published.records.length > 0 && !context.options.json)
-      context.feedback.show('The commands serve, chat and inbox renew these records.')
+      context.feedback.show('On this device, serve, chat and inbox renew these records.')
     return exitCodes.ok
   })
 }

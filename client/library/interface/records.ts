@@ -27,7 +27,7 @@ export interface ResolvedName {
   readonly values: Readonly<Record<string, readonly string[]>>
   /** The sequence number of the registration under which the set was signed. */
   readonly sequence: number
-  /** Counts the sets under that registration, from 1. */
+  /** Orders the sets under that registration. */
   readonly number: number
   readonly issuedAtMs: number
   readonly expiresAtMs: number

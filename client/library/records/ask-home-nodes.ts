@@ -22,6 +22,13 @@ export interface HomeAnswers {
   readonly missing: number
 }
 
+export interface AskOptions {
+  /** A set for the nodes to store. */
+  readonly offered?: Uint8Array
+  /** Whether to wait longer while most nodes are silent. */
+  readonly isPatient?: boolean | undefined
+}
+
 /**
  * Waits for all home nodes, so that a fast one cannot hide a later set. Once one has answered, the others get `silenceMs`.
  * @throws ClientError `unsupported`, or a node's error if none has answered
@@ -30,7 +37,7 @@ export async function askHomeNodes(
   context: Context,
   registration: Registration,
   deadline: Deadline,
-  offered: Uint8Array = new Uint8Array(),
+  { offered = new Uint8Array(), isPatient = false }: AskOptions = {},
 ): Promise<HomeAnswers> {
   const { name, homeNodes } = registration
   if (homeNodes.length === 0)
@@ -45,6 +52,8 @@ export async function askHomeNodes(
   )
   await Promise.race([all, Promise.any(asked).catch(() => all)])
   await resultWithinDeadline(all, narrowDeadline(deadline, context.federation.silenceMs))
+  if (isPatient && 2 * answers.length < homeNodes.length)
+    await resultWithinDeadline(all, context.federation.deadlineShareForNode(deadline, 2))
   const others = failures.filter((failure) => !isRefusedFor(failure, 'malformed'))
   const missing = homeNodes.length - answers.length - (failures.length - others.length)
   if (answers.length > 0)

@@ -27,12 +27,15 @@ export function createLazyRecordsApi(activeName: ActiveName, deps: ActiveNameDep
   const renewRecords: RecordsApi['renewRecords'] = async (name, call) => {
     if (hasRecords(name)) await (await publisher()).renewIfDue(name, call)
   }
+  const resume = (): void => {
+    const { name = '' } = activeName
+    isResumed = hasRecords(name)
+    if (isResumed) void publisher().then((one) => one.keepRenewing(name))
+  }
+  // A program may never open its messenger. A command that does not has no passphrase.
+  if (deps.command === undefined) resume()
   activeName.addBackgroundTask({
-    resume() {
-      const name = activeName.requireName()
-      isResumed = hasRecords(name)
-      if (isResumed) void publisher().then((one) => one.keepRenewing(name))
-    },
+    resume,
     async settle(timeoutMs, signal) {
       if (isResumed) await renewRecords(activeName.requireName(), { timeoutMs, signal })
     },

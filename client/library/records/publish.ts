@@ -1,9 +1,8 @@
 /** Signs a name's next record set, and stores it at the home nodes. See docs/protocol/records.md, "Publishing". */
 import { bytesToHex, equalBytes, hexToBytes } from '../../../proto/basics/bytes.js'
-import { keysAllowedToLogIn, type Registration } from '../../../proto/names/registration.js'
+import type { Registration } from '../../../proto/names/registration.js'
 import {
   compareRecordSets,
-  decodeRecordSet,
   isAuthorisedBy,
   type RecordSet,
   recordLifetimeMs,
@@ -13,41 +12,30 @@ import {
 import type { NameRecord } from '../../../proto/records/record-values.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../../core/context.js'
-import { type Deadline, sleep } from '../../core/deadlines.js'
+import { type Deadline, narrowDeadline, sleep } from '../../core/deadlines.js'
 import { asInvalidInput, ClientError } from '../../core/errors.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import type { ResolvedName } from '../interface/records.js'
 import { findDeviceKey } from '../messenger/own-names.js'
 import { askHomeNodes } from './ask-home-nodes.js'
-import { ownRecordsSettingOf } from './own-records-setting.js'
+import {
+  chooseBase,
+  inheritRecords,
+  isSameRecord,
+  listedDevicesOf,
+  loadOwnSet,
+  type OwnSet,
+  type SourcedRecord,
+  saveOwnSet,
+} from './own-set.js'
 import { fetchRecordSets, latestOf, rememberLatest, toResolvedName } from './resolve.js'
-
-export interface SourcedRecord extends NameRecord {
-  /** The device, in hex, under whose signature this one first saw the record. Undefined if it was entered here. */
-  readonly source?: string | undefined
-}
-
-/** The last set that this device has published. */
-export interface OwnSet {
-  readonly set: RecordSet
-  readonly records: readonly SourcedRecord[]
-  /** Whether all home nodes that can keep records have stored it. */
-  readonly isEverywhere: boolean
-}
 
 export interface RecordChange {
   readonly apply: (records: readonly SourcedRecord[]) => readonly SourcedRecord[]
   readonly lifetimeMs?: number | undefined
   /** Whether to fail if most home nodes are silent, because they may have a change that this one would undo. A device's first set always waits. */
   readonly canWait?: boolean
-  readonly onDropped: (records: readonly NameRecord[]) => void
-}
-
-export function loadOwnSet(storage: HomeStorage, name: string): OwnSet | undefined {
-  const stored = storage.setting(ownRecordsSettingOf(name))
-  if (!stored) return undefined
-  const { hex, ...others }: Omit<OwnSet, 'set'> & { hex: string } = JSON.parse(stored)
-  return { ...others, set: decodeRecordSet(hexToBytes(hex)) }
+  readonly warn: (sentence: string) => void
 }
 
 /** @throws ClientError `not-owner` if the stored registration lists no key of this home */
@@ -66,48 +54,87 @@ export async function publishRecords(
   change: RecordChange,
   deadline: Deadline,
 ): Promise<ResolvedName> {
-  const fetched = await fetchRecordSets(context, name, deadline)
+  const fetched = await fetchRecordSets(context, name, deadline, { isPatient: true })
   const { registration } = fetched
-  const own = loadOwnSet(storage, name)
-  if ((change.canWait || !own) && fetched.missing > fetched.answered)
-    throw new ClientError('timeout', 'Most home nodes do not answer, and may have later records.')
   const signer = await requireListedSigner(storage, name)
-  let latest = await rememberLatest(storage, fetched)
+  const own = loadOwnSet(storage, name)
+  const devices = listedDevicesOf(registration)
+  if (fetched.missing > fetched.answered) {
+    const sentence = `Most home nodes of '${name}' do not answer, and may have later records.`
+    if (change.canWait || !own) throw new ClientError('timeout', sentence)
+    if (devices.length > 1) change.warn(sentence)
+  }
+  const known = [
+    ...fetched.sets,
+    ...(await askFormerHomeNodes(context, own, registration, deadline)),
+  ]
+  let base = chooseBase(known, await rememberLatest(storage, fetched), own, registration)
   for (;;) {
-    const { kept, dropped } = inheritedRecords(latest, own, registration)
-    const records = change.apply(kept)
+    const inherited = inheritRecords(base, own, registration)
+    const records = change.apply(inherited)
     const issuedAtMs = Math.floor(context.clock.nowMs())
     const content = {
       name,
       ownerKey: registration.ownerKey,
       sequence: registration.sequence,
-      number: nextNumber(latest, registration),
+      number: nextNumber(base, registration),
       issuedAtMs,
-      expiresAtMs: issuedAtMs + (change.lifetimeMs ?? lifetimeMsOf(latest ?? own?.set)),
+      expiresAtMs: issuedAtMs + (change.lifetimeMs ?? lifetimeMsOf(base)),
       records,
     }
     const set = asInvalidInput(() => signRecordSet(registration.federationId, content, signer))
-    const { sets, answered, missing } = await askHomeNodes(
-      context,
-      registration,
-      deadline,
-      set.bytes,
-    )
-    const rival = latestOf(sets.filter((one) => isRival(one, set, registration)))
-    if (rival === undefined) {
-      const resolved = toResolvedName(set, registration, sets)
-      if (resolved.storedAt === 0)
-        throw new ClientError('refused', 'No home node has stored the records. Try again.')
-      const isEverywhere = resolved.storedAt === answered + missing
-      const stored = JSON.stringify({ hex: bytesToHex(set.bytes), records, isEverywhere })
-      await storage.saveSettings({ [ownRecordsSettingOf(name)]: stored })
-      await rememberLatest(storage, { registration, sets: [set] })
-      if (dropped.length > 0) change.onDropped(dropped)
-      return resolved
+    const answers = await askHomeNodes(context, registration, deadline, { offered: set.bytes })
+    const rival = latestOf(answers.sets.filter((one) => isRival(one, set, registration)))
+    if (rival !== undefined) {
+      base = rival
+      // Without a random pause, two devices could keep taking the same numbers.
+      await sleep(4 * (context.random(1)[0] ?? 0), deadline)
+      continue
     }
-    latest = rival
-    // Without a random pause, two devices could keep taking the same numbers.
-    await sleep(4 * (context.random(1)[0] ?? 0), deadline)
+    const resolved = toResolvedName(set, registration, answers.sets)
+    if (resolved.storedAt === 0)
+      throw new ClientError('refused', 'No home node has stored the records. Try again.')
+    const isEverywhere = resolved.storedAt === answers.answered + answers.missing
+    const homeNodes = registration.homeNodes.map(bytesToHex)
+    await saveOwnSet(storage, { set, records, devices, homeNodes, isEverywhere })
+    await rememberLatest(storage, { registration, sets: [set] })
+    const dropped = ((base ?? latestOf(known))?.records ?? []).filter(
+      (record) => ![...inherited, ...records].some((one) => isSameRecord(one, record)),
+    )
+    warnAbout(change, dropped, `Records of '${name}' came from a removed device, and are withdrawn`)
+    if (own?.devices.some((device) => !devices.includes(device))) {
+      const sentence = `Check the records of '${name}' that another device may have from the removed one`
+      warnAbout(
+        change,
+        records.filter(({ source }) => source),
+        sentence,
+      )
+    }
+    return resolved
+  }
+}
+
+function warnAbout({ warn }: RecordChange, records: readonly NameRecord[], sentence: string): void {
+  const types = [...new Set(records.map(({ type }) => type))]
+  if (types.length > 0) warn(`${sentence}: ${types.join(', ')}.`)
+}
+
+/** Returns the sets of the former home nodes, if the name has replaced them all and they still answer. */
+async function askFormerHomeNodes(
+  context: Context,
+  own: OwnSet | undefined,
+  registration: Registration,
+  deadline: Deadline,
+): Promise<readonly RecordSet[]> {
+  if (!own || registration.homeNodes.some((node) => own.homeNodes.includes(bytesToHex(node))))
+    return []
+  const former = { ...registration, homeNodes: own.homeNodes.map(hexToBytes) }
+  try {
+    const share = narrowDeadline(deadline, context.federation.silenceMs)
+    return (await askHomeNodes(context, former, share)).sets
+  } catch (error) {
+    if (error instanceof ClientError) return []
+    throw error
   }
 }
 
@@ -125,33 +152,10 @@ export function lifetimeMsOf(set: RecordSet | undefined): number {
   return set ? set.expiresAtMs - set.issuedAtMs : recordLifetimeMs.default
 }
 
-function nextNumber(latest: RecordSet | undefined, { sequence }: Registration): number {
-  if (latest?.sequence !== sequence) return 1
-  if (latest.number < recordSetNumberMax) return latest.number + 1
+/** Numbers continue across registrations, whose sequence numbers a federation recovery can repeat. Only a huge one starts again. */
+function nextNumber(base: RecordSet | undefined, { sequence }: Registration): number {
+  if (!base || (base.sequence !== sequence && base.number > recordSetNumberMax / 2)) return 1
+  if (base.number < recordSetNumberMax) return base.number + 1
   const sentence = 'One of your devices has used up the numbers of records. Remove that device.'
   throw new ClientError('refused', sentence)
-}
-
-/** Splits the present records. Those that came from a removed device are dropped, or a renewal would keep a thief's alive. */
-function inheritedRecords(
-  latest: RecordSet | undefined,
-  own: OwnSet | undefined,
-  registration: Registration,
-): Record<'kept' | 'dropped', readonly SourcedRecord[]> {
-  const known = own?.records ?? []
-  const records: readonly SourcedRecord[] =
-    latest?.records.map(
-      (record) =>
-        known.find((one) => isSameRecord(one, record)) ?? {
-          ...record,
-          source: bytesToHex(latest.device),
-        },
-    ) ?? known
-  const listed = keysAllowedToLogIn(registration).map(bytesToHex)
-  const isKept = ({ source }: SourcedRecord): boolean => !source || listed.includes(source)
-  return { kept: records.filter(isKept), dropped: records.filter((one) => !isKept(one)) }
-}
-
-export function isSameRecord(a: NameRecord, b: NameRecord): boolean {
-  return a.type === b.type && a.value === b.value
 }

@@ -3,7 +3,7 @@ import { createNameSignature } from '../../../proto/records/name-signature.js'
 import type { NameRecord } from '../../../proto/records/record-values.js'
 import { contextOf } from '../../core/client-context.js'
 import type { CallOptions, Client } from '../../core/connect.js'
-import { deadlineIn, sleep } from '../../core/deadlines.js'
+import { deadlineIn, resultWithinTimeout, sleep } from '../../core/deadlines.js'
 import { asInvalidInput, ClientError } from '../../core/errors.js'
 import { createKeyedMutex } from '../../core/keyed-mutex.js'
 import type {
@@ -16,15 +16,8 @@ import type { ActiveName, ActiveNameDeps } from '../messenger/active-name.js'
 import { recordProblem } from '../report/problems.js'
 import { parseEnteredRecords } from './entered-records.js'
 import { ownRecordsSettingOf } from './own-records-setting.js'
-import {
-  isSameRecord,
-  lifetimeMsOf,
-  loadOwnSet,
-  publishRecords,
-  type RecordChange,
-  requireListedSigner,
-  type SourcedRecord,
-} from './publish.js'
+import { isSameRecord, loadOwnSet, type SourcedRecord } from './own-set.js'
+import { lifetimeMsOf, publishRecords, type RecordChange, requireListedSigner } from './publish.js'
 import { digestOf } from './verify.js'
 
 /** How often a running client checks whether a renewal is due. The check needs no request. */
@@ -93,12 +86,24 @@ export class Publisher implements OwnRecords {
 
   /** Renews a set after a quarter of its lifetime, and after any change of the registration. Returns false if that has failed. */
   async renewIfDue(name: string, call: CallOptions = {}): Promise<boolean> {
-    const { client, place: storage } = this.#deps
+    const { client } = this.#deps
+    if (client === undefined) return false
+    const { timeoutMs = this.#activeName.timeoutMs, signal } = call
+    const renewed = this.#runExclusive(`renew ${name}`, () =>
+      this.#checkAndRenew(client, name, call),
+    )
+    // The caller's limits also cover the wait for a renewal that is under way.
+    const limits = { clock: contextOf(client).clock, signal }
+    return (await resultWithinTimeout(renewed, timeoutMs, limits).catch(() => false)) ?? false
+  }
+
+  async #checkAndRenew(client: Client, name: string, call: CallOptions): Promise<boolean> {
+    const { place: storage } = this.#deps
     let isUrgent = false
     try {
       const own = loadOwnSet(storage, name)
       const registration = (await storage.memory.loadCertificate(name))?.registration
-      if (!client || !own || !registration) return true
+      if (!own || !registration) return true
       if (registration.action === 'retire') {
         await storage.saveSettings({ [ownRecordsSettingOf(name)]: '' })
         return true
@@ -142,21 +147,18 @@ export class Publisher implements OwnRecords {
   #publish(
     client: Client,
     name: string,
-    change: Omit<RecordChange, 'onDropped'>,
+    change: Omit<RecordChange, 'warn'>,
     call: CallOptions,
   ): Promise<ResolvedName> {
     const context = contextOf(client)
     const { timeoutMs, signal } = this.#activeName
     const stopped = AbortSignal.any([signal, call.signal ?? signal])
-    const onDropped = (records: readonly NameRecord[]): void => {
-      const types = [...new Set(records.map(({ type }) => type))].join(', ')
-      this.#warn(`Records of '${name}' came from a removed device, and are withdrawn: ${types}.`)
-    }
+    const warn = (sentence: string): void => this.#warn(sentence)
     return this.#runExclusive(name, () => {
       const deadline = deadlineIn(context.clock, call.timeoutMs ?? timeoutMs, stopped)
       // On the main lane, nodes could link the name to another one that is logged in there.
       return context.apart(name, deadline, (apart) =>
-        publishRecords(apart, this.#deps.place, name, { ...change, onDropped }, deadline),
+        publishRecords(apart, this.#deps.place, name, { ...change, warn }, deadline),
       )
     })
   }

@@ -16,7 +16,7 @@ import { fingerprintOf } from '../../core/fingerprint.js'
 import { createKeyedMutex } from '../../core/keyed-mutex.js'
 import type { PortableHome } from '../../store/portable-home.js'
 import type { ResolvedName, ResolveOptions } from '../interface/records.js'
-import { askHomeNodes, type HomeAnswers } from './ask-home-nodes.js'
+import { type AskOptions, askHomeNodes, type HomeAnswers } from './ask-home-nodes.js'
 import { type ConfirmedOwner, lookUpConfirmedOwner } from './confirmed-owner.js'
 
 export type Settings = Pick<PortableHome, 'setting' | 'saveSettings'>
@@ -30,10 +30,10 @@ export async function fetchRecordSets(
   context: Context,
   name: string,
   deadline: Deadline,
-  options: ResolveOptions = {},
+  options: ResolveOptions & Pick<AskOptions, 'isPatient'>,
 ): Promise<Fetched> {
   const owner = await lookUpConfirmedOwner(context, name, deadline, options)
-  const answers = await askHomeNodes(context, owner.registration, deadline)
+  const answers = await askHomeNodes(context, owner.registration, deadline, options)
   const { sequence } = owner.registration
   if (answers.sets.some((set) => set.sequence > sequence)) {
     const share = context.federation.deadlineShareForNode(deadline, 2)
@@ -56,12 +56,12 @@ export async function resolveName(
   options: ResolveOptions,
 ): Promise<ResolvedName> {
   const fetched = await fetchRecordSets(context, name, deadline, options)
-  const { registration, sets, atMs, missing } = fetched
+  const { registration, sets, atMs, answered, missing } = fetched
   const latest = await rememberLatest(settings, fetched)
   const set = latest ?? latestOf(sets)
-  if (!latest && missing > 0) {
-    const sentence = `No records of '${name}' were found, but not all of its home nodes have given a valid answer.`
-    throw new ClientError(set?.records.length ? 'signer-removed' : 'no-records', sentence)
+  if (!latest && missing >= answered) {
+    const sentence = `No records of '${name}' were found, but too few of its home nodes have given a valid answer.`
+    throw new ClientError('timeout', sentence)
   }
   if (!set?.records.length) throw new ClientError('no-records', `'${name}' has no records.`)
   if (!isAuthorisedBy(set, registration)) {
