@@ -4,6 +4,7 @@ import { mkdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
+import zlib from 'node:zlib'
 import t from 'tap'
 import tar from 'tar-stream'
 import { packFolderAsTarGz } from '../../tools/release/archive.js'
@@ -99,7 +100,11 @@ t.test('the published package.json can be renamed, and has no development fields
 })
 
 /** Writes the output of `docker save` for an image with one layer, built at the given time. */
-async function savedImage(file: string, builtAt: Date): Promise<void> {
+async function savedImage(
+  file: string,
+  builtAt: Date,
+  compress = (layer: Buffer) => layer,
+): Promise<void> {
   const layer = tar.pack()
   const packed = buffer(layer)
   layer.entry({ name: 'etc/old', mtime: new Date(1_000_000) }, 'of the base image')
@@ -118,11 +123,28 @@ async function savedImage(file: string, builtAt: Date): Promise<void> {
   const manifest = [{ Config: 'a.json', RepoTags: ['built:1'], Layers: ['a/layer.tar'] }]
   const saved = tar.pack()
   const written = buffer(saved)
-  saved.entry({ name: 'a/layer.tar' }, content)
+  saved.entry({ name: 'a/layer.tar' }, compress(content))
   saved.entry({ name: 'a.json' }, JSON.stringify(configuration))
   saved.entry({ name: 'manifest.json' }, JSON.stringify(manifest))
   saved.finalize()
   writeFileSync(file, await written)
+}
+
+for (const [format, compress] of Object.entries({
+  gzip: zlib.gzipSync,
+  zstd: zlib.zstdCompressSync,
+})) {
+  const skip = compress === undefined && `this Node.js has no ${format}`
+  t.test(`layers in ${format} give the same image as plain ones`, { skip }, async (t) => {
+    const file = join(temporaryDirectory(t), 'saved.tar')
+    // A layer from before the commit is kept, and a later one is rewritten.
+    for (const builtAt of [new Date('2020-01-01'), new Date('2026-01-01')]) {
+      await savedImage(file, builtAt)
+      const plain = await clampImageTimes(file, 'rookery', 1_700_000_000)
+      await savedImage(file, builtAt, compress)
+      t.ok(plain.equals(await clampImageTimes(file, 'rookery', 1_700_000_000)))
+    }
+  })
 }
 
 t.test('an image is identical whenever it was built', async (t) => {

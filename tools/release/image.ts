@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
+import zlib from 'node:zlib'
 import tar from 'tar-stream'
 import { compress } from './archive.js'
 import { runInFolderForStdout } from './commands.js'
@@ -83,7 +84,9 @@ export async function clampImageTimes(
   const [image] = JSON.parse(read('manifest.json').toString()) as [
     { readonly Config: string; readonly Layers: readonly string[] },
   ]
-  const layers = await Promise.all(image.Layers.map((path) => clampLayerTimes(read(path), seconds)))
+  const layers = await Promise.all(
+    image.Layers.map((path) => clampLayerTimes(decompressLayer(read(path)), seconds)),
+  )
   const limit = new Date(seconds * 1_000).toISOString()
   const atMost = (created: string | undefined) =>
     created !== undefined && new Date(created).getTime() > seconds * 1_000 ? limit : created
@@ -131,6 +134,19 @@ async function readTarFilesByName(from: Readable): Promise<ReadonlyMap<string, B
     if (content !== undefined) found.set(name, content)
   }
   return found
+}
+
+/**
+ * Returns a layer as plain tar. Engines with the containerd image store save layers compressed with gzip or zstd.
+ * @throws ReleaseError if this Node.js cannot read zstd
+ */
+function decompressLayer(layer: Buffer): Buffer {
+  const magic = layer.toString('hex', 0, 4)
+  if (magic.startsWith('1f8b08')) return zlib.gunzipSync(layer)
+  if (magic !== '28b52ffd') return layer
+  const { zstdDecompressSync } = zlib as { zstdDecompressSync?: (content: Buffer) => Buffer }
+  if (zstdDecompressSync !== undefined) return zstdDecompressSync(layer)
+  throw new ReleaseError('The image has a layer in zstd, which needs Node.js 22.15 or newer.')
 }
 
 /**
