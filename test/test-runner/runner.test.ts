@@ -41,9 +41,26 @@ t.test('files that share a process get their own counts, output and teardown', a
   const thrown = await shared.run(write(`t.test('throws', async () => { throw new Error('oh') })`))
   t.equal(thrown.counts.fail, 1)
   const good = await shared.run(write(`t.test('good', async (t) => { t.ok(1); t.ok(2) })`))
-  matches(t, good, { counts: { pass: 2, fail: 0, skip: 0 }, lines: [] })
+  matches(t, good, { counts: { pass: 1, fail: 0, skip: 0 }, lines: [] })
   const empty = await shared.run(write(''))
   matches(t, empty, { counts: { fail: 1 }, lines: [/has no assertions/] })
+  t.equal(await shared.close(), undefined)
+})
+
+t.test('the totals count test cases, and lose no failure', async (t) => {
+  const write = fileWriter(t)
+  const shared = new TestProcess()
+  const nested = (body: string) => `t.test('outer', async (t) => { await ${body} })`
+  const expected = [
+    [nested(`t.test('inner', async (t) => { t.ok(1); t.ok(2); t.ok(3) })`), 2, 0, 0],
+    [nested(`t.test('inner', async (t) => { t.ok(0); t.ok(0); t.ok(0) })`), 0, 2, 0],
+    [nested(`t.test('inner', async (t) => t.ok(1)); t.ok(0)`), 1, 1, 0],
+    [nested(`t.test('inner', { skip: 'absent' }, () => {})`), 1, 0, 1],
+    [`t.ok(0, 'outside'); t.test('good', async (t) => t.ok(1))`, 1, 1, 0],
+  ] as const
+  for (const [body, pass, fail, skip] of expected) {
+    t.strictSame((await shared.run(write(body))).counts, { pass, fail, skip }, body)
+  }
   t.equal(await shared.close(), undefined)
 })
 

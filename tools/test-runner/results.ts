@@ -1,5 +1,6 @@
 /** The outcome of a test file or a check. */
 
+/** Numbers of test cases. A check counts as one. */
 export interface PassFailSkipCounts {
   readonly pass: number
   readonly fail: number
@@ -19,6 +20,7 @@ export interface FileOrCheckResult {
 /** The message with which a test process reports a finished file. */
 export interface FileReport {
   readonly counts: PassFailSkipCounts
+  readonly hasAssertions: boolean
   /** The file's output in the TAP format. */
   readonly output: string
   readonly cpuMs: number

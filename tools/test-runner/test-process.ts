@@ -93,8 +93,8 @@ export class TestProcess {
     cancel()
     const wallMs = performance.now() - startedMs
     if (typeof report === 'string') return failedResult(name, report, wallMs)
-    const { counts, output, cpuMs } = report
-    if (counts.pass + counts.fail + counts.skip === 0) {
+    const { counts, hasAssertions, output, cpuMs } = report
+    if (!hasAssertions) {
       return failedResult(name, 'the file has no assertions', wallMs)
     }
     return { name, counts, lines: failureSkipAndFigureLines(output), wallMs, cpuMs }

@@ -8,11 +8,13 @@ import { syncBuiltinESMExports } from 'node:module'
 import { resolve } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
+import { countCases } from './count-cases.js'
 import { type FileReport, failureSkipAndFigureLines } from './results.js'
 import { root } from './root.js'
 import { usesIdleClock, usesNativeSignatures } from './selection.js'
 
 const t = await importTapWithoutAsyncHooks()
+const takeCaseCounts = countCases(t.parser)
 
 /** The TAP output of the current file. */
 let output = ''
@@ -59,8 +61,11 @@ async function runFile(file: string): Promise<void> {
   // The parser holds back the last result, because diagnostics might follow it.
   t.parser.emitResult()
   const { pass, fail, skip } = t.counts
+  const cases = takeCaseCounts()
   const report: FileReport = {
-    counts: { pass: pass - before.pass, fail: fail - before.fail, skip: skip - before.skip },
+    // A failed assertion fails the file even if its test never reports an end.
+    counts: { ...cases, fail: cases.fail || fail - before.fail },
+    hasAssertions: pass + fail + skip > before.pass + before.fail + before.skip,
     output,
     cpuMs: cpuMsIncludingChildren() - cpuMsBefore,
   }
