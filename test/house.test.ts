@@ -1,20 +1,20 @@
 /** Checks the repository's conventions: the allowed imports between folders, and a tidy file tree. */
-import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
 import ts from 'typescript-5'
 import { matches } from './support/matches.js'
+import { listSourceFiles } from './support/source-files.js'
 import { repositoryFile } from './support/vectors.js'
 
 const root = fileURLToPath(repositoryFile('.'))
 
-interface Room {
+interface Layer {
   /** The folder. Longer paths are listed first, because a file belongs to the first folder that contains it. */
   readonly folder: string
   /** The other folders that this folder may import. */
-  readonly rooms: readonly string[]
+  readonly mayImport: readonly string[]
   /** The prefixes of the packages and Node.js modules that it may import. Undefined if all are allowed. */
   readonly packages?: readonly string[]
 }
@@ -30,49 +30,53 @@ const nymWire = 'client/mixnet/wire/'
 /** The folders that cli, tui and rpc all import. A test below narrows them down to the library's entry points. */
 const belowCommands = ['proto/', 'client/library/', 'client/platform/files/', system]
 
-const house: readonly Room[] = [
-  { folder: system, rooms: [], packages: ['node:'] },
-  { folder: 'client/platform/sqlite/', rooms: [], packages: ['node:fs', 'better-sqlite3'] },
+const layers: readonly Layer[] = [
+  { folder: system, mayImport: [], packages: ['node:'] },
+  { folder: 'client/platform/sqlite/', mayImport: [], packages: ['node:fs', 'better-sqlite3'] },
   {
     folder: 'client/platform/native/',
-    rooms: ['proto/'],
+    mayImport: ['proto/'],
     packages: ['node:module', '@chainsafe/blst'],
   },
   {
     folder: 'client/platform/files/',
-    rooms: [system],
+    mayImport: [system],
     packages: ['node:', 'jsonc-parser', 'qr', 'sharp'],
   },
   {
     folder: 'client/platform/command-line/',
-    rooms: [system],
+    mayImport: [system],
     packages: ['yargs', 'fastest-levenshtein'],
   },
-  { folder: 'cluster/rules/', rooms: ['proto/'], packages: [] },
-  { folder: nymWire, rooms: [], packages: ['node:', '@noble/', 'hash-wasm'] },
-  { folder: 'client/mixnet/', rooms: ['proto/', nymWire, system] },
+  { folder: 'cluster/rules/', mayImport: ['proto/'], packages: [] },
+  { folder: nymWire, mayImport: [], packages: ['node:', '@noble/', 'hash-wasm'] },
+  { folder: 'client/mixnet/', mayImport: ['proto/', nymWire, system] },
   {
     folder: 'client/core/',
-    rooms: ['proto/', 'client/mixnet/'],
+    mayImport: ['proto/', 'client/mixnet/'],
     packages: ['@noble/', '@hpke/core'],
   },
   {
     folder: 'client/messaging/',
-    rooms: ['proto/', 'client/mixnet/', 'client/core/'],
+    mayImport: ['proto/', 'client/mixnet/', 'client/core/'],
     packages: ['@noble/', 'ts-mls', '@hpke/core'],
   },
-  { folder: 'client/doctor/', rooms: ['proto/', 'client/mixnet/', 'client/core/'], packages: [] },
-  { folder: 'client/nymchat/', rooms: ['proto/', 'client/mixnet/', 'client/core/'] },
+  {
+    folder: 'client/doctor/',
+    mayImport: ['proto/', 'client/mixnet/', 'client/core/'],
+    packages: [],
+  },
+  { folder: 'client/nymchat/', mayImport: ['proto/', 'client/mixnet/', 'client/core/'] },
   {
     folder: 'client/store/',
-    rooms: [
+    mayImport: [
       ...['proto/', 'client/mixnet/', 'client/core/', 'client/messaging/'],
       ...['client/platform/sqlite/', 'client/nymchat/', 'client/platform/files/', system],
     ],
   },
   {
     folder: 'client/library/',
-    rooms: [
+    mayImport: [
       ...['proto/', 'client/mixnet/', 'client/core/', 'client/messaging/', 'client/store/'],
       ...['client/platform/files/', 'client/platform/native/', 'client/nymchat/', system],
       'client/doctor/',
@@ -80,17 +84,17 @@ const house: readonly Room[] = [
   },
   {
     folder: 'client/rpc/',
-    rooms: belowCommands,
+    mayImport: belowCommands,
     packages: ['node:', '@scure/base', 'json-rpc-2.0', 'typebox'],
   },
   {
     folder: 'client/tui/',
-    rooms: [...belowCommands, 'client/rpc/'],
+    mayImport: [...belowCommands, 'client/rpc/'],
     packages: ['node:', '@scure/base', 'get-east-asian-width'],
   },
   {
     folder: 'client/cli/',
-    rooms: [
+    mayImport: [
       ...belowCommands,
       'client/rpc/',
       'client/tui/',
@@ -100,7 +104,7 @@ const house: readonly Room[] = [
   },
   {
     folder: 'client/',
-    rooms: [
+    mayImport: [
       ...['proto/', 'client/mixnet/', 'client/core/', 'client/messaging/', 'client/store/'],
       ...[
         'client/nymchat/',
@@ -113,15 +117,15 @@ const house: readonly Room[] = [
   },
   {
     folder: 'tools/localnet/',
-    rooms: ['proto/nym-api/', nymWire, system],
+    mayImport: ['proto/nym-api/', nymWire, system],
     packages: ['node:', '@noble/', '@scure/base', 'ws', 'hash-wasm'],
   },
-  { folder: 'proto/nym-api/', rooms: [], packages: ['@scure/base'] },
-  { folder: 'proto/', rooms: ['proto/nym-api/'], packages: portable },
-  { folder: 'cluster/', rooms: ['proto/', 'cluster/rules/'] },
+  { folder: 'proto/nym-api/', mayImport: [], packages: ['@scure/base'] },
+  { folder: 'proto/', mayImport: ['proto/nym-api/'], packages: portable },
+  { folder: 'cluster/', mayImport: ['proto/', 'cluster/rules/'] },
   {
     folder: 'node/',
-    rooms: [
+    mayImport: [
       ...['proto/', 'proto/nym-api/', 'cluster/', 'cluster/rules/'],
       ...['client/mixnet/', nymWire, 'client/doctor/', 'client/platform/sqlite/', system],
       ...['client/platform/files/', 'client/platform/native/', 'client/platform/command-line/'],
@@ -129,7 +133,7 @@ const house: readonly Room[] = [
   },
   {
     folder: 'tools/',
-    rooms: [
+    mayImport: [
       ...['proto/', 'cluster/', 'cluster/rules/', 'client/', 'client/mixnet/', 'client/core/'],
       ...['client/messaging/', 'client/store/', 'client/nymchat/', 'client/library/', 'node/'],
       ...['client/platform/sqlite/', 'client/platform/files/', 'client/platform/command-line/'],
@@ -139,15 +143,10 @@ const house: readonly Room[] = [
   },
 ]
 
-const tracked = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
-  cwd: root,
-  encoding: 'utf8',
-})
-  .split('\n')
-  .filter((file) => file !== '' && existsSync(join(root, file)))
+const tracked = listSourceFiles(root)
 
-function roomOf(file: string): Room | undefined {
-  return house.find((room) => file.startsWith(room.folder))
+function layerOf(file: string): Layer | undefined {
+  return layers.find((layer) => file.startsWith(layer.folder))
 }
 
 /** Returns the imports of a source file. Relative paths become repository paths, and package names are unchanged. */
@@ -159,45 +158,45 @@ function importsOf(file: string): string[] {
 }
 
 /** Returns why a folder must not import `target`, or undefined if it may. */
-function arrowFault(room: Room, target: string, isFile: boolean): string | undefined {
+function importFault(layer: Layer, target: string, isFile: boolean): string | undefined {
   if (!isFile) {
-    const allowed = room.packages?.some((prefix) => target.startsWith(prefix)) ?? true
-    return allowed ? undefined : `${room.folder} must not use the package ${target}`
+    const allowed = layer.packages?.some((prefix) => target.startsWith(prefix)) ?? true
+    return allowed ? undefined : `${layer.folder} must not use the package ${target}`
   }
-  const other = roomOf(target)
-  if (other === undefined) return `${room.folder} must not import ${target}`
-  if (other === room || room.rooms.includes(other.folder)) return undefined
-  return `${room.folder} must not import ${other.folder}`
+  const other = layerOf(target)
+  if (other === undefined) return `${layer.folder} must not import ${target}`
+  if (other === layer || layer.mayImport.includes(other.folder)) return undefined
+  return `${layer.folder} must not import ${other.folder}`
 }
 
-t.test('every import arrow is one that the house allows', async (t) => {
+t.test('each folder imports only the folders and packages that it may', async (t) => {
   const sources = tracked.filter((file) => /\.tsx?$/.test(file) && !/^test\//.test(file))
-  t.ok(sources.length > 20, 'there is something to walk')
+  t.ok(sources.length > 20, 'the sources are found')
   for (const file of sources) {
-    const room = roomOf(file)
-    if (room === undefined) {
-      t.fail(`${file} lies in no room`)
+    const layer = layerOf(file)
+    if (layer === undefined) {
+      t.fail(`${file} belongs to no layer`)
       continue
     }
     for (const target of importsOf(file)) {
       const isFile =
         ['.ts', '.tsx'].some((end) => existsSync(join(root, target.replace(/\.js$/, end)))) ||
         target.includes('/generated/')
-      const fault = arrowFault(room, target, isFile)
+      const fault = importFault(layer, target, isFile)
       t.equal(fault, undefined, `${file} -> ${target}`)
     }
   }
 })
 
-t.test('a forbidden arrow is found', async (t) => {
-  const rules = house.find(({ folder }) => folder === 'cluster/rules/')
-  const localnet = house.find(({ folder }) => folder === 'tools/localnet/')
-  if (rules === undefined || localnet === undefined) throw new Error('rooms missing')
-  t.match(arrowFault(rules, 'node:crypto', false), /must not use/)
-  t.match(arrowFault(rules, 'node/main.ts', true), /must not import/)
-  t.match(arrowFault(localnet, 'proto/basics/bytes.ts', true), /must not import/)
-  t.equal(arrowFault(localnet, 'ws', false), undefined)
-  t.equal(arrowFault(rules, 'proto/decisions/quorum.ts', true), undefined)
+t.test('a forbidden import is found', async (t) => {
+  const rules = layers.find(({ folder }) => folder === 'cluster/rules/')
+  const localnet = layers.find(({ folder }) => folder === 'tools/localnet/')
+  if (rules === undefined || localnet === undefined) throw new Error('A layer is missing.')
+  t.match(importFault(rules, 'node:crypto', false), /must not use/)
+  t.match(importFault(rules, 'node/main.ts', true), /must not import/)
+  t.match(importFault(localnet, 'proto/basics/bytes.ts', true), /must not import/)
+  t.equal(importFault(localnet, 'ws', false), undefined)
+  t.equal(importFault(rules, 'proto/decisions/quorum.ts', true), undefined)
 })
 
 /** Returns the source files that a file imports, including those of `import()` and those that provide only types. */
@@ -209,14 +208,14 @@ function needsOf(file: string): string[] {
 }
 
 /** Returns an import cycle that leads from a file back to itself, or undefined if there is none. */
-function circleOf(
+function cycleOf(
   file: string,
-  arrows: ReadonlyMap<string, readonly string[]>,
+  imports: ReadonlyMap<string, readonly string[]>,
 ): string[] | undefined {
   const cameFrom = new Map<string, string>()
   const waiting = [file]
   for (let at = waiting.pop(); at !== undefined; at = waiting.pop()) {
-    for (const target of arrows.get(at) ?? []) {
+    for (const target of imports.get(at) ?? []) {
       if (cameFrom.has(target)) continue
       cameFrom.set(target, at)
       waiting.push(target)
@@ -231,19 +230,19 @@ function circleOf(
 
 t.test('no file imports itself through others', async (t) => {
   const sources = tracked.filter((file) => /^(?!test\/).*(?<!\.d)\.tsx?$/.test(file))
-  const arrows = new Map(sources.map((file) => [file, needsOf(file)]))
-  for (const file of sources) t.equal(circleOf(file, arrows)?.join(' -> '), undefined, file)
+  const imports = new Map(sources.map((file) => [file, needsOf(file)]))
+  for (const file of sources) t.equal(cycleOf(file, imports)?.join(' -> '), undefined, file)
   t.ok(
-    arrows.get('client/cli/home-calls.ts')?.includes('client/cli/share-home.ts'),
+    imports.get('client/cli/home-calls.ts')?.includes('client/cli/share-home.ts'),
     'import() counts',
   )
-  const circle = new Map([
+  const cycle = new Map([
     ['a', ['b']],
     ['b', ['d', 'c']],
     ['c', ['a']],
   ])
-  t.strictSame(circleOf('a', circle), ['a', 'b', 'c', 'a'])
-  t.equal(circleOf('d', circle), undefined)
+  t.strictSame(cycleOf('a', cycle), ['a', 'b', 'c', 'a'])
+  t.equal(cycleOf('d', cycle), undefined)
 })
 
 /** Returns the lines with `...{ a, b }` inside an object, where the compiler does not look for misspelt properties. */
@@ -341,7 +340,7 @@ t.test('the commands use the library only through its entry points', async (t) =
     t.notOk(isOpenToCommands(inner), inner)
   }
   for (const file of tracked.filter((one) => /^client\/(cli|rpc|tui)\/.*\.ts$/.test(one))) {
-    const files = importsOf(file).filter((target) => roomOf(target) !== undefined)
+    const files = importsOf(file).filter((target) => layerOf(target) !== undefined)
     t.strictSame(
       files.filter((target) => !isOpenToCommands(target)),
       [],
