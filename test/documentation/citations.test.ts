@@ -1,9 +1,9 @@
 /** The manual pages and headings that comments cite must exist. */
-import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
+import { listSourceFiles } from '../support/source-files.js'
 import { repositoryFile } from '../support/vectors.js'
 import { readPage } from './markdown.js'
 
@@ -37,11 +37,9 @@ function faultOf({ page, heading }: Citation, markdown: string | undefined): str
 }
 
 t.test('every cited page and heading exists', async (t) => {
-  const sources = ['*.ts', '*.mjs', '*.proto', '*.yml', 'Dockerfile', ':!test/documentation']
-  const files = execFileSync('git', ['ls-files', '--', ...sources], { cwd: root, encoding: 'utf8' })
+  const sources = /^(?!test\/documentation\/).*\.(ts|mjs|proto|yml)$|^Dockerfile$/
   let citations = 0
-  for (const file of files.trim().split('\n')) {
-    if (!existsSync(join(root, file))) continue
+  for (const file of listSourceFiles(root).filter((one) => sources.test(one))) {
     for (const one of citationsIn(readFileSync(join(root, file), 'utf8'))) {
       const path = join(root, one.page)
       const markdown = existsSync(path) ? readFileSync(path, 'utf8') : undefined

@@ -1,20 +1,14 @@
 /** Checks the manual's links, the files that it names, and the commands that it shows. */
-import { execFileSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import t from 'tap'
+import { listSourceFiles } from '../support/source-files.js'
 import { repositoryFile } from '../support/vectors.js'
 import { faultsOf, type Repository } from './check-page.js'
 
 const root = fileURLToPath(repositoryFile('.'))
 const read = (path: string) => readFileSync(repositoryFile(path), 'utf8')
-const tracked = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
-  cwd: root,
-  encoding: 'utf8',
-})
-const files = new Set(
-  tracked.split('\n').filter((file) => file !== '' && existsSync(repositoryFile(file))),
-)
+const files = new Set(listSourceFiles(root))
 const sources = [...files].filter((file) => /^(proto|client|node)\/.*\.ts$/.test(file))
 const { scripts }: { scripts: object } = JSON.parse(read('package.json'))
 const repository: Repository = {
