@@ -3,14 +3,12 @@
  * there is one.
  */
 import t from 'tap'
-import type { openMessenger } from '../../../client/messaging/messenger.js'
 import { matches } from '../../support/matches.js'
 import { createWorld, openUser } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices, upgradeClient } from './released-messenger.js'
 
 const hourMs = 3_600_000
 const found = await loadReleasedMessenger()
-const skip = typeof found === 'string' ? found : false
 
 const filled = (byte: number) => new Uint8Array(32).fill(byte)
 const photo = {
@@ -48,11 +46,11 @@ t.test('sends a file without a caption', async (t) => {
   for (const each of [alice, bob]) await each.messenger.close()
 })
 
-t.test('an older client gets a placeholder text for the file', { skip }, async (t) => {
+t.test('an older client gets a placeholder text for the file', async (t) => {
   const place = createWorld(332)
   const { clock } = place
   const alice = await openUser(place, 'alice')
-  const [bob] = await openReleasedDevices(place, 'bob', found as typeof openMessenger)
+  const [bob] = await openReleasedDevices(place, 'bob', found)
   if (bob === undefined) throw new Error('No device.')
   await alice.messenger.send('bob', 'Look', { file: photo })
   await clock.pass(hourMs)

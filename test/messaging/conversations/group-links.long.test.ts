@@ -25,7 +25,6 @@ import {
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 
 const found = await loadReleasedMessenger()
-const skip = typeof found === 'string' ? found : false
 
 const knocking = (device: Device, group: string) =>
   (device.messenger.conversation(group)?.knocks ?? []).map(({ name }) => name)
@@ -333,8 +332,7 @@ t.test('ignores a request from a device that its name does not list', async (t) 
   await close(alice, bob, eve, thief)
 })
 
-t.test('a member with an older client sees only that a user has joined', { skip }, async (t) => {
-  if (typeof found === 'string') return
+t.test('a member with an older client sees only that a user has joined', async (t) => {
   const place = createWorld(3710)
   const { clock } = place
   const alice = await openUser(place, 'alice')

@@ -504,29 +504,24 @@ t.test('acknowledges a part in the conversation in which it was announced', asyn
 })
 
 const earlier = await loadReleasedMessenger()
-const skip = typeof earlier === 'string' ? earlier : false
 
-t.test(
-  'announces no transfer to a device with an older client until it is upgraded',
-  { skip },
-  async (t) => {
-    const place = createWorld(903)
-    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
-    await alice.messenger.send('bob', 'one')
-    await place.clock.pass(hourMs)
-    const tablet = new Device(place, 'alice')
-    if (typeof earlier !== 'string') tablet.program = earlier
-    register(place, 'alice', [alice, tablet], 2)
-    await tablet.open()
-    const reach = () => alice.messenger.transfers.reach(tablet.signer.publicKey)
-    t.equal(await reach(), 'absent')
-    await alice.messenger.syncDevices()
-    await place.clock.pass(3 * hourMs)
-    t.equal(await reach(), 'earlier')
-    await upgradeClient(tablet)
-    await alice.messenger.send('bob', 'two')
-    await place.clock.pass(6 * hourMs)
-    t.equal(await reach(), 'told')
-    for (const each of [alice, bob, tablet]) await each.messenger.close()
-  },
-)
+t.test('announces no transfer to a device with an older client until it is upgraded', async (t) => {
+  const place = createWorld(903)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  await alice.messenger.send('bob', 'one')
+  await place.clock.pass(hourMs)
+  const tablet = new Device(place, 'alice')
+  tablet.program = earlier
+  register(place, 'alice', [alice, tablet], 2)
+  await tablet.open()
+  const reach = () => alice.messenger.transfers.reach(tablet.signer.publicKey)
+  t.equal(await reach(), 'absent')
+  await alice.messenger.syncDevices()
+  await place.clock.pass(3 * hourMs)
+  t.equal(await reach(), 'earlier')
+  await upgradeClient(tablet)
+  await alice.messenger.send('bob', 'two')
+  await place.clock.pass(6 * hourMs)
+  t.equal(await reach(), 'told')
+  for (const each of [alice, bob, tablet]) await each.messenger.close()
+})

@@ -1,5 +1,6 @@
 /** Tests removing a device from its name before the recipients have read its messages. */
 import t from 'tap'
+import type { Content } from '../../../client/messaging/content/content.js'
 import { linkSecretBytes } from '../../../proto/limits.js'
 import { matches } from '../../support/matches.js'
 import { createClub } from './club.js'
