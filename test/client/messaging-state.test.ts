@@ -8,7 +8,6 @@ import { printUnreadAndArrivingMessages } from '../../client/cli/messaging/watch
 import { ClientError } from '../../client/core/errors.js'
 import { createHpkeOpener } from '../../client/core/hpke.js'
 import { systemClock, systemRandom } from '../../client/core/ports.js'
-import { createContactsApi } from '../../client/library/chats/contacts.js'
 import { createProfilesApi } from '../../client/library/chats/profiles.js'
 import { createInMemoryStorage } from '../../client/library/homes/storage-location.js'
 import { migrateReadMarks } from '../../client/library/messenger/migrate-read-marks.js'
@@ -29,6 +28,7 @@ import {
   portableSignatures,
 } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
+import { contactsOf } from '../library/contacts-of.js'
 import { createWorld, openUser } from '../messaging/conversations/people.js'
 import { matches } from '../support/matches.js'
 import { callsOf, silentTalk } from './calls-of.js'
@@ -72,7 +72,7 @@ function callsTo(
     onEvent,
     history,
     send: async (to, text) => ({ state: 'waiting', ...(await send(to, text)) }),
-    contacts: createContactsApi(itself, itself),
+    contacts: contactsOf(messenger),
     profiles: createProfilesApi(itself, itself),
     conversations: async () => messenger.conversations(),
     async setLifetime(key, lifetimeMs) {

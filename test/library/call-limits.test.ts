@@ -1,10 +1,10 @@
 /** Tests that the calls which use the messenger obey their `timeoutMs` and `signal`. */
 import t from 'tap'
-import { createContactsApi } from '../../client/library/chats/contacts.js'
 import { createGroupsApi } from '../../client/library/chats/groups.js'
 import type { Messenger } from '../../client/messaging/messenger.js'
 import { matches } from '../support/matches.js'
 import { startMemoryFederation } from '../support/memory-federation.js'
+import { contactsOf } from './contacts-of.js'
 
 t.test('an aborted call changes nothing', async (t) => {
   const federation = await startMemoryFederation(t)
@@ -37,8 +37,7 @@ t.test('a lookup that gets no answer ends with the call', async (t) => {
       return never()
     },
   }
-  const open = async () => silent as Messenger
-  const contacts = createContactsApi(open, open)
+  const contacts = contactsOf(silent as Messenger)
   await t.rejects(contacts.check('ben', { timeoutMs: 1 }), { code: 'timeout' })
   await t.rejects(contacts.check('ben', { signal: stop.signal }), { code: 'aborted' })
   t.strictSame(given, [1, undefined])

@@ -18,10 +18,10 @@ t.test('the history is readable right after a restore', async (t) => {
   t.ok(messages > 0, `${messages} messages`)
   t.equal(shown.flat().length, messages)
   const [said] = shown.flat().filter(({ direction }) => direction === 'in')
-  if (said === undefined) throw new Error('Somebody wrote.')
-  const before = await rookery.unread(said.conversation)
+  if (said === undefined) throw new Error('The backup has no incoming message.')
+  t.equal(await rookery.unread(said.conversation), 1)
   await rookery.markRead([said])
-  t.equal(await rookery.unread(said.conversation), Math.max(0, before - 1))
+  t.equal(await rookery.unread(said.conversation), 0)
   const contacts = (await rookery.contacts.list()).map(({ name, state }) => `${name} ${state}`)
   t.strictSame(contacts.sort(), ['bob known', 'carol known'])
   t.strictSame(

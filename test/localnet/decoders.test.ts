@@ -59,13 +59,47 @@ t.test('binary decoders throw only their own errors on random input', async (t) 
     text: (bytes) => throwsOnly(() => parseClientRequest(bytes.toString()), RequestError),
     handshake: (bytes) => throwsOnly(() => parseHandshakeMessage(bytes.toString())),
     signature: (bytes) => !verifyBytes(bytes.subarray(0, 32), bytes, bytes.subarray(0, 64)),
-    state: (bytes) => throwsOnly(() => decodeState(bytes.toString()), Error),
   }
   for (const [name, holds] of Object.entries(decoders)) {
     t.doesNotThrow(
       () => fc.assert(fc.property(anyBytes(3000), holds), { seed: 7, numRuns: 300 }),
       name,
     )
+  }
+})
+
+t.test('a stored network with a wrong value is refused with the name of the field', async (t) => {
+  const hex = key.toString('hex')
+  const node = {
+    id: 1,
+    kind: 'mix',
+    layer: 1,
+    mixPort: 1,
+    gatewayPort: 0,
+    gatewayTlsPort: 0,
+    signingKey: hex,
+    encryptionKey: hex,
+  }
+  const epochs = { rotationId: 1, epochId: 0, startMs: 0, epochMs: 1, rotationEpochs: 1 }
+  const top = { format: 1, apiPort: 0, nodes: [node] }
+  const decode = (change: object) => decodeState(JSON.stringify({ ...top, epochs, ...change }))
+  t.equal(decode({}).nodes.length, 1)
+  t.throws(() => decodeState('{"format":'), SyntaxError)
+  const parts: [valid: object, decodeWith: (part: object) => unknown][] = [
+    [top, decode],
+    [node, (part) => decode({ nodes: [part] })],
+    [epochs, (part) => decode({ epochs: part })],
+  ]
+  for (const [valid, decodeWith] of parts) {
+    for (const field of Object.keys(valid)) {
+      for (const wrong of [null, true, -1, 1.5, 2 ** 53, '1', {}]) {
+        t.throws(
+          () => decodeWith({ ...valid, [field]: wrong }),
+          { message: new RegExp(`^${field} `) },
+          `${field}: ${wrong}`,
+        )
+      }
+    }
   }
 })
 

@@ -48,7 +48,8 @@ t.test("a recipient's dead gateway causes a probe, and no move", async (t) => {
   const peer = await openPeer()
   await inject('stop-gateway', { gateway: 1 })
   await carrier.send(peer.carrier.address, utf8('anybody there?'), 0)
-  while (counters().received === 0) await pause(200)
+  // Nobody writes to this gateway, so its first packet from the mixnet is the probe.
+  while (counters().receivedTotal === 0) await pause(200)
   await pause(15_000)
   t.equal(gatewayIndex(), 0)
   t.strictSame(inbox.frames, [], 'the probe is not passed on')

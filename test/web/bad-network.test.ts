@@ -63,13 +63,11 @@ t.test('only the start of a response has a timeout', async (t) => {
     name: 'TimeoutError',
     message: /does not answer/,
   })
-  const { url, waiting } = await silentServer(t)
-  const coming = fetchWithTimeout(url, 3_600_000)
-  await until(() => waiting.length > 0)
-  waiting[0]?.write('a long ')
-  const response = await coming
-  waiting[0]?.end('file')
-  t.equal(await response.text(), 'a long file')
+  const fetches = t.capture(globalThis, 'fetch', async () => new Response(new ReadableStream()))
+  await fetchWithTimeout(silent, 20)
+  // Timers of one length fire in the order of their creation.
+  await new Promise((resolve) => setTimeout(resolve, 20))
+  t.equal(fetches()[0]?.args[1]?.signal?.aborted, false, 'the body may arrive after the timeout')
 })
 
 t.test('reports being online when nodes answer', async (t) => {
