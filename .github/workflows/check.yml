@@ -10,8 +10,12 @@ permissions:
 
 jobs:
   check:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    env:
+      # Both come with the runner. Its Chromium is a snapshot build, which cannot play H.264, and Ubuntu has no firefox-esr.
+      ROOKERY_CHROMIUM: /usr/bin/google-chrome
+      ROOKERY_FIREFOX: /usr/bin/firefox
     steps:
       - uses: actions/checkout@v4
         with:
@@ -19,6 +23,8 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 26
+      # The sandboxes of browsers need user namespaces, which Ubuntu restricts.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
 
   # The first two commands of the README, in a fresh clone. They install and build what they need.
