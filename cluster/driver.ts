@@ -274,8 +274,6 @@ class DriverLoop implements Driver {
       return turn.manifest !== undefined
     })
     this.#member.finishTurn(turn)
-    const early = this.#deps.planted === 'vote-before-durable'
-    if (early) this.#sendAllWithVouchers(turn.sends.splice(0))
     const writes = turn.collectWritesToCommit(() => this.#member.numbers.takeUnsaved())
     if (writes === undefined) {
       this.#runEffectsOfDurableTurn(turn)

@@ -73,10 +73,10 @@ export class Member {
   readonly #incomingCertificates: IncomingCertificates
 
   constructor(driver: DriverDeps, chain: ManifestChain) {
-    const { store, signatures, settings, overlay, planted } = driver
+    const { store, signatures, settings, overlay } = driver
     const membership = new OwnMembership(driver, chain)
     const certified = new CertifiedNames(store, membership)
-    const vouchers = new Vouchers({ store, membership, signatures, planted })
+    const vouchers = new Vouchers({ store, membership, signatures })
     const claimTiming = new ClaimTiming(membership, certified, vouchers, driver)
     const evidencePool = new EvidencePool(membership, signatures, store)
     const numbers = new BatchNumbers(store)
@@ -94,7 +94,7 @@ export class Member {
     const isOff = settings.firstQuorumMs === 0
     const gathersVotes = driver.gathersNoVotes !== true
     const voteRecipients = new VoteRecipients({ ...known, openSlots, overlay, isOff, gathersVotes })
-    const slotMessages = new SlotMessages({ ...known, openSlots, signatures, planted })
+    const slotMessages = new SlotMessages({ ...known, openSlots, signatures })
     const offers = new CheckpointOffers(driver, membership)
     const handover = new Handover({ driver, membership, offers })
     const epochChange = new EpochChange({
@@ -189,8 +189,7 @@ export class Member {
     if (locked !== undefined) return { kind: 'pending', value: hexToBytes(locked.value), epoch }
     if (newest !== undefined)
       return { kind: 'certificate', certificate: newest, settled: knows, epoch }
-    const mayAnswer = knows || this.#deps.planted === 'unsettled-absence'
-    return mayAnswer ? { kind: 'absent', epoch } : { kind: 'unsettled' }
+    return knows ? { kind: 'absent', epoch } : { kind: 'unsettled' }
   }
 
   /**

@@ -18,7 +18,6 @@ import type { Voucher } from '../proto/members/voucher.js'
 import type { Certificate } from '../proto/names/certificate.js'
 import type { SignatureVerifier, Signer, Verified } from '../proto/signatures/signatures.js'
 import type { EncodedCertificate, PeerMessage } from './messages.js'
-import type { PlantedFault } from './rules/planted-faults.js'
 import type { RangeSet } from './rules/range-set.js'
 import type { RoundTimeouts } from './rules/round-timeouts.js'
 import type { Hex, Slot, ValidClaim } from './rules/slot.js'
@@ -263,8 +262,6 @@ export interface DriverDeps {
   readonly onForgery?: ((forgery: Forgery) => void) | undefined
   /** Called once, when a fault stops the driver. Nothing is received or sent afterwards. */
   readonly onFault: (fault: unknown) => void
-  /** A deliberate bug to enable. Only the simulator's mutation tests set it. */
-  readonly planted?: PlantedFault | undefined
   /**
    * Makes the quarantine of a retired name apply to its former owner too. Only the simulator sets it, to model older
    * members.

@@ -146,10 +146,10 @@ export class CheckpointService {
   }
 
   #isUsable({ epoch, timeMs }: Checkpoint): boolean {
-    const { driver, timers, planted } = this.#context
+    const { driver, timers } = this.#context
     return (
       epoch === newestManifestOf(driver.chain).manifest.epoch &&
-      (timeMs <= timers.now() + checkpointFreshMs || planted === 'keeps-future-checkpoint')
+      timeMs <= timers.now() + checkpointFreshMs
     )
   }
 

@@ -4,7 +4,6 @@ import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { Driver, NodeId, Overlay, Timers } from '../ports.js'
 import type { FrozenSet } from './frozen-set.js'
 import type { OwnSets, OwnSetsDeps } from './own-sets.js'
-import type { CheckpointServiceFault } from './planted-faults.js'
 import type { SetSearch } from './set-search.js'
 import type { CheckpointSettings } from './settings.js'
 
@@ -20,8 +19,6 @@ export interface CheckpointServiceDeps extends OwnSetsDeps {
   readonly timers: Pick<Timers, 'now' | 'after'>
   readonly signatures: SignatureVerifier
   readonly settings: CheckpointSettings
-  /** A deliberate bug to enable. Only the simulator sets it. */
-  readonly planted?: CheckpointServiceFault | undefined
 }
 
 /** A checkpoint with the sets that it describes. */

@@ -97,8 +97,7 @@ export class CheckpointProposer {
 
   /** @returns False if this member may not sign its own set. */
   #propose(state: SigningState, nowMs: number): boolean {
-    const { driver, overlay, own, settings, planted } = this.#context
-    if (planted === 'one-proposer' && state.member !== 0) return false
+    const { driver, overlay, own, settings } = this.#context
     if (this.#context.isInheritingOrders?.()) return false
     const [names, orders] = [own.names(), own.orders()]
     const timeMs = Math.floor(nowMs - settings.lagMs)

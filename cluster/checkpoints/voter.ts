@@ -85,13 +85,13 @@ export class CheckpointVoter {
 
   /** Signs the proposal if all conditions hold. Those that fail now may hold at the next check. */
   #check(from: NodeId, review: Review): void {
-    const { driver, overlay, own, timers, startSearch, planted } = this.#context
+    const { driver, overlay, own, timers, startSearch } = this.#context
     const { proposal } = review
     const state = driver.signingState()
     // A member that has closed its epoch, or has not settled, could vouch for an outdated set.
     if (state?.epoch !== proposal.epoch) return
     // Otherwise the member would vouch for slots that it has yet to precommit.
-    if (timers.now() <= proposal.timeMs && planted !== 'signs-early') return
+    if (timers.now() <= proposal.timeMs) return
     review.started ??= {
       unstored: state.unstoredSlots(),
       search: startSearch(from, own.names(), proposal.namesRoot),

@@ -56,10 +56,9 @@ export class ClosedEpochs {
 
   /** Whether a verified certificate counts. One of a closed epoch needs more than its own signatures. */
   admits(certificate: Certificate, from: NodeId, turn: Turn): boolean {
-    const { driver, membership } = this.#deps
+    const { membership } = this.#deps
     const { epoch, registration } = certificate
     if (epoch === membership.current.epoch || this.catchUp.includes(registration)) return true
-    if (driver.planted === 'trusts-old-certificates') return true
     if (this.handover.hasSealed(epoch) || !this.handover.isOpen(turn.nowMs)) return false
     return this.#isCovered(certificate, from, turn)
   }
@@ -98,14 +97,14 @@ export class ClosedEpochs {
    * manifest count, because one that has been away may have been misled.
    */
   #isCovered(certificate: Certificate, from: NodeId, turn: Turn): boolean {
-    const { driver, membership, epochChange } = this.#deps
+    const { membership, epochChange } = this.#deps
     const { epoch, registration } = certificate
     const closed = manifestAtEpoch(membership.chain, membership.current.epoch - 1)
     const isLocked = this.#isLockedOn(certificate) && this.handover.accepts(epoch, from, turn.nowMs)
     if (membership.settled && !isLocked) return false
     const listings = epochChange.listingsOf(registration)
     if (!isLocked && !listings.some(({ isCertified }) => isCertified)) return false
-    if (epoch === closed.epoch || driver.planted === 'trusts-one-close') return true
+    if (epoch === closed.epoch) return true
     const { precommits } = newestManifestOf(membership.chain)
     const isDecider = (member: number | undefined) =>
       precommits.some((one) => one.member === member)
@@ -118,7 +117,6 @@ export class ClosedEpochs {
 
   #discard({ epoch, registration }: Certificate, turn: Turn): void {
     const { driver, membership, openSlots } = this.#deps
-    if (driver.planted === 'keeps-forgeries') return
     const { federationId, name, sequence, slot } = registration
     turn.discarded.push(slot)
     driver.onForgery?.({ kind: 'certificate', epoch, name, from: undefined })

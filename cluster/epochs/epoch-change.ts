@@ -154,8 +154,7 @@ export class EpochChange {
   #abandonCloseAndEraseKey({ epoch }: Manifest, turn: Turn): void {
     const { driver, membership } = this.#deps
     membership.markOwnCloseDone(epoch)
-    if (!isKeyKeepingBugPlanted(driver.planted))
-      turn.afterDurable.push(() => driver.keys.erase(epoch))
+    turn.afterDurable.push(() => driver.keys.erase(epoch))
   }
 
   /**
@@ -163,14 +162,9 @@ export class EpochChange {
    * so.
    */
   #startEpochClose(closed: Manifest, turn: Turn): void {
-    const { driver, membership, openSlots, certified } = this.#deps
+    const { membership, openSlots, certified } = this.#deps
     const member = membership.ownMemberIndexIn(closed)
     if (member === undefined || this.#epochBeingClosed === closed.epoch) return
-    if (driver.planted === 'closes-without-locks') {
-      for (const slot of openSlots.all) {
-        openSlots.setAndPersist({ ...slot, locked: undefined, valid: undefined }, turn)
-      }
-    }
     const names = certified.allSlotsIfWithinLimit(turn, this.#sliceSizes.perTurn)
     const cover = closeContentOf(names ?? [], openSlots.all)
     if (names !== undefined) {
@@ -213,10 +207,8 @@ export class EpochChange {
     this.#epochBeingClosed = undefined
     // The member may have learned in the meantime that its disk is an old copy.
     if (!this.#deps.membership.isRestoredCopy(epoch)) {
-      const isLate = this.#deps.driver.planted === 'closes-with-late-locks'
-      const { locks } = isLate ? closeContentOf([], this.#deps.openSlots.all) : cover
-      const content = { epoch, member, ...summariseHashedContent(names, locks) }
-      this.#signAndBroadcastClose(closed, content, { ...cover, locks }, turn)
+      const content = { epoch, member, ...summariseHashedContent(names, cover.locks) }
+      this.#signAndBroadcastClose(closed, content, cover, turn)
     }
     this.settleIfPossible(turn)
   }
@@ -228,7 +220,6 @@ export class EpochChange {
     turn: Turn,
   ): void {
     const { driver, membership } = this.#deps
-    const { keys, planted } = driver
     const signer = membership.ownVotingSignerFor(closed)
     if (signer === undefined) return
     const { federationId } = membership
@@ -237,7 +228,7 @@ export class EpochChange {
     this.#storeVerifiedClose({ closing, cover: markAsVerified(cover) }, { isHere: true }, turn)
     membership.markOwnCloseDone(closed.epoch)
     turn.queueSend({ kind: 'closing', closing })
-    if (!isKeyKeepingBugPlanted(planted)) turn.afterDurable.push(() => keys.erase(closed.epoch))
+    turn.afterDurable.push(() => driver.keys.erase(closed.epoch))
     this.#peerCloses.onOwnCloseSigned(turn)
   }
 
@@ -246,7 +237,6 @@ export class EpochChange {
    */
   #eraseClosedKeys(): void {
     const { driver, membership } = this.#deps
-    if (isKeyKeepingBugPlanted(driver.planted)) return
     for (let epoch = 0; epoch < membership.current.epoch; epoch++) {
       const isStillToClose = membership.epochToClose?.epoch === epoch
       if (!isStillToClose && driver.keys.signer(epoch) !== undefined) driver.keys.erase(epoch)
@@ -351,8 +341,7 @@ export class EpochChange {
   }
 
   #releaseOldLocks(turn: Turn): void {
-    const { membership, openSlots, driver } = this.#deps
-    if (driver.planted === 'keeps-old-locks') return
+    const { membership, openSlots } = this.#deps
     const { epoch } = membership.current
     openSlots.discardBufferedPolkasBefore(epoch)
     for (const slot of openSlots.all) {
@@ -426,12 +415,11 @@ export class EpochChange {
 
   /** Returns the complete and valid epoch closes, or undefined if they are fewer than a quorum. */
   #quorumOfCloses(turn: Turn): CloseWithContent[] | undefined {
-    const { membership, driver } = this.#deps
+    const { membership } = this.#deps
     const { quorum } = manifestAtEpoch(membership.chain, membership.current.epoch - 1)
-    const needed = driver.planted === 'settles-with-too-few' ? Math.max(1, quorum - 1) : quorum
-    if (this.#settling.complete.length < needed) return undefined
+    if (this.#settling.complete.length < quorum) return undefined
     const complete = this.#settling.complete.filter((one) => this.#hasValidLocks(one, turn))
-    return complete.length < needed ? undefined : complete
+    return complete.length < quorum ? undefined : complete
   }
 
   /**
@@ -485,8 +473,4 @@ export class EpochChange {
       }
     }
   }
-}
-
-function isKeyKeepingBugPlanted(planted: DriverDeps['planted']): boolean {
-  return planted === 'keeps-closed-key' || planted === 'votes-after-close'
 }

@@ -16,7 +16,7 @@ import type { Turn } from '../state/turn.js'
 import type { CheckpointOffers } from '../sync/checkpoint-offers.js'
 
 export interface HandoverDeps {
-  readonly driver: Pick<DriverDeps, 'store' | 'settings' | 'planted'>
+  readonly driver: Pick<DriverDeps, 'store' | 'settings'>
   readonly membership: OwnMembership
   readonly offers: Pick<CheckpointOffers, 'isOfferedByMember' | 'isServedHere'>
 }
@@ -40,8 +40,6 @@ export class Handover {
   }
 
   hasSealed(epoch: number): boolean {
-    const { planted } = this.#deps.driver
-    if (planted === 'handover-never-ends' || planted === 'reopens-sealed-epochs') return false
     return epoch < (this.#seal?.epoch ?? 0)
   }
 
@@ -60,10 +58,7 @@ export class Handover {
    * would otherwise conclude that the handover is still going on.
    */
   get unannouncedSeal(): Checkpoint | undefined {
-    const { driver, offers } = this.#deps
-    return !offers.isServedHere && driver.planted !== 'hides-seal-after-restart'
-      ? this.#seal
-      : undefined
+    return this.#deps.offers.isServedHere ? undefined : this.#seal
   }
 
   /** Forgets whom this node has heard before this turn. The node may have been cut off since. */
@@ -84,17 +79,13 @@ export class Handover {
    */
   isOpen(nowMs: number): boolean {
     const { driver, membership, offers } = this.#deps
-    if (driver.planted === 'handover-never-ends') return true
     if (this.isSealed || offers.isOfferedByMember) return false
     const recentMs = heardIntervalsMax * driver.settings.reconcileMs
     const heard = [...this.#heardAtMs].flatMap(([peer, atMs]) =>
       Math.abs(nowMs - atMs) <= recentMs ? peer : [],
     )
     const members = [membership.nodeId, ...heard].filter((one) => membership.isCurrentMember(one))
-    return (
-      new Set(members).size >= membership.current.quorum ||
-      driver.planted === 'handover-without-quorum'
-    )
+    return new Set(members).size >= membership.current.quorum
   }
 
   /** Whether signatures of this closed epoch count now, if they come from this peer. */
@@ -139,10 +130,7 @@ export class Handover {
   }
 
   #mayAccept(epoch: number, from: NodeId): boolean {
-    const { driver, membership } = this.#deps
-    const isMember =
-      membership.wasMemberLately(from) || driver.planted === 'handover-with-strangers'
-    return isMember && !this.hasSealed(epoch)
+    return this.#deps.membership.wasMemberLately(from) && !this.hasSealed(epoch)
   }
 
   /** No closed epoch has voted on the next manifest. A forged polka would stand in for the operators' approval. */

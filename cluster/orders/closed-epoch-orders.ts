@@ -18,7 +18,6 @@ import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import { FrozenSet } from '../checkpoints/frozen-set.js'
 import type { Driver, DriverDeps, NodeId } from '../ports.js'
 import { estimatedBytesOf, type OrderBook } from './order-book.js'
-import type { OrderFault } from './planted-faults.js'
 
 /** A book of this size takes no more orders on one member's word, so that a holder of old keys cannot fill the disk. */
 const handoverBytesMax = 16 * 1_048_576
@@ -30,7 +29,6 @@ export interface ClosedEpochOrdersDeps extends Pick<DriverDeps, 'onForgery'> {
   readonly chain: () => ManifestChain
   readonly driver: Pick<Driver, 'acceptsInHandover' | 'announcedCheckpoint' | 'seal'>
   readonly signatures: SignatureVerifier
-  readonly planted?: OrderFault | undefined
 }
 
 export class ClosedEpochOrders {
@@ -47,18 +45,14 @@ export class ClosedEpochOrders {
 
   /** Whether an unknown order counts, provided that its approvals are valid. */
   admits(order: Order, from: NodeId): boolean {
-    const { book, chain, driver, signatures, planted } = this.#deps
+    const { book, chain, driver, signatures } = this.#deps
     const current = this.#current
-    if (order.epoch >= current.epoch || planted === 'old-orders-from-strangers') return true
+    if (order.epoch >= current.epoch) return true
     const closed = chain().at(-2)?.manifest ?? current
     if ([current, closed].some((manifest) => nodeIdsOf(manifest).includes(from)))
       this.#recordSender(order, from)
     if ((driver.announcedCheckpoint ?? driver.seal) !== this.#compared) this.compareWithCheckpoint()
-    if (
-      order.epoch < this.#confirmedEpoch &&
-      this.#changesName(order) &&
-      planted !== 'old-orders-after-checkpoint'
-    ) {
+    if (order.epoch < this.#confirmedEpoch && this.#changesName(order)) {
       if (!catchRefusal(() => verifyOrder(order, chain(), signatures))) this.#report(order, from)
       return false
     }
@@ -116,10 +110,10 @@ export class ClosedEpochOrders {
    * them. This node has then accepted them before it knew that their epoch had ended.
    */
   discardIfDisproved(lacking: readonly Order[]): void {
-    const { book, driver, planted } = this.#deps
+    const { book, driver } = this.#deps
     const suspects = new Set(lacking.filter(({ epoch }) => epoch < this.#current.epoch))
     const checkpoint = driver.announcedCheckpoint
-    if (suspects.size === 0 || checkpoint === undefined || planted === 'keeps-forged-orders') return
+    if (suspects.size === 0 || checkpoint === undefined) return
     this.compareWithCheckpoint()
     if (this.#isConfirmed) return
     const others = book.orders.filter((order) => !suspects.has(order))

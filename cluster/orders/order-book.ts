@@ -19,7 +19,6 @@ import {
 import { suspendedError } from '../../proto/orders/refusal.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
-import type { OrderFault } from './planted-faults.js'
 
 /** The estimated size of an order's header and approvals. */
 const orderOverheadBytes = 512
@@ -40,7 +39,6 @@ export interface OrderBookDeps {
   readonly signatures: SignatureVerifier
   /** Called when a new order suspends a name. */
   readonly onSuspended: (name: string) => void
-  readonly planted?: OrderFault | undefined
 }
 
 export interface AppliedEntry {
@@ -176,7 +174,7 @@ export class OrderBook {
     const applied: OrderEntry[] = []
     for (const [index, entry] of order.entries.entries()) {
       const subject = subjectOf(entry)
-      if (!this.#replaces(order, this.appliedTo(subject)?.order)) continue
+      if (!supersedes(order, this.appliedTo(subject)?.order)) continue
       let proof: Uint8Array | undefined
       const cachedProof = () => {
         proof ??= encodeOrderProof(order, index)
@@ -186,13 +184,6 @@ export class OrderBook {
       applied.push(entry)
     }
     return applied
-  }
-
-  #replaces(order: Order, other: Order | undefined): boolean {
-    const { planted } = this.#deps
-    if (planted === 'orders-in-arrival-order') return true
-    const ignoresEpochs = planted === 'orders-ranked-by-time'
-    return supersedes(order, other && ignoresEpochs ? { ...other, epoch: order.epoch } : other)
   }
 
   #recordVoided(order: Order): void {

@@ -196,9 +196,9 @@ export class OrderProposals {
   }
 
   #isOpen({ id, epoch, issuedAtMs }: Order): boolean {
-    const { book, timers, planted } = this.#deps
+    const { book, timers } = this.#deps
     const ageMs = timers.now() - issuedAtMs
-    const isAhead = ageMs < -aheadMsMax && planted !== 'far-future-orders'
+    const isAhead = ageMs < -aheadMsMax
     return epoch === this.#manifest.epoch && !isAhead && ageMs < proposalLifetimeMs && !book.has(id)
   }
 

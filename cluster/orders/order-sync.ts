@@ -105,11 +105,10 @@ export class OrderSync {
    * meanwhile. Otherwise a quorum of new members could seal the closed epochs without their orders.
    */
   isInheriting(): boolean {
-    const { chain, driver, planted } = this.#deps
+    const { chain, driver } = this.#deps
     const { manifest, recovery } = newestManifestOf(chain())
     const closed = chain().at(-2)?.manifest
-    if (!closed || recovery || driver.announcedCheckpoint || planted === 'seals-without-orders')
-      return false
+    if (!closed || recovery || driver.announcedCheckpoint) return false
     if (!includesHonestMember(closed, (member) => this.ordersOf(member) === 'more')) return false
     if (this.#inheriting.epoch !== manifest.epoch)
       this.#inheriting = { epoch: manifest.epoch, intervals: 0 }

@@ -76,7 +76,7 @@ export function continuesWithoutRecovery(
  * @throws RecoveryError, in which case nothing has changed
  */
 export function approveRecovery(plan: RecoveryPlan, node: ApprovingNode): NodeApproval {
-  const { keys, signatures, planted } = node
+  const { keys, signatures } = node
   const { manifest, recovery } = plan.entry
   const { manifest: last } = newestManifestOf(plan.chain)
   // A recovery that this node does not know would make its certificates invalid, and so evade the coverage check.
@@ -110,15 +110,14 @@ export function approveRecovery(plan: RecoveryPlan, node: ApprovingNode): NodeAp
       )
     },
   })
-  const base =
-    planted === 'recovery-skips-coverage' ? verified : checkCoverage(verified, node.own, signatures)
+  const base = checkCoverage(verified, node.own, signatures)
   const precommits: Uint8Array[] = []
   for (const { number, votes } of batchesOfBase(base, plan.entry, plan.base.label)) {
     if (voter) precommits.push(signBatch(votes, voter.member, number, voter.key).batch.signature)
   }
 
-  if (planted !== 'recovery-keeps-voting') keys.stopVoting(last.epoch)
-  if (voter && planted !== 'recovery-reuses-keys') keys.bindAttemptKey(recovery.id)
+  keys.stopVoting(last.epoch)
+  if (voter) keys.bindAttemptKey(recovery.id)
   if (oldMember === undefined) return { approval: undefined, precommits }
   const votingKey = ifListed(keys.oldVotingKey(last.epoch), last, oldMember)
   const approval = signRecoveryApproval(recovery, oldMember, keys.nodeKey, votingKey)

@@ -21,7 +21,6 @@ import type { MemberStore } from '../ports.js'
 import { closeContentOf } from '../rules/close-and-settle.js'
 import type { Slot } from '../rules/slot.js'
 import { expectProofOfWork, expectSuccession } from '../rules/validity.js'
-import type { RecoveryFault } from './planted-faults.js'
 
 /** A step of a recovery cannot go on. The message is meant for the operator. */
 export class RecoveryError extends Error {
@@ -47,7 +46,6 @@ export interface BaseContext {
   readonly signatures: SignatureVerifier
   readonly isForged?: ((entry: BaseEntry) => boolean) | undefined
   readonly onLeftOut?: ((registration: Registration, source: string) => void) | undefined
-  readonly planted?: RecoveryFault | undefined
 }
 
 /** Returns the test for entries that were signed with old keys. A node has every decision of the epochs that it has sealed. */
@@ -169,12 +167,8 @@ function chooseEntry(
   context: BaseContext,
 ): LabelledEntry | undefined {
   const certificates = all.filter(({ entry }) => !isLock(entry))
-  const locks = context.planted === 'recovery-drops-locks' ? [] : all
-  const direction = context.planted === 'recovery-takes-lowest-lock' ? 1 : -1
   const [chosen, ...others] =
-    certificates.length > 0
-      ? certificates
-      : locks.toSorted((a, b) => direction * compareRounds(a.entry, b.entry))
+    certificates.length > 0 ? certificates : all.toSorted((a, b) => compareRounds(b.entry, a.entry))
   if (chosen === undefined) return undefined
   const rival = others.find(
     ({ entry }) =>

@@ -4,7 +4,6 @@ import {
   type CertifiedManifest,
   extendChain,
   type ManifestChain,
-  newestManifestOf,
 } from '../../proto/members/manifest.js'
 import {
   isRecoveredManifest,
@@ -12,7 +11,6 @@ import {
   verifyRecovery,
 } from '../../proto/members/recovery.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
-import type { RecoveryFault } from './planted-faults.js'
 
 /**
  * Returns the recovery in a notice if it continues this node's chain, and q node keys and f + 1 voting keys have signed
@@ -23,7 +21,6 @@ export function recoveryThatStopsVoting(
   own: ManifestChain,
   manifests: readonly CertifiedManifest[],
   signatures: SignatureVerifier,
-  planted?: RecoveryFault | undefined,
 ): RecoveredManifest | undefined {
   const last = manifests.at(-1)
   if (last === undefined || !isRecoveredManifest(last)) return undefined
@@ -33,11 +30,7 @@ export function recoveryThatStopsVoting(
       .filter(({ manifest }) => manifest.epoch >= own.length)
       .reduce((known, next) => extendChain(known, next, signatures), own)
     const { signers } = verifyRecovery(chain, last, signatures)
-    const isEnough =
-      planted === 'recovery-counts-node-keys'
-        ? signers.nodeKeys.length >= newestManifestOf(chain).manifest.quorum
-        : signers.support === 'quorum'
-    return isEnough ? last : undefined
+    return signers.support === 'quorum' ? last : undefined
   } catch (error) {
     if (error instanceof RefusedError) return undefined
     throw error

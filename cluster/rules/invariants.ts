@@ -1,9 +1,6 @@
 /**
  * The invariants that hold for a slot after every step. Only a bug in this program can break them; no message from a
  * peer can, however false it is. So a failing assertion stops the node before it writes or sends anything.
- *
- * The assertions are skipped when a fault is planted, because the simulator must detect it by its effect on the
- * federation.
  */
 import { assert } from '../../proto/basics/assert.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'

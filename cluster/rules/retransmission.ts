@@ -40,20 +40,7 @@ export interface Retransmission {
  * of other members. If each member resent only its own latest vote, a slot could hang: B misses A's prevote, A moves on
  * to its precommit, and the prevote is never sent again.
  */
-export function messagesToResend(
-  slot: Slot,
-  { epoch, isTimely, planted }: StepContext,
-): Retransmission {
-  if (planted === 'resends-own-latest-only') {
-    const own = slot.votes.filter((vote) => vote.member === epoch.self)
-    const votes = own.slice(-1)
-    return {
-      votes,
-      claims: claimsToResendWithVotes(slot, votes, isTimely),
-      polka: undefined,
-      proposal: undefined,
-    }
-  }
+export function messagesToResend(slot: Slot, { isTimely }: StepContext): Retransmission {
   const votes = slot.votes.filter(({ round }) => round === slot.round || round === slot.round - 1)
   return {
     votes,

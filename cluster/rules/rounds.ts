@@ -8,7 +8,7 @@ import type { Phase } from '../../proto/decisions/votes.js'
 import { assertMayCastVote } from './invariants.js'
 import { type MutableSlot, selectProposalsToKeep } from './mutable-slot.js'
 import { proposerIndexOf } from './proposer.js'
-import type { Hex, KnownVote, Polka, UnsignedVote } from './slot.js'
+import type { Hex, Polka } from './slot.js'
 import {
   countDistinctVoters,
   countVotesFor,
@@ -64,23 +64,6 @@ export function adoptPolkaAsValidIfNewer(state: MutableSlot, polka: Polka): void
     state.valid = polka
     state.durable = true
   }
-  plantLatePrecommit(state, polka)
-}
-
-/**
- * A planted fault that never runs in production: it precommits on a late polka, which rule 2 forbids, for the simulator
- * to detect.
- */
-function plantLatePrecommit(state: MutableSlot, polka: Polka): void {
-  if (state.context.planted !== 'late-quorum-precommits' || !state.context.epoch.votes) return
-  if (polka.epoch !== state.before.epoch || polka.round >= state.round) return
-  const { self } = state.context.epoch
-  const isSamePrecommit = (one: UnsignedVote | KnownVote) =>
-    one.round === polka.round && one.phase === 'precommit' && one.value === polka.value
-  if (state.casts.some(isSamePrecommit)) return
-  if (state.votes.some((vote) => vote.member === self && isSamePrecommit(vote))) return
-  state.locked = polka
-  state.casts.push({ round: polka.round, phase: 'precommit', value: polka.value })
 }
 
 /**
@@ -168,13 +151,12 @@ function tryPrevote(state: MutableSlot): boolean {
  * would prevote a rival `b`, and `b` would get a second certificate.
  */
 function firstPrevoteValue(state: MutableSlot): Hex | undefined {
-  const ignoresLock = state.context.planted === 'round-zero-ignores-lock' && state.before.epoch > 0
   const bound = state.locked ?? state.valid
-  if (bound !== undefined && !ignoresLock) return bound.value
+  if (bound !== undefined) return bound.value
   for (const [value, claim] of state.known) {
     if (state.context.isTimely(claim)) return value
   }
-  return bound?.value
+  return undefined
 }
 
 /**
@@ -194,7 +176,7 @@ function answerToProposal(state: MutableSlot): Hex | 'nil' | undefined {
   if (!hasQuorum && !state.context.isTimely(claim)) return 'nil'
   if (state.locked === undefined || state.locked.value === value) return value
   if (validRound !== undefined && compareRounds(validRound, state.locked) >= 0) return value
-  return state.context.planted === 'no-lock-rule' ? value : 'nil'
+  return 'nil'
 }
 
 /**
@@ -253,7 +235,7 @@ function hasQuorumInCurrentRound(
 }
 
 export function castVote(state: MutableSlot, phase: Phase, value: Hex | undefined): void {
-  if (state.context.planted === undefined) assertMayCastVote(state, phase, value)
+  assertMayCastVote(state, phase, value)
   if (value !== undefined && phase === 'prevote') moveClaimToFront(state, value)
   state.casts.push({ round: state.round, phase, value })
   state.step = phase

@@ -10,7 +10,6 @@ import type { RoundId } from '../../proto/decisions/rounds.js'
 import type { Phase, VoteProof } from '../../proto/decisions/votes.js'
 import { type Claim, claimId } from '../../proto/names/claim.js'
 import type { Verified } from '../../proto/signatures/signatures.js'
-import type { PlantedFault } from './planted-faults.js'
 import type { RoundTimeouts } from './round-timeouts.js'
 
 /** 32 bytes as 64 hex digits. */
@@ -99,7 +98,6 @@ export interface StepContext {
    * owner, and it must have a voucher if one is required. A manifest must be approved by this member's operator.
    */
   readonly isTimely: (claim: ValidClaim) => boolean
-  readonly planted?: PlantedFault | undefined
 }
 
 /** A vote that this member casts. The driver signs it and feeds it back as an input. */

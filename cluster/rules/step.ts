@@ -19,6 +19,6 @@ export function applyInputAndRules(slot: Slot, input: SlotInput, context: StepCo
   recordInputInSlot(state, input)
   applyRulesUntilStable(state)
   const output = state.toStepOutput()
-  if (context.planted === undefined) assertStepInvariants(slot, output, context.epoch)
+  assertStepInvariants(slot, output, context.epoch)
   return output
 }

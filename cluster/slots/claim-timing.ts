@@ -15,7 +15,7 @@ import type { OwnMembership } from '../state/own-membership.js'
 import type { Turn } from '../state/turn.js'
 import type { Vouchers } from '../state/vouchers.js'
 
-type ClaimTimingDeps = Pick<DriverDeps, 'planted' | 'keepsOutFormerOwners' | 'isApprovedByOperator'>
+type ClaimTimingDeps = Pick<DriverDeps, 'keepsOutFormerOwners' | 'isApprovedByOperator'>
 
 export class ClaimTiming {
   readonly #membership: OwnMembership
@@ -63,8 +63,8 @@ export class ClaimTiming {
     if (manifest.epoch !== epoch + 1) {
       throw new RefusedError('old-epoch', `Epoch ${epoch} decides about the next manifest only.`)
     }
-    const { isApprovedByOperator, planted } = this.#deps
-    if (isApprovedByOperator?.(manifest) || planted === 'prevotes-unapproved-manifests') return
+    const { isApprovedByOperator } = this.#deps
+    if (isApprovedByOperator?.(manifest)) return
     throw new RefusedError('not-ready', 'The operator of this node has not approved the change.')
   }
 
@@ -81,7 +81,6 @@ export class ClaimTiming {
   #needsVoucher(claim: Claim, turn: Turn): boolean {
     if (claim.kind === 'manifest' || claim.registration.action !== 'claim') return false
     if (this.#membership.current.policy.isByInvitation !== true) return false
-    if (this.#deps.planted === 'nobody-asks-for-vouchers') return false
     const retired = this.#precedingRetirementOf(claim, turn)
     return retired === undefined || !this.#isReclaimByFormerOwner(claim, retired)
   }
@@ -111,7 +110,6 @@ export class ClaimTiming {
 
   #isReclaimByFormerOwner(claim: Claim, { certificate }: StoredCertificate): boolean {
     if (claim.kind === 'manifest' || this.#deps.keepsOutFormerOwners === true) return false
-    if (this.#deps.planted === 'anyone-claims-back') return true
     return isFormerOwner(claim.registration, certificate.registration)
   }
 

@@ -50,7 +50,7 @@ import { toKnownVote } from './signature-checks.js'
 const slotsPerTick = 128
 
 export interface OpenSlotsDeps {
-  readonly driver: Pick<DriverDeps, 'store' | 'settings' | 'planted'>
+  readonly driver: Pick<DriverDeps, 'store' | 'settings'>
   readonly membership: OwnMembership
   readonly claimTiming: ClaimTiming
   readonly evidencePool: EvidencePool
@@ -156,7 +156,6 @@ export class OpenSlots {
       epoch: membership.epochInfoAt(epoch),
       timeouts: driver.settings.timeouts,
       isTimely: (claim) => claimTiming.mayPrevoteNow(claim, turn),
-      planted: driver.planted,
     }
   }
 

@@ -13,7 +13,6 @@ import { nameSlotId, type Registration } from '../../proto/names/registration.js
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { MessageOf, PolkaMessage } from '../messages.js'
 import type { NodeId } from '../ports.js'
-import type { PlantedFault } from '../rules/planted-faults.js'
 import type { Hex } from '../rules/slot.js'
 import { expectProofOfWork } from '../rules/validity.js'
 import type { BatchNumbers } from '../state/batch-numbers.js'
@@ -41,7 +40,6 @@ export interface SlotMessagesDeps {
   readonly openSlots: OpenSlots
   readonly numbers: BatchNumbers
   readonly signatures: SignatureVerifier
-  readonly planted: PlantedFault | undefined
 }
 
 /**
@@ -266,8 +264,7 @@ export class SlotMessages {
       return
     }
     const epoch = open?.epoch ?? this.#deps.membership.current.epoch
-    const addedUp = this.#deps.planted === 'epochs-added-up'
-    const live = votes.filter(({ vote }) => vote.epoch === epoch || addedUp).map(toKnownVote)
+    const live = votes.filter(({ vote }) => vote.epoch === epoch).map(toKnownVote)
     if (live.length === 0) return
     if (open === undefined) this.#deps.openSlots.bufferVotesForUnopenedSlot(from, slot, live, turn)
     else this.#deps.openSlots.applyInputToSlot(key, { kind: 'votes', votes: live }, turn)
@@ -282,10 +279,7 @@ export class SlotMessages {
     if (open !== undefined && message.epoch > open.epoch) return
     if (open?.valid !== undefined && compareRounds(open.valid, message) >= 0) return
     if (open === undefined && this.sendDecisionIfDecided(slot, from, turn)) return
-    const polka =
-      this.#deps.planted === 'unchecked-prevotes'
-        ? { ...message, value: bytesToHex(message.value) }
-        : verifyPeerPolka(message, this.#verifier)
+    const polka = verifyPeerPolka(message, this.#verifier)
     this.#recordPolkaBatchNumbers(message)
     if (open?.claims.has(polka.value)) {
       this.#deps.openSlots.applyInputToSlot(key, { kind: 'polka', polka }, turn)

@@ -19,7 +19,7 @@ import { RestartCheckState } from './batch-numbers.js'
 import type { Turn } from './turn.js'
 
 export class OwnMembership {
-  readonly #deps: Pick<DriverDeps, 'keys' | 'nodeKey' | 'planted'>
+  readonly #deps: Pick<DriverDeps, 'keys' | 'nodeKey'>
   readonly nodeId: NodeId
   #chain: ManifestChain
   #settledEpoch: number
@@ -35,10 +35,7 @@ export class OwnMembership {
   /** A cache of the epoch parameters for the rules. It is cleared whenever the voting state changes. */
   readonly #epochs = new Map<number, EpochInfo>()
 
-  constructor(
-    deps: Pick<DriverDeps, 'keys' | 'nodeKey' | 'planted' | 'store'>,
-    chain: ManifestChain,
-  ) {
+  constructor(deps: Pick<DriverDeps, 'keys' | 'nodeKey' | 'store'>, chain: ManifestChain) {
     this.#deps = deps
     this.nodeId = bytesToHex(deps.nodeKey)
     this.#chain = chain
@@ -257,12 +254,7 @@ export class OwnMembership {
 
   #computeEpochInfo(number: number): EpochInfo {
     const manifest = manifestAtEpoch(this.#chain, number)
-    const { planted } = this.#deps
-    const isCurrent = number === this.current.epoch
-    const afterClose = planted === 'votes-after-close' && number === this.current.epoch - 1
-    const votes = isCurrent ? this.voting === true : afterClose && !this.settled
-    const epoch = epochInfoOf(manifest, this.ownMemberIndexIn(manifest), votes)
-    if (planted !== 'quorum-too-small') return epoch
-    return { ...epoch, quorum: Math.max(1, epoch.quorum - 1) }
+    const votes = number === this.current.epoch && this.voting === true
+    return epochInfoOf(manifest, this.ownMemberIndexIn(manifest), votes)
   }
 }

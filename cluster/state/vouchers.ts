@@ -14,7 +14,6 @@ import { type Voucher, verifyVoucherSignature } from '../../proto/members/vouche
 import type { Registration } from '../../proto/names/registration.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
 import type { MemberStore, NodeId, VouchersOfMember } from '../ports.js'
-import type { PlantedFault } from '../rules/planted-faults.js'
 import type { Hex } from '../rules/slot.js'
 import {
   expectCurrentMemberVoucher,
@@ -30,7 +29,6 @@ export interface VouchersDeps {
   readonly store: Pick<MemberStore, 'vouchers'>
   readonly membership: OwnMembership
   readonly signatures: SignatureVerifier
-  readonly planted: PlantedFault | undefined
 }
 
 export class Vouchers {
@@ -86,18 +84,14 @@ export class Vouchers {
    *   member, or its number has been used twice.
    */
   verifyAndStoreIfNew(voucher: Voucher, turn: Turn): boolean {
-    const { membership, signatures, planted } = this.#deps
+    const { membership, signatures } = this.#deps
     const known = this.#byNumber.get(voucherKeyOf(voucher)) ?? []
     if (known.length > 1) throw usedTwiceError()
     if (known.some((one) => equalBytes(one.registrationId, voucher.registrationId))) return false
     expectSameFederation(voucher.federationId, membership.chain, 'voucher')
-    if (planted !== 'vouchers-never-expire') expectVoucherDay(voucher, turn.nowMs, voucherDays)
+    expectVoucherDay(voucher, turn.nowMs, voucherDays)
     if (!membership.wasMemberLately(bytesToHex(voucher.nodeKey))) {
       throw notInvitedError('The invitation was confirmed by a node that is not a member.')
-    }
-    if (known.length > 0 && planted === 'number-stays-good') throw usedTwiceError()
-    if (planted === 'vouchers-are-counted' && this.#hasAnyVoucherFromSameNode(voucher)) {
-      throw notInvitedError('The member that confirmed the invitation has confirmed too many.')
     }
     verifyVoucherSignature(voucher, signatures)
     this.#forgetVouchersBeforeDay(utcDayNumberOf(turn.nowMs) - voucherDays - 1)
@@ -117,7 +111,7 @@ export class Vouchers {
   expectValidVoucherFor({ id, epoch }: Registration, nowMs: number): void {
     const { chain } = this.#deps.membership
     const voucher = this.receivedForRegistration(bytesToHex(id))
-    if (epoch < chain.length && !this.#isCheckSkipped(voucher, nowMs)) {
+    if (epoch < chain.length) {
       expectCurrentMemberVoucher(vouchingManifestAt(chain, epoch), voucher, nowMs)
     }
     if (voucher !== undefined) this.expectNumberUsedOnce(voucher)
@@ -128,20 +122,7 @@ export class Vouchers {
    * @throws RefusedError `not-invited` if it was also used for another registration.
    */
   expectNumberUsedOnce(voucher: Voucher): void {
-    if (this.#deps.planted === 'number-gives-two-names') return
     if ((this.#byNumber.get(voucherKeyOf(voucher))?.length ?? 0) > 1) throw usedTwiceError()
-  }
-
-  /** Whether a planted fault skips the check of this voucher. It is always false in production. */
-  #isCheckSkipped(voucher: Voucher | undefined, nowMs: number): boolean {
-    const { planted } = this.#deps
-    if (voucher === undefined) return false
-    if (planted === 'former-members-vouch') return true
-    return planted === 'vouchers-never-expire' && voucher.day < utcDayNumberOf(nowMs) - voucherDays
-  }
-
-  #hasAnyVoucherFromSameNode({ nodeKey }: Voucher): boolean {
-    return [...this.#byNumber.values()].some(([one]) => one && equalBytes(one.nodeKey, nodeKey))
   }
 
   #addToIndexes(voucher: Voucher): void {

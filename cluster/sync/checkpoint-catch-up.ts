@@ -18,7 +18,7 @@ import type { CheckpointOffer, CheckpointOffers } from './checkpoint-offers.js'
 import { PeerComparison } from './peer-comparison.js'
 
 export interface CheckpointCatchUpDeps {
-  readonly driver: Pick<DriverDeps, 'store' | 'settings' | 'planted'>
+  readonly driver: Pick<DriverDeps, 'store' | 'settings'>
   readonly membership: OwnMembership
   readonly certified: CertifiedNames
   readonly offers: CheckpointOffers
@@ -102,8 +102,6 @@ export class CheckpointCatchUp {
     )
     for (const { slot } of found.missingThere)
       if (this.#oldCertificateOf(slot)) attempt.surplus.push(slot)
-    if (this.#deps.driver.planted === 'discards-early')
-      this.#discardOld(attempt.surplus.splice(0), turn)
   }
 
   /** Returns a stored certificate of a closed epoch. One of the current epoch may simply be newer than the checkpoint. */
@@ -149,8 +147,7 @@ export class CheckpointCatchUp {
     if (comparison.state === 'under-way') return
     this.restart(turn)
     if (comparison.state === 'completed') this.#discardOld(surplus, turn)
-    const hasAll = missing.size === 0 || this.#deps.driver.planted === 'seals-with-missing-names'
-    if (comparison.state === 'completed' && hasAll) this.#complete(checkpoint, turn)
+    if (comparison.state === 'completed' && missing.size === 0) this.#complete(checkpoint, turn)
     else if (!hasStored) {
       this.#deps.offers.recordFruitlessAttempt(peer)
       this.#isPaused = true
@@ -181,7 +178,6 @@ export class CheckpointCatchUp {
       number: offer.attempts,
       // The service for checkpoints may be asking the same peer, and both see all answers.
       strays: Number.POSITIVE_INFINITY,
-      planted: driver.planted,
     })
     this.#attempt = { ...offer, comparison, missing: new Map(), surplus: [], hasStored: false }
     comparison.sendRequestsOrFinish(turn)

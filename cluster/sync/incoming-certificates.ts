@@ -43,7 +43,7 @@ export interface IncomingCertificatesDeps {
   readonly openSlots: Pick<OpenSlots, 'get'>
   readonly reconciler: Reconciler
   readonly closedEpochs: ClosedEpochs
-  readonly driver: Pick<DriverDeps, 'planted' | 'onForgery'>
+  readonly driver: Pick<DriverDeps, 'onForgery'>
   readonly signatures: SignatureVerifier
   readonly certify: (stored: WrittenCertificate, turn: Turn) => void
 }
@@ -178,7 +178,7 @@ export class IncomingCertificates {
   #followsElseWait(received: ReceivedCertificate, turn: Turn): boolean {
     const { driver, signatures } = this.#deps
     const { epoch, registration } = received.certificate
-    if (registration.sequence === 0 || driver.planted === 'skips-succession') return true
+    if (registration.sequence === 0) return true
     const predecessor = this.#predecessorOf(registration, turn)
     if (predecessor === undefined) {
       this.#waiting.add(received)

@@ -14,7 +14,6 @@ import {
 } from '../limits.js'
 import type { NodeId } from '../ports.js'
 import { compareCheckpointRanges, verifyCheckpointRanges } from '../rules/checkpoint-ranges.js'
-import type { PlantedFault } from '../rules/planted-faults.js'
 import {
   emptySummary,
   type RangePrefix,
@@ -58,7 +57,6 @@ export interface PeerComparisonDeps {
   readonly number: number
   /** The number of answers to earlier requests that may still arrive from this peer. */
   readonly strays: number
-  readonly planted?: PlantedFault | undefined
 }
 
 export class PeerComparison {
@@ -208,11 +206,10 @@ export class PeerComparison {
 
   /** @throws RefusedError `malformed` */
   #compare(asked: RangeMessage, message: RangeMessage): RangeFindings {
-    const { set, namesRoot, planted } = this.#deps
+    const { set, namesRoot } = this.#deps
     const answer = readRangeMessage(message)
     if (namesRoot === undefined) return compareRangeAnswer(set, asked, answer)
-    if (planted !== 'trusts-checkpoint-ranges')
-      verifyCheckpointRanges(asked, answer, this.#peerSummaries)
+    verifyCheckpointRanges(asked, answer, this.#peerSummaries)
     return compareCheckpointRanges(set, answer)
   }
 

@@ -6,7 +6,6 @@ import fc from 'fast-check'
 import t from 'tap'
 import type { SlotInput } from '../../cluster/rules/inputs.js'
 import type { StepOutput } from '../../cluster/rules/mutable-slot.js'
-import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { messagesToResend } from '../../cluster/rules/retransmission.js'
 import {
   type Hex,
@@ -26,6 +25,8 @@ import {
 import { applyInputAndRules } from '../../cluster/rules/step.js'
 import { quorumSizeOf } from '../../proto/decisions/quorum.js'
 import { compareRounds } from '../../proto/decisions/rounds.js'
+import { activateFault } from '../../tools/simulator/faults/active-fault.js'
+import { importPatched } from '../../tools/simulator/faults/import-patched.js'
 import {
   claimOf,
   contextOf,
@@ -132,8 +133,8 @@ class Subject {
     readonly settings: {
       readonly votes: boolean
       readonly untimely: string
-      readonly planted?: PlantedFault
     },
+    readonly step = applyInputAndRules,
   ) {
     this.apply({ kind: 'wake' })
   }
@@ -229,7 +230,7 @@ class Subject {
   apply(input: SlotInput): void {
     if (this.decided) return
     const before = this.slot
-    const output = applyInputAndRules(before, input, this.context)
+    const output = this.step(before, input, this.context)
     this.#checkRise(before, output.slot)
     for (const cast of output.casts) this.#onCast(cast, before, output)
     for (const propose of output.proposes) this.#onPropose(propose, output.slot)
@@ -326,9 +327,9 @@ function expect(holds: unknown, what: string): void {
 
 const ends = { decided: 0, locked: 0, later: 0 }
 
-function anyLife(planted?: PlantedFault) {
+function anyLife(step = applyInputAndRules) {
   return fc.property(world, ({ members, events, ...settings }) => {
-    const subject = new Subject(members, { ...settings, ...(planted && { planted }) })
+    const subject = new Subject(members, settings, step)
     for (const one of events) subject.happen(one)
     if (subject.decided) ends.decided += 1
     if (subject.slot.locked !== undefined) ends.locked += 1
@@ -342,12 +343,20 @@ t.test('the invariants hold for any events in any order', async (t) => {
 })
 
 t.test('the properties detect each fault planted in the rules', async (t) => {
+  const patched = await importPatched<typeof import('../../cluster/rules/step.js')>(
+    new URL('../../cluster/rules/step.js', import.meta.url),
+  )
+  t.teardown(() => activateFault(undefined))
   for (const planted of [
     'no-lock-rule',
     'round-zero-ignores-lock',
     'late-quorum-precommits',
   ] as const) {
-    const { failed, counterexample } = fc.check(anyLife(planted), { seed, numRuns: 3_000 })
+    activateFault(planted)
+    const { failed, counterexample } = fc.check(anyLife(patched.applyInputAndRules), {
+      seed,
+      numRuns: 3_000,
+    })
     t.ok(failed, `${planted}: ${JSON.stringify(counterexample?.[0].events)}`)
   }
 })

@@ -6,7 +6,6 @@
 import type { Test } from 'tap'
 import type { SlotInput } from '../../cluster/rules/inputs.js'
 import type { Equivocation } from '../../cluster/rules/mutable-slot.js'
-import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { proposerIndexOf } from '../../cluster/rules/proposer.js'
 import {
   type Hex,
@@ -185,10 +184,8 @@ export function contextOf({
   votes = true,
   untimely = '',
   epoch = tableEpoch,
-  planted,
 }: Pick<Row, 'members' | 'self' | 'votes' | 'untimely'> & {
   readonly epoch?: number
-  readonly planted?: PlantedFault
 }): StepContext {
   return {
     epoch: {
@@ -201,7 +198,6 @@ export function contextOf({
     },
     timeouts: { firstMs: 100, growthMs: 10 },
     isTimely: (claim) => !untimely.split(' ').includes(letterOf(valueOfClaim(claim))),
-    planted,
   }
 }
 

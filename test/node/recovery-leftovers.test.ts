@@ -97,7 +97,7 @@ t.test('a member that a recovery has removed vouches for no name', async (t) => 
   const store = newDisk(chain[0], 0)
   const membership = new OwnMembership({ nodeKey, keys, store }, chain)
   const vouchersWith = (...stored: Voucher[]) =>
-    new Vouchers({ store: { vouchers: () => stored }, membership, signatures, planted: undefined })
+    new Vouchers({ store: { vouchers: () => stored }, membership, signatures })
   t.throws(() => vouchersWith(removed).expectValidVoucherFor(registration, testTimeMs), notInvited)
   const vouchers = vouchersWith(kept)
   t.throws(() => vouchers.verifyAndStoreIfNew(removed, { nowMs: testTimeMs } as Turn), notInvited)

@@ -10,10 +10,12 @@ import {
   makeCheckpointScenario,
 } from '../../tools/simulator/checkpoints/checkpoint-scenario.js'
 import {
-  findCheckpointFault,
   playCheckpoints,
   runCheckpointSeeds,
 } from '../../tools/simulator/checkpoints/play-checkpoints.js'
+import { loadPatchedPlayers } from '../../tools/simulator/faults/load-players.js'
+
+const patched = await loadPatchedPlayers()
 
 /** `npm run simulate:mutants` finds new seeds when the scenarios or the driver have changed. */
 const seedOf: Record<CheckpointFault, number> = {
@@ -39,7 +41,7 @@ t.test('the promises hold in 100 worlds', async (t) => {
 
 t.test('each planted fault breaks its promise in a world that passes without it', async (t) => {
   for (const planted of checkpointFaults)
-    t.ok(findCheckpointFault(planted, seedOf[planted], 1), planted)
+    t.ok(patched.findCheckpointFault(planted, seedOf[planted], 1), planted)
 })
 
 t.test('a member that proposes without a pause completes few checkpoints', async (t) => {

@@ -3,15 +3,17 @@
  * seeds when the scenarios or the driver have changed.
  */
 import t from 'tap'
-import { type PlantedFault, plantedFaults } from '../../cluster/rules/planted-faults.js'
+import { applyPatches } from '../../tools/simulator/faults/apply-patches.js'
+import { type PlantedFault, plantedFaults } from '../../tools/simulator/faults/fault-names.js'
+import { loadPatchedPlayers } from '../../tools/simulator/faults/load-players.js'
 import { makeScenario } from '../../tools/simulator/make-scenario.js'
-import { shrinkFailingScenario } from '../../tools/simulator/shrink.js'
 import {
   breaksProtocolPromise,
   failsWithinFaultAssumption,
   simulateSeed,
 } from '../../tools/simulator/verdict.js'
-import { playScenario } from '../../tools/simulator/world.js'
+
+const patched = await loadPatchedPlayers()
 
 const seedOf: Record<PlantedFault, number> = {
   'vote-before-durable': 121,
@@ -41,7 +43,7 @@ const seedOf: Record<PlantedFault, number> = {
 for (const planted of plantedFaults) {
   t.test(planted, async (t) => {
     const seed = seedOf[planted]
-    const caught = simulateSeed(seed, {}, planted)
+    const caught = patched.simulateSeed(seed, {}, planted)
     t.ok(breaksProtocolPromise(caught), `seed ${seed} notices: ${caught.broken?.sentence}`)
     t.notOk(failsWithinFaultAssumption(simulateSeed(seed, {})), `seed ${seed} passes without it`)
   })
@@ -50,10 +52,21 @@ for (const planted of plantedFaults) {
 t.test('shrinks a failing world to the events that cause the failure', async (t) => {
   const planted = 'closes-without-locks'
   const whole = makeScenario(seedOf[planted])
-  const { broken } = playScenario(whole, { planted })
+  const { broken } = patched.playScenario(whole, { planted })
   if (broken === undefined) throw new Error('This world fails')
-  const small = shrinkFailingScenario(whole, broken.promise, planted)
-  t.equal(playScenario(small, { planted }).broken?.promise, broken.promise)
+  const small = patched.shrinkFailingScenario(whole, broken.promise, planted)
+  t.equal(patched.playScenario(small, { planted }).broken?.promise, broken.promise)
   t.ok(small.acts.length + small.owners.length <= whole.acts.length + whole.owners.length)
   t.ok(small.changes.length > 0, 'without a change nobody closes')
+})
+
+t.test('the patched copy behaves like the product while no fault is planted', async (t) => {
+  for (const seed of [7, 50, 227])
+    t.strictSame(patched.simulateSeed(seed, {}), simulateSeed(seed, {}))
+})
+
+t.test('a patch that fits nowhere, or in two places, is refused', async (t) => {
+  const patches = [{ faults: ['lazy'], before: 'check()', insert: 'return' }]
+  t.throws(() => applyPatches('verify()', patches), /lazy finds "check\(\)" 0 times/)
+  t.throws(() => applyPatches('check(); check()', patches), /2 times/)
 })

@@ -1,10 +1,9 @@
 /** The promises against old keys hold in worlds with fixed seeds, and each planted fault is caught. */
 import t from 'tap'
-import {
-  faultsWithOldKeys,
-  findOldKeyFault,
-  runOldKeySeeds,
-} from '../../tools/simulator/old-keys/play-old-keys.js'
+import { loadPatchedPlayers } from '../../tools/simulator/faults/load-players.js'
+import { faultsWithOldKeys, runOldKeySeeds } from '../../tools/simulator/old-keys/play-old-keys.js'
+
+const patched = await loadPatchedPlayers()
 
 /** `npm run simulate:mutants` finds new seeds when the scenarios or the driver have changed. */
 const detections: Record<
@@ -36,6 +35,6 @@ t.test('the promises hold in 25 worlds', async (t) => {
 t.test('each planted fault breaks its promise, in a world that passes without it', async (t) => {
   for (const planted of faultsWithOldKeys) {
     const [seed, promise] = detections[planted]
-    t.equal(findOldKeyFault(planted, seed, 1)?.broken?.promise, promise, planted)
+    t.equal(patched.findOldKeyFault(planted, seed, 1)?.broken?.promise, promise, planted)
   }
 })

@@ -1,7 +1,10 @@
 /** The promises of orders hold in worlds with fixed seeds, and each planted fault is caught. */
 import t from 'tap'
-import { type OrderFault, orderFaults } from '../../cluster/orders/planted-faults.js'
-import { findOrderFault, runOrderSeeds } from '../../tools/simulator/orders/play-orders.js'
+import { type OrderFault, orderFaults } from '../../tools/simulator/faults/fault-names.js'
+import { loadPatchedPlayers } from '../../tools/simulator/faults/load-players.js'
+import { runOrderSeeds } from '../../tools/simulator/orders/play-orders.js'
+
+const patched = await loadPatchedPlayers()
 
 const promiseBrokenBy: Record<OrderFault, string> = {
   'orders-in-arrival-order': 'orders-converge',
@@ -18,5 +21,9 @@ t.test('the promises hold in 100 worlds', async (t) => {
 
 t.test('each planted fault breaks its promise', async (t) => {
   for (const planted of orderFaults)
-    t.equal(findOrderFault(planted, 1, 100)?.broken?.promise, promiseBrokenBy[planted], planted)
+    t.equal(
+      patched.findOrderFault(planted, 1, 100)?.broken?.promise,
+      promiseBrokenBy[planted],
+      planted,
+    )
 })

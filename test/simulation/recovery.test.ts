@@ -1,8 +1,11 @@
 /** The promises of a recovery hold in worlds with fixed seeds, and each planted fault is caught. */
 import t from 'tap'
-import { type RecoveryFault, recoveryFaults } from '../../cluster/recovery/planted-faults.js'
+import { type RecoveryFault, recoveryFaults } from '../../tools/simulator/faults/fault-names.js'
+import { loadPatchedPlayers } from '../../tools/simulator/faults/load-players.js'
 import { failsWithinFaultAssumption, simulateSeed } from '../../tools/simulator/verdict.js'
 import { matches } from '../support/matches.js'
+
+const patched = await loadPatchedPlayers()
 
 const family = { family: 'recovery' } as const
 
@@ -28,7 +31,7 @@ t.test('the promises hold in 30 disasters', async (t) => {
 for (const planted of recoveryFaults) {
   t.test(planted, async (t) => {
     const [seed, sentence] = caughtBy[planted]
-    const caught = simulateSeed(seed, family, planted)
+    const caught = patched.simulateSeed(seed, family, planted)
     matches(t, caught.broken, { sentence })
     t.equal(caught.outside, undefined)
     t.equal(simulateSeed(seed, family).broken, undefined, `seed ${seed} passes without it`)

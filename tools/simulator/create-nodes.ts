@@ -1,12 +1,12 @@
 /** Creates the nodes of a world and the network between them. */
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { DriverSettings, NodeId, Overlay } from '../../cluster/ports.js'
-import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import { createLiarTrafficHooks, type LiarTrafficHooks } from './adversary.js'
 import { describeMessage } from './describe.js'
 import type { DoubleVoteChecker } from './double-vote-checker.js'
+import type { PlantedFault } from './faults/fault-names.js'
 import { scheduleKeyTheft } from './key-thief.js'
 import { createMemberNode } from './member-node.js'
 import { createNetwork, type SimulatedNetwork } from './network.js'
@@ -95,7 +95,6 @@ export function createNodes(deps: PopulationDeps): WorldNodes {
       plan,
       settings: driverSettingsForSeed(scenario.seed),
       genesis: deps.genesis,
-      planted: deps.planted,
       overlay: createOverlayForNode({ network, ids, tally }, index),
       wrapOverlay: (overlay, self) => liar?.wrapOverlay(overlay, self) ?? overlay,
       onClosing: (closer) => {

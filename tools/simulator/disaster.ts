@@ -5,7 +5,6 @@
 import { memberIndexOf, type NodeApproval } from '../../cluster/recovery/approve.js'
 import { type BaseEntry, BaseHasher, isLock } from '../../cluster/recovery/base.js'
 import { recoveryThatStopsVoting } from '../../cluster/recovery/notice.js'
-import type { RecoveryFault } from '../../cluster/recovery/planted-faults.js'
 import { createUnsignedRecovery } from '../../cluster/recovery/record.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { verifyLock } from '../../proto/decisions/epoch-close.js'
@@ -13,6 +12,7 @@ import { catchRefusal } from '../../proto/errors.js'
 import { type ManifestChain, newestManifestOf } from '../../proto/members/manifest.js'
 import { createRecoveredManifest, signRecoveryApproval } from '../../proto/members/recovery.js'
 import { openCertificate } from '../../proto/names/certificate.js'
+import type { RecoveryFault } from './faults/fault-names.js'
 import { worldStartMs } from './node-identity.js'
 import type { RandomStream } from './random-streams.js'
 import {
@@ -195,7 +195,7 @@ function withoutMarks([genesis, ...later]: ManifestChain): ManifestChain {
  * Checks that a thief of all backups, with the voting keys of all liars, can neither stop a node nor make a client ask
  * its user. Both go by the same classification of the signers. The thief tries every epoch.
  */
-function checkThiefOfBackups({ world, planted }: Disaster): void {
+function checkThiefOfBackups({ world }: Disaster): void {
   const { nodes, promises } = world
   const [genesis, ...later] = promises.census.chain
   const nodeKey = fakeEd25519Signer('thief').publicKey
@@ -216,7 +216,7 @@ function checkThiefOfBackups({ world, planted }: Disaster): void {
       return signRecoveryApproval(recovery, member, key, canVote ? keys.signer(epoch) : undefined)
     })
     const forged = createRecoveredManifest(manifest, recovery, approvals)
-    if (recoveryThatStopsVoting(chain, [forged], signatures, planted) === undefined) continue
+    if (recoveryThatStopsVoting(chain, [forged], signatures) === undefined) continue
     promises.reportBrokenPromise(
       'membership',
       `A recovery of epoch ${epoch} that a thief of backups has signed stops nodes and prompts users.`,

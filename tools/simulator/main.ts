@@ -5,26 +5,27 @@
 
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
-import { orderFaults } from '../../cluster/orders/planted-faults.js'
-import { isRecoveryFault, recoveryFaults } from '../../cluster/recovery/planted-faults.js'
-import { plantedFaults } from '../../cluster/rules/planted-faults.js'
 import { checkpointFaults, isCheckpointFault } from './checkpoints/checkpoint-faults.js'
 import { makeCheckpointScenario } from './checkpoints/checkpoint-scenario.js'
-import { playCheckpoints, runCheckpointSeeds } from './checkpoints/play-checkpoints.js'
+import {
+  isRecoveryFault,
+  orderFaults,
+  plantedFaults,
+  recoveryFaults,
+} from './faults/fault-names.js'
+import { loadPlayersFor } from './faults/load-players.js'
 import { families, makeScenario, type ScenarioOptions } from './make-scenario.js'
 import { makeOldKeyScenario } from './old-keys/old-key-scenario.js'
-import { faultsWithOldKeys, playOldKeys, runOldKeySeeds } from './old-keys/play-old-keys.js'
+import { faultsWithOldKeys } from './old-keys/play-old-keys.js'
 import { makeOrderScenario } from './orders/order-scenario.js'
-import { isOrderFault, playOrders, runOrderSeeds } from './orders/play-orders.js'
+import { isOrderFault } from './orders/play-orders.js'
 import { runPollScenario } from './polls/play-poll.js'
 import { isPollFault, pollFaults } from './polls/poll-faults.js'
 import { makePollScenario } from './polls/poll-scenario.js'
 import { runPolls, shrinkFailingPollScenario } from './polls/run-polls.js'
 import { measureRegistrationCost } from './registration-cost.js'
 import { runSeeds } from './run-seeds.js'
-import { shrinkFailingScenario } from './shrink.js'
 import { createSummary } from './summary.js'
-import { playScenario } from './world.js'
 
 const progressMs = 5_000
 const failuresShown = 5
@@ -79,6 +80,7 @@ const options = await yargs(hideBin(process.argv))
 
 const { seeds, from, members, plant, trace } = options
 const family = options.family ?? (isRecoveryFault(plant) ? 'recovery' : undefined)
+const players = await loadPlayersFor(plant)
 const startedAt = performance.now()
 let progressPrintedAt = startedAt
 /** Whether only polls are simulated. They have their own worlds and rules. */
@@ -153,10 +155,10 @@ async function checkNameWorldsPass(): Promise<boolean> {
   if (trace) {
     const scenario = makeScenario(first?.seed ?? from, scenarioOptions)
     const tracedScenario = first?.broken
-      ? shrinkFailingScenario(scenario, first.broken.promise, planted)
+      ? players.shrinkFailingScenario(scenario, first.broken.promise, planted)
       : scenario
     printScenario(tracedScenario, first)
-    playScenario(tracedScenario, { planted, trace: (line) => console.log(line) })
+    players.playScenario(tracedScenario, { planted, trace: (line) => console.log(line) })
   }
   return failures.length === 0
 }
@@ -189,7 +191,7 @@ function checkPollWorldsPass(): boolean {
  */
 function checkOrderWorldsPass(): boolean {
   const planted = isOrderFault(plant) ? plant : undefined
-  const { failures, lines } = runOrderSeeds(from, seeds, { members, planted })
+  const { failures, lines } = players.runOrderSeeds(from, seeds, { members, planted })
   for (const line of lines) console.log(line)
   for (const { scenario, broken } of failures.slice(0, failuresShown)) {
     printFailure({ seed: scenario.seed, family: 'orders', members: scenario.members, broken })
@@ -197,7 +199,7 @@ function checkOrderWorldsPass(): boolean {
   if (trace && (isOrdersOnly || failures.length > 0)) {
     const scenario = failures[0]?.scenario ?? makeOrderScenario(from, members)
     printScenario(scenario, undefined)
-    playOrders(scenario, { planted, trace: (line) => console.log(line) })
+    players.playOrders(scenario, { planted, trace: (line) => console.log(line) })
   }
   return failures.length === 0
 }
@@ -208,7 +210,7 @@ function checkOrderWorldsPass(): boolean {
  */
 function checkCheckpointWorldsPass(): boolean {
   const planted = isCheckpointFault(plant) ? plant : undefined
-  const { failures, lines } = runCheckpointSeeds(from, seeds, {
+  const { failures, lines } = players.runCheckpointSeeds(from, seeds, {
     members,
     planted,
     onProgress: printProgress,
@@ -220,7 +222,7 @@ function checkCheckpointWorldsPass(): boolean {
   if (trace && (isCheckpointsOnly || failures.length > 0)) {
     const scenario = failures[0]?.scenario ?? makeCheckpointScenario(from, members)
     printScenario(scenario, undefined)
-    playCheckpoints(scenario, { planted, trace: (line) => console.log(line) })
+    players.playCheckpoints(scenario, { planted, trace: (line) => console.log(line) })
   }
   return failures.length === 0
 }
@@ -230,7 +232,7 @@ function checkCheckpointWorldsPass(): boolean {
  * @returns whether all promises were kept
  */
 function checkOldKeyWorldsPass(): boolean {
-  const { failures, lines } = runOldKeySeeds(from, seeds, {
+  const { failures, lines } = players.runOldKeySeeds(from, seeds, {
     planted: plant,
     onProgress: printProgress,
   })
@@ -241,7 +243,7 @@ function checkOldKeyWorldsPass(): boolean {
   if (trace && (isOldKeysOnly || failures.length > 0)) {
     const scenario = failures[0]?.scenario ?? makeOldKeyScenario(from)
     printScenario(scenario, undefined)
-    playOldKeys(scenario, { planted: plant, trace: (line) => console.log(line) })
+    players.playOldKeys(scenario, { planted: plant, trace: (line) => console.log(line) })
   }
   return failures.length === 0
 }

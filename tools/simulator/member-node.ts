@@ -2,7 +2,6 @@
 import { createDriver } from '../../cluster/driver.js'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Driver, DriverSettings, NodeId, Overlay, Timers } from '../../cluster/ports.js'
-import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
@@ -29,7 +28,6 @@ export interface MemberNodeDeps {
   readonly plan: NodePlan
   readonly genesis: CertifiedManifest
   readonly settings: DriverSettings
-  readonly planted: PlantedFault | undefined
   /** The node's unmodified connection to the others. */
   readonly overlay: Overlay
   /** Wraps the overlay of a liar, so that it can tamper with its driver's messages. */
@@ -106,7 +104,7 @@ class SimulatedNode implements MemberNode {
   }
 
   start(): void {
-    const { stage: world, settings, plan, planted } = this.#deps
+    const { stage: world, settings, plan } = this.#deps
     this.#incarnation += 1
     this.#deferred = 0
     const name = nameOfNode(this.index)
@@ -123,7 +121,6 @@ class SimulatedNode implements MemberNode {
         this.prevotesAnyManifest || this.approved.has(bytesToHex(id)),
       onFault: (fault) =>
         world.promises.reportBrokenPromise('no fault', `${name} gave up: ${describeFault(fault)}`),
-      planted: this.liar ? undefined : planted,
       keepsOutFormerOwners: plan.isOfEarlierVersion,
       gathersNoVotes: plan.isOfEarlierVersion,
     })

@@ -2,13 +2,15 @@
 
 import yargs from 'yargs'
 import { hideBin } from 'yargs/helpers'
-import { orderFaults } from '../../cluster/orders/planted-faults.js'
-import { isRecoveryFault, recoveryFaults } from '../../cluster/recovery/planted-faults.js'
-import { plantedFaults } from '../../cluster/rules/planted-faults.js'
 import { checkpointFaults } from './checkpoints/checkpoint-faults.js'
-import { findCheckpointFault } from './checkpoints/play-checkpoints.js'
-import { faultsWithOldKeys, findOldKeyFault } from './old-keys/play-old-keys.js'
-import { findOrderFault } from './orders/play-orders.js'
+import {
+  isRecoveryFault,
+  orderFaults,
+  plantedFaults,
+  recoveryFaults,
+} from './faults/fault-names.js'
+import { loadPatchedPlayers } from './faults/load-players.js'
+import { faultsWithOldKeys } from './old-keys/play-old-keys.js'
 import { pollFaults } from './polls/poll-faults.js'
 import { findPollFault } from './polls/run-polls.js'
 import { runSeeds } from './run-seeds.js'
@@ -29,6 +31,8 @@ const { from, seeds, threads } = await yargs(hideBin(process.argv))
   .strict()
   .parse()
 
+const patched = await loadPatchedPlayers()
+
 console.log(`${'fault'.padEnd(30)} seed   tried  promise         what was seen`)
 let missed = 0
 for (const planted of [...plantedFaults, ...recoveryFaults]) {
@@ -39,15 +43,15 @@ for (const planted of pollFaults) {
   printResult(planted, found && { seed: found.scenario.seed, broken: found.broken })
 }
 for (const planted of orderFaults) {
-  const found = findOrderFault(planted, from, seeds)
+  const found = patched.findOrderFault(planted, from, seeds)
   printResult(planted, found && { seed: found.scenario.seed, broken: found.broken })
 }
 for (const planted of checkpointFaults) {
-  const found = findCheckpointFault(planted, from, seeds)
+  const found = patched.findCheckpointFault(planted, from, seeds)
   printResult(planted, found && { seed: found.scenario.seed, broken: found.broken })
 }
 for (const planted of faultsWithOldKeys) {
-  const found = findOldKeyFault(planted, from, seeds)
+  const found = patched.findOldKeyFault(planted, from, seeds)
   printResult(planted, found && { seed: found.scenario.seed, broken: found.broken })
 }
 process.exitCode = missed > 0 ? 1 : 0

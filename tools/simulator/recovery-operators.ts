@@ -16,7 +16,6 @@ import {
   isLock,
   RecoveryError,
 } from '../../cluster/recovery/base.js'
-import type { RecoveryFault } from '../../cluster/recovery/planted-faults.js'
 import { createUnsignedRecovery } from '../../cluster/recovery/record.js'
 import { assembleCertificates, batchesOfBase } from '../../cluster/recovery/reissue.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
@@ -24,6 +23,7 @@ import type { ManifestChain, Member } from '../../proto/members/manifest.js'
 import { createRecoveredManifest, verifyRecovery } from '../../proto/members/recovery.js'
 import type { Certificate } from '../../proto/names/certificate.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import type { RecoveryFault } from './faults/fault-names.js'
 import { nameOfNode, worldStartMs } from './node-identity.js'
 import { fakeEd25519Signer, simulatedSignatures as signatures } from './signatures.js'
 import type { MemberNode } from './world-context.js'
@@ -109,7 +109,7 @@ export class RecoveryOperator implements RecoveryKeys {
     const checked = entries.filter((entry) => !isLock(entry) || !isIgnored(entry))
     const own = { label: nameOfNode(this.node.index), entries: checked }
     try {
-      return approveRecovery(plan, { chain, own, signatures, planted, keys: this })
+      return approveRecovery(plan, { chain, own, signatures, keys: this })
     } catch (error) {
       if (error instanceof RecoveryError) return undefined
       throw error
@@ -130,7 +130,7 @@ export function preparePlan(
 ): SimulatedPlan {
   const chain = exports.map((one) => one.chain).reduce((a, b) => (b.length > a.length ? b : a))
   const sources = exports.map(({ entries }, i) => ({ label: `export ${i}`, entries }))
-  const base = [...buildBase(sources, { chain, signatures, planted })]
+  const base = [...buildBase(sources, { chain, signatures })]
   const tampered = tamper(base)
   // Dropped locks must be detected by their own effect, and not by an omission that the fault lets through.
   const entries = planted === 'recovery-drops-locks' ? base : tampered

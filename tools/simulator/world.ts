@@ -1,12 +1,14 @@
 /** Plays one scenario with the production rules and driver, and reports the outcome. */
-import { isRecoveryFault, type RecoveryFault } from '../../cluster/recovery/planted-faults.js'
-import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
+
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { manifestSlotId } from '../../proto/members/manifest.js'
 import { checkManifestApproval, scheduleBackupThefts } from './backup-thief.js'
 import { createNodes } from './create-nodes.js'
 import { playDisaster } from './disaster.js'
 import { createDoubleVoteChecker } from './double-vote-checker.js'
+import { activateFault } from './faults/active-fault.js'
+import type { PlantedFault } from './faults/fault-names.js'
+import { isRecoveryFault, type RecoveryFault } from './faults/fault-names.js'
 import { findUnfinishedWork } from './final-state.js'
 import { genesisOf } from './genesis.js'
 import { startOperators } from './operators.js'
@@ -52,6 +54,7 @@ export function playScenario(
   scenario: Scenario,
   { planted, trace }: PlayOptions = {},
 ): WorldResult {
+  activateFault(planted)
   const time = createVirtualTime(eventsMax)
   const tally = createWorldEventCounters()
   const genesis = genesisOf(scenario)

@@ -1,9 +1,8 @@
 /**
- * The faults that can be planted in a world of checkpoints. Three are in the production service. Those about locks, dates
+ * The faults that can be planted in a world of checkpoints. Three are patches of the service. Those about locks, dates
  * and epochs falsify what the driver tells the service, and the rest are in the simulated client and overlay.
  */
 import type { CheckpointServiceDeps } from '../../../cluster/checkpoints/context.js'
-import type { CheckpointServiceFault } from '../../../cluster/checkpoints/planted-faults.js'
 import type { Driver, SigningState } from '../../../cluster/ports.js'
 import type { Hex } from '../../../cluster/rules/slot.js'
 import type { SimulatedDisk } from '../disk.js'
@@ -42,14 +41,6 @@ export const checkpointFaults = Object.keys(promiseBrokenBy).filter(isCheckpoint
 
 export function isCheckpointFault(fault: string | undefined): fault is CheckpointFault {
   return fault !== undefined && Object.hasOwn(promiseBrokenBy, fault)
-}
-
-export function asServiceFault(
-  fault: CheckpointFault | undefined,
-): CheckpointServiceFault | undefined {
-  const isInService =
-    fault === 'signs-early' || fault === 'keeps-future-checkpoint' || fault === 'one-proposer'
-  return isInService ? fault : undefined
 }
 
 /** What the planted faults read from a node. */

@@ -20,7 +20,6 @@ import type { RandomStream } from '../random-streams.js'
 import { simulatedSignatures } from '../signatures.js'
 import { createVotingKeyRing, type VotingKeyRing } from '../voting-keys.js'
 import {
-  asServiceFault,
   type CheckpointFault,
   type CheckpointPromise,
   driverWithFault,
@@ -132,7 +131,6 @@ export class CheckpointNode implements NodeWithFault {
         store: this.#checkpointStore(),
         orders: this.#orderBook(),
         settings,
-        planted: asServiceFault(planted),
       })
     }
     world.connect(this)

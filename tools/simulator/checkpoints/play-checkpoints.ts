@@ -2,6 +2,7 @@
 import '../../../node/keys/sha256.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { checkpointFreshMs } from '../../../proto/limits.js'
+import { activateFault } from '../faults/active-fault.js'
 import { worldStartMs } from '../node-identity.js'
 import { scheduleCheckpointEvents } from './checkpoint-events.js'
 import { type CheckpointFault, promiseBrokenBy } from './checkpoint-faults.js'
@@ -30,6 +31,7 @@ export function playCheckpoints(
   scenario: CheckpointScenario,
   options: CheckpointWorldOptions = {},
 ): CheckpointResult {
+  activateFault(options.planted)
   const world = new CheckpointWorld(scenario, options)
   try {
     playUntilResumed(world)

@@ -73,7 +73,6 @@ export class OldKeyWorld {
           genesis,
           time: this.time,
           overlay: this.#overlayOf(index),
-          planted: options.planted,
           onWrites: (node, writes) => this.#checkWrites(node, writes),
           onOrder: (node, { id, epoch }) => {
             if (!equalBytes(id, this.order.id)) this.#checkForgery(node, epoch, 'order')

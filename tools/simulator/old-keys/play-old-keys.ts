@@ -3,12 +3,12 @@
  * all nodes must have exactly the genuine names and orders.
  */
 import '../../../node/keys/sha256.js'
-import { oldOrderFaults } from '../../../cluster/orders/planted-faults.js'
 import { emptyWrites } from '../../../cluster/ports.js'
-import { oldKeyFaults } from '../../../cluster/rules/planted-faults.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Claim } from '../../../proto/names/claim.js'
 import { markAsVerified } from '../../../proto/signatures/signatures.js'
+import { activateFault } from '../faults/active-fault.js'
+import { oldKeyFaults, oldOrderFaults } from '../faults/fault-names.js'
 import { nextManifestOf } from '../genesis.js'
 import { registrationOf } from './epoch-keys.js'
 import { makeOldKeyScenario, type OldKeyScenario } from './old-key-scenario.js'
@@ -32,6 +32,7 @@ export function playOldKeys(
   scenario: OldKeyScenario,
   options: OldKeyWorldOptions = {},
 ): OldKeyResult {
+  activateFault(options.planted)
   const world = new OldKeyWorld(scenario, options)
   try {
     playHistory(world)

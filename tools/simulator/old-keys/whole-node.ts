@@ -11,9 +11,7 @@ import {
   isAboutOrders,
   type OrderService,
 } from '../../../cluster/orders/order-service.js'
-import { oldOrderFaults } from '../../../cluster/orders/planted-faults.js'
 import type { Driver, NodeId, Overlay, Timers, TurnWrites } from '../../../cluster/ports.js'
-import { oldKeyFaults } from '../../../cluster/rules/planted-faults.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../../proto/members/manifest.js'
 import { decodeOrder, type Order } from '../../../proto/orders/order.js'
@@ -40,7 +38,6 @@ export interface WholeNodeDeps {
   readonly genesis: CertifiedManifest
   readonly time: VirtualTime
   readonly overlay: Overlay
-  readonly planted: string | undefined
   /** Called before the driver's writes are stored. */
   readonly onWrites: (node: WholeNode, writes: TurnWrites) => void
   readonly onOrder: (node: WholeNode, order: Order) => void
@@ -84,7 +81,7 @@ export class WholeNode {
   }
 
   start(): void {
-    const { time, overlay, planted, onWrites } = this.#deps
+    const { time, overlay, onWrites } = this.#deps
     const { disk, keys } = this
     const nodeKey = keyOfNode(this.index)
     const after: Timers['after'] = (ms, run) =>
@@ -107,7 +104,6 @@ export class WholeNode {
       nodeKey: nodeKey.publicKey,
       settings: driverSettings,
       isApprovedByOperator: () => true,
-      planted: oldKeyFaults.find((one) => one === planted),
       onFault(fault) {
         throw fault
       },
@@ -119,7 +115,6 @@ export class WholeNode {
       reconcileMs,
       store: this.#orderStore(),
       chain: () => driver.chain,
-      planted: oldOrderFaults.find((one) => one === planted),
       onSuspended() {},
     })
     const checkpoints = new CheckpointService({

@@ -7,7 +7,6 @@ import {
   isAboutOrders,
   type OrderService,
 } from '../../../cluster/orders/order-service.js'
-import type { OrderFault } from '../../../cluster/orders/planted-faults.js'
 import type { Driver, NodeId, Overlay, Timers } from '../../../cluster/ports.js'
 import { bytesToHex, equalBytes, uint32BigEndianBytes } from '../../../proto/basics/bytes.js'
 import {
@@ -22,6 +21,7 @@ import { defaultNameGrammar } from '../../../proto/names/names.js'
 import { decodeOrder, type Order } from '../../../proto/orders/order.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { SignatureVerifier } from '../../../proto/signatures/signatures.js'
+import type { OrderFault } from '../faults/fault-names.js'
 import { keyOfNode, nameOfNode, worldStartMs } from '../node-identity.js'
 import { createRandomStream, type RandomStream } from '../random-streams.js'
 import { simulatedSignatures } from '../signatures.js'
@@ -107,7 +107,6 @@ export class OrderWorld {
       timers,
       overlay,
       reconcileMs,
-      planted,
       chain: () => node.chain,
       // These worlds have no checkpoints, so the handover never ends. The worlds of old keys have them.
       driver: {

@@ -1,9 +1,10 @@
 /** Plays worlds with orders, and checks that orders converge, need q operators and change no registration. */
 import '../../../node/keys/sha256.js'
-import { type OrderFault, orderFaults } from '../../../cluster/orders/planted-faults.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { subjectOf } from '../../../proto/orders/entry.js'
 import type { Order } from '../../../proto/orders/order.js'
+import { activateFault } from '../faults/active-fault.js'
+import { type OrderFault, orderFaults } from '../faults/fault-names.js'
 import { approve, forge, lie, propose, randomEntries } from './order-actors.js'
 import {
   activeMs,
@@ -32,6 +33,7 @@ export function isOrderFault(fault: string | undefined): fault is OrderFault {
 }
 
 export function playOrders(scenario: OrderScenario, options: OrderWorldOptions = {}): OrderResult {
+  activateFault(options.planted)
   const world = new OrderWorld(scenario, options)
   const { time, nodes } = world
   scheduleEvents(world)
