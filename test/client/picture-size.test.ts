@@ -3,7 +3,7 @@
  * high.
  */
 import t from 'tap'
-import { parsePictureDimensions } from '../../client/platform/files/picture-size.js'
+import { parsePictureDimensions } from '../../client/messaging/files/picture-size.js'
 
 /** The file headers. The tables of the JPEG files are removed. */
 const heads = [

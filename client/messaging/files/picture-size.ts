@@ -7,6 +7,7 @@
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { jpegScansMax } from './limits.js'
+import { readOrientation } from './picture-details/orientation.js'
 import { asciiAt } from './picture-details/stripped-picture.js'
 
 /** The format and dimensions that a picture's header states. */
@@ -20,10 +21,20 @@ export interface PictureSize {
 }
 
 interface Measurement {
+  readonly type: string
   width: number
   height: number
   frames: number
+  /** Whether the cost of decoding has no known bound. */
+  isUnbounded: boolean
+  /** A JPEG's first Exif data, starting at its byte-order mark. */
+  exif?: Uint8Array
 }
+
+/** The largest plausible width or height, in pixels. */
+const sideMax = 100_000
+/** The Exif orientations from this one on swap width and height. */
+const firstSidewaysOrientation = 5
 
 /** Adds what the headers state to `found`. Throws a RangeError if the file ends early. */
 type Measure = (view: DataView, found: Measurement) => void
@@ -37,19 +48,41 @@ const formats: readonly (readonly [type: string, signature: RegExp, measure: Mea
 
 /** Returns the size of a JPEG, PNG, GIF or WebP, or undefined for other formats and for a file that states no size. */
 export function pictureSizeOf(content: Uint8Array): PictureSize | undefined {
+  const found = readHeaders(content)
+  if (found === undefined) return undefined
+  const pixels = (found.isUnbounded ? Number.POSITIVE_INFINITY : found.width) * found.height
+  return pixels > 0 ? { type: found.type, pixels, frames: Math.max(1, found.frames) } : undefined
+}
+
+/**
+ * Returns the width and height in pixels at which a picture is displayed, after a JPEG's Exif rotation. Returns undefined
+ * if the format is unknown or the dimensions are implausible.
+ * @param head The first bytes of a JPEG, PNG, GIF or WebP file.
+ */
+export function parsePictureDimensions(
+  head: Uint8Array,
+): { readonly width: number; readonly height: number } | undefined {
+  const found = readHeaders(head)
+  if (found === undefined) return undefined
+  const { width, height, exif } = found
+  if (![width, height].every((side) => side > 0 && side <= sideMax)) return undefined
+  const isSideways = exif !== undefined && readOrientation(exif) >= firstSidewaysOrientation
+  return isSideways ? { width: height, height: width } : { width, height }
+}
+
+function readHeaders(content: Uint8Array): Measurement | undefined {
   const head = bytesToHex(content.subarray(0, 16))
   const format = formats.find(([, signature]) => signature.test(head))
   if (format === undefined) return undefined
   const [type, , measure] = format
-  const found = { width: 0, height: 0, frames: 0 }
+  const found = { type, width: 0, height: 0, frames: 0, isUnbounded: false }
   try {
     measure(new DataView(content.buffer, content.byteOffset, content.length), found)
   } catch (error) {
     // The file ends here. Browsers show what came before, so the headers read so far count.
     if (!(error instanceof RangeError)) throw error
   }
-  const pixels = found.width * found.height
-  return pixels > 0 ? { type, pixels, frames: Math.max(1, found.frames) } : undefined
+  return found
 }
 
 function growMeasurementToFit(found: Measurement, width: number, height: number): void {
@@ -57,8 +90,12 @@ function growMeasurementToFit(found: Measurement, width: number, height: number)
   found.height = Math.max(found.height, height)
 }
 
-function fourCharacterCodeAt({ buffer, byteOffset, byteLength }: DataView, at: number): string {
-  return asciiAt(new Uint8Array(buffer, byteOffset, byteLength), at, 4)
+function bytesOf({ buffer, byteOffset, byteLength }: DataView): Uint8Array {
+  return new Uint8Array(buffer, byteOffset, byteLength)
+}
+
+function fourCharacterCodeAt(view: DataView, at: number): string {
+  return asciiAt(bytesOf(view), at, 4)
 }
 
 /**
@@ -75,8 +112,10 @@ function measureJpeg(view: DataView, found: Measurement): void {
     }
     const isFrame = marker >> 4 === 0xc && ![0xc4, 0xc8, 0xcc].includes(marker)
     if (isFrame) growMeasurementToFit(found, view.getUint16(at + 7), view.getUint16(at + 5))
+    if (marker === 0xe1 && fourCharacterCodeAt(view, at + 4) === 'Exif')
+      found.exif ??= bytesOf(view).subarray(at + 10, at + 2 + view.getUint16(at + 2))
     if (marker === 0xda) scans += 1
-    if (scans > jpegScansMax) found.width = Number.POSITIVE_INFINITY
+    if (scans > jpegScansMax) found.isUnbounded = true
     // Decoders skip only the marker if it is a reserved one, and a length there could hide further scans.
     at += 2 + (marker < 0xc0 ? 0 : view.getUint16(at + 2))
   }
@@ -110,7 +149,7 @@ function measureGif(view: DataView, found: Measurement): void {
       at += 2
     } else {
       // Decoders disagree on where the next frame begins after a malformed block.
-      found.width = Number.POSITIVE_INFINITY
+      found.isUnbounded = true
       return
     }
     while (view.getUint8(at) > 0) at += 1 + view.getUint8(at)

@@ -1,10 +1,14 @@
 /** Turns the path of a file into the arguments for the library's `sendFile`, and scales pictures down. */
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import { basename } from 'node:path'
-import { ClientError, expectFileSize, mediaTypeOf } from '../../library/helpers.js'
+import {
+  ClientError,
+  expectFileSize,
+  mediaTypeOf,
+  parsePictureDimensions,
+} from '../../library/helpers.js'
 import type { FileContent, SendFileOptions } from '../../library/index.js'
 import { expandTilde } from '../../platform/files/folders.js'
-import { parsePictureDimensions } from '../../platform/files/picture-size.js'
 import { assertRegularFile, streamFileLazily } from './files.js'
 
 /** The number of bytes that are searched for a picture's dimensions. Cameras put a lot of metadata before them. */

@@ -3,8 +3,7 @@
  * wants to see a picture, with queries that every terminal either answers or ignores. The chat is redrawn afterwards.
  */
 import { base64 } from '@scure/base'
-import { ClientError, mediaTypeOf } from '../../library/helpers.js'
-import { parsePictureDimensions } from '../../platform/files/picture-size.js'
+import { ClientError, mediaTypeOf, parsePictureDimensions } from '../../library/helpers.js'
 import type { ChatTtyStreams } from './tty.js'
 
 const esc = '\u001b'
