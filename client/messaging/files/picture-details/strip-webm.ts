@@ -3,41 +3,17 @@
  * tags, dates, titles, chapters, attachments and tracks other than pictures and sound become zeroed Void elements. The
  * coded frames themselves are not examined.
  */
+
+import {
+  childrenOf,
+  type EbmlElement,
+  elementAt,
+  webmIds as ids,
+  uintAt,
+  variableIntegerAt,
+} from '../../../../proto/basics/ebml.js'
 import type { StrippedPicture } from './stripped-picture.js'
 
-interface EbmlElement {
-  readonly id: number
-  /** The offset of the header. The payload is `from` to `to`, which is infinite if the size is unknown. */
-  readonly at: number
-  readonly from: number
-  readonly to: number
-}
-
-const ids = {
-  header: 0x1a45dfa3,
-  segment: 0x18538067,
-  seekHead: 0x114d9b74,
-  seek: 0x4dbb,
-  seekId: 0x53ab,
-  info: 0x1549a966,
-  timestampScale: 0x2ad7b1,
-  duration: 0x4489,
-  muxingApp: 0x4d80,
-  writingApp: 0x5741,
-  tracks: 0x1654ae6b,
-  trackEntry: 0xae,
-  trackNumber: 0xd7,
-  trackType: 0x83,
-  name: 0x536e,
-  cluster: 0x1f43b675,
-  timestamp: 0xe7,
-  simpleBlock: 0xa3,
-  blockGroup: 0xa0,
-  block: 0xa1,
-  cues: 0x1c53bb6b,
-  checksum: 0xbf,
-  void: 0xec,
-}
 /** The children of these are read as if they followed them, because a live stream states no sizes. */
 const containers = [ids.segment, ids.seekHead, ids.info, ids.tracks, ids.cluster]
 const keptWhole = [ids.header, ids.timestampScale, ids.duration, ids.timestamp, ids.cues]
@@ -105,42 +81,6 @@ function cleanIfNeeded(
       if (emptied.includes(id)) content.fill(0, from, to)
       return emptied.includes(id) || keptWhole.includes(id)
   }
-}
-
-function* childrenOf(content: Uint8Array, { from, to }: EbmlElement): Generator<EbmlElement> {
-  for (let at = from; at < to; ) {
-    const child = elementAt(content, at)
-    if (child.to > to) throw new RangeError('An element ends outside its parent.')
-    yield child
-    at = child.to
-  }
-}
-
-function elementAt(content: Uint8Array, at: number): EbmlElement {
-  const sizeAt = at + widthAt(content, at)
-  const from = sizeAt + widthAt(content, sizeAt)
-  const size = variableIntegerAt(content, sizeAt)
-  const isUnknown = size >= 2 ** (7 * (from - sizeAt)) - 1
-  const to = isUnknown ? Number.POSITIVE_INFINITY : from + size
-  return { id: uintAt(content, at, sizeAt), at, from, to }
-}
-
-/** Returns the width of a variable-length integer, which its leading zeros give. */
-function widthAt(content: Uint8Array, at: number): number {
-  const width = Math.clz32(content[at] ?? 0) - 23
-  if (width > 8 || at + width > content.length) throw new RangeError('An integer is invalid.')
-  return width
-}
-
-function variableIntegerAt(content: Uint8Array, at: number): number {
-  const width = widthAt(content, at)
-  return uintAt(content, at + 1, at + width, (content[at] ?? 0) & (0xff >> width))
-}
-
-function uintAt(content: Uint8Array, from: number, to: number, highBits = 0): number {
-  let value = highBits
-  for (let at = from; at < to; at++) value = 256 * value + (content[at] ?? 0)
-  return value
 }
 
 function convertToVoid(content: Uint8Array, { at, to }: EbmlElement): void {

@@ -2,39 +2,22 @@
  * Completes a WebM recording. Browsers write one as a live stream, without a duration or an index, and Firefox marks no
  * block as a keyframe. Chromium cannot seek in such a file, not even back to its start. See RFC 9559 for the elements.
  */
+
+import {
+  type EbmlElement,
+  elementAt,
+  webmIds as ids,
+  uintAt,
+} from '../../../../proto/basics/ebml.js'
 import { concatParts, uint32Bytes } from './binary.js'
 
-const ids = {
-  header: 0x1a45dfa3,
-  segment: 0x18538067,
-  info: 0x1549a966,
-  timestampScale: 0x2ad7b1,
-  duration: 0x4489,
-  tracks: 0x1654ae6b,
-  cluster: 0x1f43b675,
-  timestamp: 0xe7,
-  simpleBlock: 0xa3,
-  blockGroup: 0xa0,
-  block: 0xa1,
-  cues: 0x1c53bb6b,
-  cuePoint: 0xbb,
-  cueTime: 0xb3,
-  cueTrackPositions: 0xb7,
-  cueTrack: 0xf7,
-  cueClusterPosition: 0xf1,
-}
 /** The elements whose children are read. Their own sizes are ignored, because a live stream does not know them. */
 const containerIds = [ids.segment, ids.info, ids.cluster, ids.blockGroup]
+/** An id takes at most four bytes. */
+const idMax = 0xffff_ffff
 const keyframeFlag = 0x80
 /** Browsers begin at most one cluster each second. The limit bounds the index of a hostile file. */
 const clustersMax = 50_000
-
-interface EbmlElement {
-  readonly id: number
-  readonly start: number
-  readonly dataStart: number
-  readonly end: number
-}
 
 interface Cluster {
   readonly timestamp: number
@@ -53,7 +36,7 @@ export function seekableWebm(original: Uint8Array): Uint8Array<ArrayBuffer> | un
   const kept = new Map<number, Uint8Array>()
   const clusters: Cluster[] = []
   let [track, lastTime, endTime] = [0, 0, 0]
-  for (const { id, start, dataStart, end } of elementsOf(bytes)) {
+  for (const { id, at: start, from: dataStart, to: end } of elementsOf(bytes)) {
     if (id === ids.cues || clusters.length > clustersMax) return undefined
     if (id === ids.header || id === ids.timestampScale || id === ids.tracks)
       kept.set(id, bytes.subarray(start, end))
@@ -102,27 +85,17 @@ export function seekableWebm(original: Uint8Array): Uint8Array<ArrayBuffer> | un
 
 /** Yields the elements in the order of the file, up to the first one that is damaged or cut off. */
 function* elementsOf(bytes: Uint8Array): Generator<EbmlElement> {
-  // The leading zeros of a variable-length integer give its width.
-  const widthAt = (at: number) => Math.clz32(bytes[at] ?? 0) - 23
-  for (let start = 0; start < bytes.length; ) {
-    const sizeStart = start + widthAt(start)
-    const sizeWidth = widthAt(sizeStart)
-    const dataStart = sizeStart + sizeWidth
-    if (sizeStart - start > 4 || sizeWidth > 8) return
-    const id = uintAt(bytes, start, sizeStart)
-    const highBits = (bytes[sizeStart] ?? 0) & (0xff >> sizeWidth)
-    const end = dataStart + uintAt(bytes, sizeStart + 1, dataStart, highBits)
-    const isContainer = containerIds.includes(id)
-    if (!isContainer && end > bytes.length) return
-    yield { id, start, dataStart, end }
-    start = isContainer ? dataStart : end
+  try {
+    for (let at = 0; at < bytes.length; ) {
+      const found = elementAt(bytes, at)
+      const isContainer = containerIds.includes(found.id)
+      if (found.id > idMax || (!isContainer && found.to > bytes.length)) return
+      yield found
+      at = isContainer ? found.from : found.to
+    }
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error
   }
-}
-
-function uintAt(bytes: Uint8Array, start: number, end: number, highBits = 0): number {
-  let value = highBits
-  for (let at = start; at < end; at++) value = value * 256 + (bytes[at] ?? 0)
-  return value
 }
 
 function cuePoint(timestamp: number, track: number, position: number): Uint8Array {
