@@ -10,7 +10,8 @@ import { needsFreshnessNotice } from '../../client/library/freshness-notice.js'
 import { createRecipientDirectory } from '../../client/messaging/mail/recipient-directory.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 import { checkpointFreshMs } from '../../proto/limits.js'
-import { SimulatedClock } from '../messaging/simulated-clock.js'
+import type { SimulatedClock } from '../../tools/clock/simulated-clock.js'
+import { networkClock } from '../messaging/network-clock.js'
 import { matches } from '../support/matches.js'
 import { everyNode, members, mirror, startCheckpointMembers } from './checkpoint-members.js'
 
@@ -32,7 +33,7 @@ async function start(t: Test, options?: { epochs: number }) {
 type Place = Awaited<ReturnType<typeof start>>
 
 function simulatedClock({ network }: Place, aheadMs: number): SimulatedClock {
-  const clock = new SimulatedClock(network)
+  const clock = networkClock(network)
   const startMs = Date.now() + aheadMs
   clock.nowMs = () => startMs + clock.elapsedMs()
   return clock
@@ -329,7 +330,7 @@ t.test('without a quorum the best answer is used, and only one lookup waits', as
   t.equal(recipients.remembered('carol'), undefined)
 
   place.serve([1, 2, 3], place.current)
-  await clock.run(fallbackPauseMs)
+  await clock.pass(fallbackPauseMs)
   matches(t, await clock.outcome(client.lookup('bob')), {
     holder: { sequence: 1 },
     freshness: byCheckpoint,

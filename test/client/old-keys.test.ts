@@ -17,7 +17,7 @@ import { createInMemoryStore } from '../../client/core/store-in-memory.js'
 import { checkProofFile } from '../../client/library/proofs/check-proof-file.js'
 import { formatInvite } from '../../proto/invites/invite.js'
 import { manifestPinOf } from '../../proto/invites/manifest-pin.js'
-import { SimulatedClock } from '../messaging/simulated-clock.js'
+import { networkClock } from '../messaging/network-clock.js'
 import { matches } from '../support/matches.js'
 import { everyNode, members, mirror, startCheckpointMembers } from './checkpoint-members.js'
 
@@ -83,7 +83,7 @@ for (const [who, liar] of [
 /** Connects a client to a node that serves the forgery, after which no other node answers. */
 async function enterIsolated(t: Test, liar: number, { knowsBob = false } = {}) {
   const place = await start(t)
-  const clock = new SimulatedClock(place.network)
+  const clock = networkClock(place.network)
   const startMs = Date.now()
   clock.nowMs = () => startMs + clock.elapsedMs()
   const memory = createInMemoryStore()

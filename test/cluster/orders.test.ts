@@ -15,8 +15,8 @@ import { orderProposalKind, signApprovalNotice } from '../../proto/members/appro
 import type { ManifestChain } from '../../proto/members/manifest.js'
 import { encodeOrder, type Order } from '../../proto/orders/order.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import { createVirtualTime } from '../../tools/clock/virtual-time.js'
 import { fakeEd25519Signer, simulatedSignatures } from '../../tools/simulator/signatures.js'
-import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { testFederation, testTimeMs } from '../support/federation.js'
 import { signOrderWithKeys } from '../support/orders.js'
 

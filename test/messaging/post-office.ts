@@ -19,12 +19,13 @@ import { concatBytes, uint32BigEndianBytes } from '../../proto/basics/bytes.js'
 import { p256PrivateKey, p256Signer } from '../../proto/signatures/portable-signatures.js'
 import { sha256 } from '../../proto/signatures/sha256.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import type { SimulatedClock } from '../../tools/clock/simulated-clock.js'
 import { type FakeMembers, startFakeMembers } from '../client/fake-members.js'
 import type { ResponseRewriter } from '../client/fake-node.js'
 import { claim } from '../client/rig.js'
 import { filled } from '../client/small-federation.js'
 import { createMailboxNode, type MailboxNode } from './mailbox-node.js'
-import { SimulatedClock } from './simulated-clock.js'
+import { networkClock } from './network-clock.js'
 
 export interface TestClient {
   readonly client: Client
@@ -77,7 +78,7 @@ export async function postOffice(
   members = 4,
 ): Promise<PostOffice> {
   const place = await startFakeMembers(t, { members })
-  const clock = new SimulatedClock(place.network)
+  const clock = networkClock(place.network)
   const { federation } = place
   const nodeKey = (member: number) => {
     const key = federation.nodeKeys[member]?.publicKey

@@ -5,7 +5,7 @@ import { createMemoryNetwork } from '../../client/mixnet/memory-carrier.js'
 import type { Frame } from '../../client/mixnet/transport.js'
 import { ResponseBacklog } from '../../node/mixnet/response-backlog.js'
 import { encodeRequest } from '../../proto/requests/requests.js'
-import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
+import { createVirtualTime } from '../../tools/clock/virtual-time.js'
 import { matches } from '../support/matches.js'
 import { until } from '../support/until.js'
 import {

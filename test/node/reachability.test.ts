@@ -7,7 +7,7 @@ import { createLoggers } from '../../node/loggers.js'
 import { createLoopProbes } from '../../node/mixnet/loop-probes.js'
 import { ReachabilityMonitor } from '../../node/mixnet/reachability.js'
 import { sanitizeReason } from '../../node/mixnet/transport-reason.js'
-import { SimulatedClock } from '../messaging/simulated-clock.js'
+import { networkClock } from '../messaging/network-clock.js'
 import { matches } from '../support/matches.js'
 
 const minuteMs = 60_000
@@ -16,7 +16,7 @@ const minuteMs = 60_000
 async function selfOnNetwork() {
   const faults = { loss: 0, duplication: 0, isSlow: false }
   const network = createMemoryNetwork(faults)
-  const clock = new SimulatedClock(network)
+  const clock = networkClock(network)
   const lines: Record<string, unknown>[] = []
   const unknown: Frame[] = []
   const states: { readonly state: TransportState; readonly atMs: number }[] = []
@@ -51,23 +51,23 @@ t.test('a node is reachable once its own loop probe has returned', async (t) => 
   await clock.settle()
   matches(t, self, { state: 'connected', isReachable: true, isForClients: true, roundTripMs: 0 })
   t.strictSame(self.probes, { sent: 1, returned: 1, lost: 0 })
-  await clock.run(9 * minuteMs)
+  await clock.pass(9 * minuteMs)
   t.strictSame(self.probes, { sent: 4, returned: 4, lost: 0 }, 'one more each three minutes')
   t.strictSame(unknown, [], 'none passes for a request, however often it comes')
   self.stop()
-  await clock.run(9 * minuteMs)
+  await clock.pass(9 * minuteMs)
   t.equal(self.probes.sent, 4)
 })
 
 t.test('tolerates one lost probe, and is unreachable after two', async (t) => {
   const { clock, self, carrier, faults, lines } = await selfOnNetwork()
   self.open(carrier)
-  await clock.run(1_000)
+  await clock.pass(1_000)
   faults.loss = 1
-  await clock.run(3 * minuteMs + 30_000)
+  await clock.pass(3 * minuteMs + 30_000)
   matches(t, self, { state: 'connected', probes: { lost: 1 } })
   const sinceMs = clock.nowMs() - 31_000
-  await clock.run(40_000)
+  await clock.pass(40_000)
   matches(t, self, {
     state: 'reconnecting',
     isForClients: false,
@@ -77,7 +77,7 @@ t.test('tolerates one lost probe, and is unreachable after two', async (t) => {
   t.equal(self.sinceMs, sinceMs, 'since the first that was lost had left')
   t.equal(carrier.state, 'connected')
   faults.loss = 0
-  await clock.run(2 * minuteMs)
+  await clock.pass(2 * minuteMs)
   matches(t, self, { state: 'connected', reason: undefined, isForClients: true })
   t.strictSame(
     lines.map(({ msg, state }) => [msg, state]),
@@ -93,27 +93,27 @@ t.test('stays connecting and explains why if probes are lost at startup', async 
   const { clock, self, carrier, faults, lines } = await selfOnNetwork()
   faults.loss = 1
   self.open(carrier)
-  await clock.run(1_000)
+  await clock.pass(1_000)
   matches(t, self, { state: 'connecting', reason: undefined })
-  await clock.run(2_000)
+  await clock.pass(2_000)
   matches(t, self, { state: 'connecting', reason: /checking whether clients can reach this node/ })
   matches(t, lines, [{ state: 'connecting', reason: /checking whether clients/ }])
   t.equal(lines.length, 1)
   faults.loss = 0
-  await clock.run(10_000)
+  await clock.pass(10_000)
   matches(t, self, { state: 'connected', reason: undefined })
 })
 
 t.test('keeps advertising the node during a brief gateway outage', async (t) => {
   const { clock, self, carrier, network } = await selfOnNetwork()
   self.open(carrier)
-  await clock.run(1_000)
+  await clock.pass(1_000)
   network.interrupt()
   const { sent } = self.probes
-  await clock.run(20_000)
+  await clock.pass(20_000)
   matches(t, self, { state: 'reconnecting', reason: 'the network is interrupted' })
   matches(t, self, { isReachable: false, isForClients: true, isGatewayConnected: false })
-  await clock.run(20_000)
+  await clock.pass(20_000)
   matches(t, self, { isForClients: false }, 'longer than a carrier takes to heal')
   t.equal(self.probes.sent, sent, 'nothing is sent meanwhile')
   network.restore()
@@ -125,10 +125,10 @@ t.test('keeps advertising the node during a brief gateway outage', async (t) => 
 t.test('stops advertising the node if nym-api does not list its gateway', async (t) => {
   const { clock, self, carrier } = await selfOnNetwork()
   self.open(carrier)
-  await clock.run(1_000)
+  await clock.pass(1_000)
   self.handleGatewayListing(false)
   matches(t, self, { state: 'reconnecting', isReachable: false, isForClients: true })
-  await clock.run(60_000)
+  await clock.pass(60_000)
   matches(t, self, { isForClients: false, reason: /new clients cannot find the node/ })
   self.handleGatewayListing(true)
   matches(t, self, { state: 'connected', isForClients: true, reason: undefined })
@@ -138,11 +138,11 @@ t.test('restarts a stuck client with increasing delays', async (t) => {
   const { clock, self, carrier, faults, states } = await selfOnNetwork()
   const renewals = () => states.filter(({ state }) => state === 'reconnecting')
   self.open(carrier)
-  await clock.run(1_000)
+  await clock.pass(1_000)
   faults.loss = 1
-  await clock.run(4 * minuteMs)
+  await clock.pass(4 * minuteMs)
   t.equal(renewals().length, 0, 'not at the first losses')
-  await clock.run(12 * 60 * minuteMs)
+  await clock.pass(12 * 60 * minuteMs)
   const times = renewals().map(({ atMs }) => atMs)
   const pauses = times.slice(1).map((atMs, i) => atMs - (times[i] ?? 0))
   t.ok(pauses.length >= 6, `${pauses.length} pauses`)
@@ -153,13 +153,13 @@ t.test('restarts a stuck client with increasing delays', async (t) => {
   )
   t.equal(self.state, 'reconnecting')
   faults.loss = 0
-  await clock.run(4 * minuteMs)
+  await clock.pass(4 * minuteMs)
   t.equal(self.state, 'connected')
 })
 
 t.test('a late probe counts as lost, and is not handled as a request', async (t) => {
   const network = createMemoryNetwork()
-  const clock = new SimulatedClock(network)
+  const clock = networkClock(network)
   const frames: Frame[] = []
   const told: string[] = []
   const probes = createLoopProbes({
@@ -173,9 +173,9 @@ t.test('a late probe counts as lost, and is not handled as a request', async (t)
   })
   const carrier = await network.open({ onFrame: (frame) => frames.push(frame) })
   probes.send(carrier)
-  await clock.run(30_000)
+  await clock.pass(30_000)
   probes.send(carrier)
-  await clock.run(1)
+  await clock.pass(1)
   const [late, inTime] = frames
   if (late === undefined || inTime === undefined) throw new RangeError('two frames')
   t.equal(late.senderTag, undefined, 'no reply blocks')
@@ -191,7 +191,7 @@ t.test('a late probe shows that the client is not stuck', async (t) => {
   const { clock, self, carrier, faults, states } = await selfOnNetwork()
   faults.isSlow = true
   self.open(carrier)
-  await clock.run(60 * minuteMs)
+  await clock.pass(60 * minuteMs)
   t.equal(self.state, 'reconnecting')
   t.strictSame(
     states.map(({ state }) => state),

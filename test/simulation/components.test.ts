@@ -1,6 +1,7 @@
 /** Tests the simulator components on which the verdict of a world depends. */
 import t from 'tap'
 import { asciiBytes, bytesToHex } from '../../proto/basics/bytes.js'
+import { createVirtualTime } from '../../tools/clock/virtual-time.js'
 import { createMembershipTracker } from '../../tools/simulator/member-census.js'
 import { createNetwork } from '../../tools/simulator/network.js'
 import { createRandomStream } from '../../tools/simulator/random-streams.js'
@@ -10,7 +11,6 @@ import {
   simulatedSignatures,
 } from '../../tools/simulator/signatures.js'
 import { createWorldEventCounters } from '../../tools/simulator/tally.js'
-import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { createVoteLedger } from '../../tools/simulator/vote-ledger.js'
 import { createVotingKeyRing } from '../../tools/simulator/voting-keys.js'
 import { testFederation } from '../support/federation.js'

@@ -1,9 +1,9 @@
 /** Tests that the simulated disk conforms to `MemberStore`, and models durability, crashes and restores. */
 import t from 'tap'
 import type { TurnWrites } from '../../cluster/ports.js'
+import { createVirtualTime } from '../../tools/clock/virtual-time.js'
 import { createDisk, type SimulatedDisk } from '../../tools/simulator/disk.js'
 import { createRandomStream } from '../../tools/simulator/random-streams.js'
-import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import { noWrites, storeConformance } from '../cluster/store-conformance.js'
 import { testFederation } from '../support/federation.js'
 

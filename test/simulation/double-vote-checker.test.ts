@@ -5,10 +5,10 @@
 import t from 'tap'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Vote } from '../../proto/decisions/votes.js'
+import { createVirtualTime } from '../../tools/clock/virtual-time.js'
 import { createDoubleVoteChecker } from '../../tools/simulator/double-vote-checker.js'
 import { createMembershipTracker } from '../../tools/simulator/member-census.js'
 import { createWorldEventCounters } from '../../tools/simulator/tally.js'
-import { createVirtualTime } from '../../tools/simulator/virtual-time.js'
 import type { MemberNode, WorldContext } from '../../tools/simulator/world-context.js'
 import {
   batchOf,

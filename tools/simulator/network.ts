@@ -2,10 +2,10 @@
  * The simulated links between nodes. They delay, lose, duplicate and reorder messages, and can be cut in one direction.
  */
 import type { PeerMessage } from '../../cluster/messages.js'
+import type { VirtualTime } from '../clock/virtual-time.js'
 import type { RandomStream } from './random-streams.js'
 import type { WorldEventCounters } from './tally.js'
 import { type DroppedKind, withoutDropped } from './targeted-drops.js'
-import type { VirtualTime } from './virtual-time.js'
 
 export interface LinkQuality {
   readonly delayMinMs: number

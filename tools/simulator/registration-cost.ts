@@ -25,9 +25,9 @@ import { defaultNameGrammar } from '../../proto/names/names.js'
 import { type Registration, signRegistration } from '../../proto/names/registration.js'
 import { p256PrivateKey } from '../../proto/signatures/portable-signatures.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
+import { createVirtualTime, type VirtualTime } from '../clock/virtual-time.js'
 import { createDisk } from './disk.js'
 import { nameOfNode, worldStartMs } from './node-identity.js'
-import { createVirtualTime, type VirtualTime } from './virtual-time.js'
 
 const cores = 2
 /** The processing time of one stream or gossip message, including its signatures. */

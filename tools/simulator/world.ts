@@ -2,6 +2,7 @@
 
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { manifestSlotId } from '../../proto/members/manifest.js'
+import { createVirtualTime } from '../clock/virtual-time.js'
 import { checkManifestApproval, scheduleBackupThefts } from './backup-thief.js'
 import { createNodes } from './create-nodes.js'
 import { playDisaster } from './disaster.js'
@@ -18,7 +19,6 @@ import { createRoundCounter } from './round-counter.js'
 import type { Scenario } from './scenario.js'
 import { scheduleEvents } from './scenario-events.js'
 import { createWorldEventCounters, type WorldEventCounters } from './tally.js'
-import { createVirtualTime } from './virtual-time.js'
 import { createVoucherIssuer } from './voucher-issuer.js'
 import type { AwaitedActor, MemberNode, WorldContext } from './world-context.js'
 

@@ -37,7 +37,7 @@ for (const way of ['fetch', 'push']) {
     const message = { ...testEnvelope('bob', 1), place: 1, storedAtMs }
     store()
     if (way === 'push') await office.place.at(0).push({ kind: 'arrived', message, waiting: 1 })
-    await office.clock.run(3 * minute)
+    await office.clock.pass(3 * minute)
     t.strictSame(agesInMinutes(box), [10])
   })
 }
@@ -70,7 +70,7 @@ t.test('an envelope that could not be stored keeps its age', async (t) => {
     if (failures-- > 0) throw new Error('The disk is full.')
   }
   const box = await office.open(bob, 'bob', device, { take })
-  await office.clock.run(5 * minute)
+  await office.clock.pass(5 * minute)
   t.strictSame(agesInMinutes(box), [(3 * day) / minute])
 })
 

@@ -32,7 +32,7 @@ t.test(
     t.equal(office.requests(2, 'send'), heard)
     t.ok(office.clock.elapsedMs() - before < 1_000)
     office.twist(2, undefined)
-    await office.clock.run(61_000)
+    await office.clock.pass(61_000)
     const third = await office.clock.outcome(mail.post(testEnvelope('bob', 3), within()))
     matches(t, third, { node: office.nodeKey(2) }, 'it is asked again')
   },
@@ -186,7 +186,7 @@ t.test('caches recipients for five minutes, unless a fresh lookup is requested',
   matches(t, await find(true), { sequence: 1, devices: [filled(2, 33), filled(3, 33)] })
   matches(t, await find(false), { sequence: 1 })
   t.equal(lookups(), 2)
-  await office.clock.run(5 * 60_000)
+  await office.clock.pass(5 * 60_000)
   await find(false)
   t.equal(lookups(), 3)
 })

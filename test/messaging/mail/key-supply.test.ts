@@ -22,10 +22,10 @@ t.test(
     const sender = await office.enter()
     const take = () => office.clock.outcome(sender.mail.takeKeyPackages('bob', sender.within()))
     for (let i = 0; i < 15; i++) matches(t, await take(), [{ isLastResort: false }])
-    await office.clock.run(600_000)
+    await office.clock.pass(600_000)
     t.equal(published(2)?.packages.length, 10, 'ten are enough')
     await take()
-    await office.clock.run(600_000)
+    await office.clock.pass(600_000)
     t.equal(published(2)?.packages.length, 25)
     matches(t, made, { packages: 66, lastResorts: 2 })
   },
@@ -40,7 +40,7 @@ t.test(
     const first = await office.open(bob, 'bob', device)
     await office.clock.settle()
     office.at(2).restart()
-    await office.clock.run(60_000)
+    await office.clock.pass(60_000)
     t.equal(office.at(2).logins, 2)
     t.equal(first.made.lastResorts, 1)
     await office.clock.outcome(first.mailbox.close())
@@ -48,9 +48,9 @@ t.test(
     const dayMs = 86_400_000
     const timings = { pingMs: dayMs, fetchMs: dayMs, homesMs: dayMs, supplyMs: dayMs / 8 }
     const second = await office.open(bob, 'bob', device, { timings })
-    await office.clock.run(0.9 * dayMs)
+    await office.clock.pass(0.9 * dayMs)
     t.equal(second.made.lastResorts, 1)
-    await office.clock.run(dayMs)
+    await office.clock.pass(dayMs)
     t.equal(second.made.lastResorts, 2)
   },
 )
@@ -63,7 +63,7 @@ t.test('limits the key packages per day for a node that always reports none left
     said.kind === 'publish-key-packages' ? { ...said, available: 0 } : said,
   )
   const { made } = await office.open(bob, 'bob', device)
-  await office.clock.run(6 * 3_600_000)
+  await office.clock.pass(6 * 3_600_000)
   t.equal(made.packages, 250)
   t.equal(made.lastResorts, 1)
 })

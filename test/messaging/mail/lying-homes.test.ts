@@ -92,7 +92,7 @@ for (const { about, twist, requestsMax } of lies) {
     await office.clock.settle()
     office.at(1).store({ kind: 'send', ...testEnvelope('bob', 200) })
     const minutes = about.startsWith('invented') ? 0.2 : 10
-    await office.clock.run(minutes * 60_000)
+    await office.clock.pass(minutes * 60_000)
     t.ok(
       box.taken.some(({ messageId }) => messageId[1] === 200),
       'the honest one is heard',
@@ -135,7 +135,7 @@ t.test(
     const { messageId, envelope } = testEnvelope('bob', 1)
     const forged = { place: 1, messageId, envelope: testEnvelope('bob', 2).envelope, storedAtMs: 5 }
     await office.place.at(2).push({ kind: 'arrived', message: forged, waiting: 0 })
-    await office.clock.run(5_000)
+    await office.clock.pass(5_000)
     t.equal(office.at(1).waiting(device.publicKey).length, 0)
     t.ok(box.taken.some((one) => equalBytes(one.envelope, envelope)))
   },
@@ -154,7 +154,7 @@ async function mailboxAtPosition(t: Parameters<typeof postOffice>[0], position: 
   await office.clock.settle()
   // The first envelope is fetched, which confirms the position.
   office.at(1).store({ kind: 'send', ...testEnvelope('bob', 9) })
-  await office.clock.run(5_000)
+  await office.clock.pass(5_000)
   box.taken.length = 0
   return { office, device, box }
 }
@@ -163,7 +163,7 @@ t.test('a push with the next secret position is acknowledged without a fetch', a
   const { office, device, box } = await mailboxAtPosition(t, 2 ** 45)
   const fetches = [office.requests(1, 'fetch'), office.requests(2, 'fetch')]
   office.at(1).store({ kind: 'send', ...testEnvelope('bob', 1) })
-  await office.clock.run(5_000)
+  await office.clock.pass(5_000)
   t.equal(box.taken.length, 1)
   t.equal(office.at(1).waiting(device.publicKey).length, 0)
   t.strictSame(
@@ -182,7 +182,7 @@ for (const [about, position, forgedPosition] of [
     office.at(1).store({ kind: 'send', ...testEnvelope('bob', 1) })
     const forged = { ...message(1, forgedPosition), envelope: new Uint8Array(1_400) }
     await office.place.at(2).push({ kind: 'arrived', message: forged, waiting: 0 })
-    await office.clock.run(125_000)
+    await office.clock.pass(125_000)
     t.strictSame(
       box.taken.map(({ envelope }) => envelope[0]),
       [0, 1],
@@ -206,7 +206,7 @@ t.test('a line that keeps dropping causes few logins', async (t) => {
   for (let i = 0; i < 15; i++) {
     office.place.network.interrupt()
     office.place.network.restore()
-    await office.clock.run(11_000)
+    await office.clock.pass(11_000)
   }
   t.equal(office.requests(1, 'login') - before, 3)
 })

@@ -64,7 +64,7 @@ t.test('handles pushed envelopes immediately, and acknowledges them in batches',
   for (let number = 1; number <= 100; number++) office.at(2).store(send('bob', number))
   await office.clock.settle()
   t.equal(new Set(numbersOf(box)).size, 100)
-  await office.clock.run(2_050)
+  await office.clock.pass(2_050)
   t.equal(office.at(2).waiting(device.publicKey).length, 0)
   t.equal(office.requests(2, 'acknowledge'), 3, 'a few at once, and then as many as fit')
   t.equal(office.requests(2, 'fetch'), 0, 'nothing had to be fetched')
@@ -76,14 +76,14 @@ t.test('fetches after a hint, but throttles a storm of hints', async (t) => {
   const bob = await office.enter()
   const box = await office.open(bob, 'bob', device)
   office.at(2).pushes = 'hint'
-  await office.clock.run(5_000)
+  await office.clock.pass(5_000)
   const fetched = office.requests(2, 'fetch')
   office.at(2).store(send('bob', 1))
   await office.clock.settle()
   t.strictSame(numbersOf(box), [1])
   for (let i = 0; i < 50; i++) {
     await office.place.at(2).push({ kind: 'arrived', waiting: 1 })
-    await office.clock.run(10)
+    await office.clock.pass(10)
   }
   t.ok(office.requests(2, 'fetch') - fetched <= 3)
 })
@@ -96,12 +96,12 @@ t.test('periodic polling finds envelopes whose push was lost', async (t) => {
   await office.clock.settle()
   office.at(2).pushes = 'nothing'
   office.at(2).store(send('bob', 1))
-  await office.clock.run(180_000)
+  await office.clock.pass(180_000)
   t.strictSame(numbersOf(box), [1])
   office.at(2).store(send('bob', 2))
   office.at(2).pushes = 'envelope'
   office.at(2).store(send('bob', 3))
-  await office.clock.run(2_000)
+  await office.clock.pass(2_000)
   t.strictSame(numbersOf(box), [1, 3, 2], 'the acknowledgement of one told of another')
 })
 
@@ -118,7 +118,7 @@ t.test(
     const { messageId, envelope } = testEnvelope('bob', 1)
     const message = { place: 1, messageId, envelope, storedAtMs: 5 }
     await office.place.at(2).push({ kind: 'arrived', message, waiting: 0 })
-    await office.clock.run(1_000)
+    await office.clock.pass(1_000)
     t.strictSame(numbersOf(box), [1])
     for (const home of [1, 2]) t.equal(office.at(home).waiting(device.publicKey).length, 0)
   },
@@ -135,15 +135,15 @@ t.test(
     const fetches = () => homes.map((home) => office.requests(home, 'fetch'))
     const waiting = () => homes.map((home) => office.at(home).waiting(device.publicKey).length)
     office.at(2).store(send('bob', 1))
-    await office.clock.run(2_000)
+    await office.clock.pass(2_000)
     t.strictSame(fetches(), [1, 0, 0])
     office.at(0).store(send('bob', 2))
-    await office.clock.run(2_000)
+    await office.clock.pass(2_000)
     t.strictSame(fetches(), [2, 1, 1])
     t.strictSame(waiting(), [0, 0, 0])
     office.twist(2, () => undefined)
     office.at(1).store(send('bob', 3))
-    await office.clock.run(10_000)
+    await office.clock.pass(10_000)
     t.strictSame(numbersOf(box), [1, 2, 3])
     t.strictSame(waiting(), [0, 0, 0], 'also when the first is silent')
   },
@@ -161,13 +161,13 @@ t.test('an envelope whose handler fails is not acknowledged, and is delivered ag
   })
   await office.clock.settle()
   for (const number of [1, 2]) office.at(2).store(send('bob', number))
-  await office.clock.run(600_000)
+  await office.clock.pass(600_000)
   t.strictSame(numbersOf(box), [2])
   t.equal(office.at(2).waiting(device.publicKey).length, 1)
   const tries = office.place.events.filter(({ kind }) => kind === 'not-taken').length
   t.ok(tries >= 4 && tries <= 12, `${tries} tries in ten minutes`)
   isBroken = false
-  await office.clock.run(180_000)
+  await office.clock.pass(180_000)
   t.strictSame(numbersOf(box), [2, 1])
   t.equal(office.at(2).waiting(device.publicKey).length, 0)
 })
@@ -180,7 +180,7 @@ t.test('reads a mailbox of many pages', async (t) => {
   await office.clock.outcome(sender.mail.post(testEnvelope('bob', 1, 65_000), sender.within()))
   for (let number = 2; number <= 1_200; number++) office.at(2).store(send('bob', number))
   const box = await office.open(bob, 'bob', device)
-  await office.clock.run(10_000)
+  await office.clock.pass(10_000)
   t.equal(new Set(box.taken.map(({ messageId }) => messageId.join())).size, 1_200)
   t.equal(box.taken.length, 1_200)
   t.equal(office.at(2).waiting(device.publicKey).length, 0)
@@ -244,7 +244,7 @@ t.test('logs in again after a node has restarted and forgotten the session', asy
   await office.clock.settle()
   office.at(2).restart()
   office.at(2).store(send('bob', 1))
-  await office.clock.run(60_000)
+  await office.clock.pass(60_000)
   t.strictSame(numbersOf(box), [1], 'a ping has told')
   t.equal(office.at(2).logins, 2)
   office.at(2).restart()
@@ -262,9 +262,9 @@ t.test('renews a session before it expires', async (t) => {
   await office.open(bob, 'bob', device)
   // The session's end is counted from the login, whatever a ping reports.
   office.twist(2, (said) => (said.kind === 'ping' ? { ...said, sessionSeconds: 600 } : said))
-  await office.clock.run(539_000)
+  await office.clock.pass(539_000)
   t.equal(office.at(2).logins, 1)
-  await office.clock.run(2_000)
+  await office.clock.pass(2_000)
   t.equal(office.at(2).logins, 2)
 })
 
@@ -273,7 +273,7 @@ t.test('checks a notice that the session is expiring, and renews only if it is t
   const device = office.name('bob', [2])
   const bob = await office.enter()
   await office.open(bob, 'bob', device)
-  await office.clock.run(20_000)
+  await office.clock.pass(20_000)
   const pings = office.requests(2, 'ping')
   for (let i = 0; i < 20; i++) {
     await office.place.at(2).push({ kind: 'expiring', sessionSeconds: 1 })
@@ -281,12 +281,12 @@ t.test('checks a notice that the session is expiring, and renews only if it is t
   }
   t.equal(office.requests(2, 'ping') - pings, 1, 'anybody can say so')
   t.equal(office.at(2).logins, 1)
-  await office.clock.run(20_000)
+  await office.clock.pass(20_000)
   office.twist(2, (said) => (said.kind === 'ping' ? { ...said, sessionSeconds: 10 } : said))
   await office.place.at(2).push({ kind: 'expiring', sessionSeconds: 10 })
-  await office.clock.run(8_000)
+  await office.clock.pass(8_000)
   t.equal(office.at(2).logins, 1)
-  await office.clock.run(2_000)
+  await office.clock.pass(2_000)
   t.equal(office.at(2).logins, 2)
 })
 
@@ -295,7 +295,7 @@ t.test('an idle mailbox costs one ping a minute', async (t) => {
   const device = office.name('bob', [2])
   const bob = await office.enter()
   await office.open(bob, 'bob', device)
-  await office.clock.run(3_600_000)
+  await office.clock.pass(3_600_000)
   const heard = office.place.at(2).asked().length
   t.ok(heard >= 60 && heard <= 80, `${heard} requests in an hour`)
 })
@@ -311,7 +311,7 @@ t.test('tracks the state of home nodes that fail and recover', async (t) => {
   const stop = box.mailbox.onChange(() => {
     changes += 1
   })
-  await office.clock.run(90_000)
+  await office.clock.pass(90_000)
   matches(t, box.mailbox.homes, [
     { state: 'unreachable', reason: /did not answer/ },
     { state: 'refused', reason: 'No: unknown-device.' },
@@ -321,17 +321,17 @@ t.test('tracks the state of home nodes that fail and recover', async (t) => {
     details: { refusal: { code: 'unknown-device' } },
   })
   const logins = office.requests(1, 'login')
-  await office.clock.run(3_600_000)
+  await office.clock.pass(3_600_000)
   t.ok(office.requests(1, 'login') - logins < 20, 'later each time')
   office.twist(2, undefined)
   office.twist(1, undefined)
-  await office.clock.until(() => statesOf(box).every((state) => state === 'live'))
+  await office.clock.until(() => statesOf(box).every((state) => state === 'live'), 'all are live')
   matches(t, box.mailbox.homes[0], { reason: undefined })
   t.ok(changes >= 4)
   stop()
   const before = changes
   office.at(2).restart()
-  await office.clock.run(60_000)
+  await office.clock.pass(60_000)
   t.equal(changes, before)
 })
 
@@ -342,7 +342,7 @@ async function silentHome(t: Parameters<typeof postOffice>[0]) {
   const bob = await office.enter()
   office.twist(2, () => undefined)
   const box = await office.open(bob, 'bob', device)
-  await office.clock.run(1_800_000)
+  await office.clock.pass(1_800_000)
   return { office, bob, box }
 }
 
@@ -350,15 +350,15 @@ t.test('reconnects within a minute after an outage, and backs off during a long 
   const { office, box } = await silentHome(t)
   office.twist(2, undefined)
   const beforeMs = office.clock.elapsedMs()
-  await office.clock.until(() => statesOf(box)[0] === 'live')
+  await office.clock.until(() => statesOf(box)[0] === 'live', 'the first is live')
   const tookMs = office.clock.elapsedMs() - beforeMs
   t.ok(tookMs <= 60_000, `${tookMs} ms`)
 
   office.twist(2, () => undefined)
-  await office.clock.run(3_700_000)
+  await office.clock.pass(3_700_000)
   const asked = () => office.place.at(2).asked().length
   const before = asked()
-  await office.clock.run(3_600_000)
+  await office.clock.pass(3_600_000)
   const count = asked() - before
   t.ok(count > 0 && count < 60, `${count} requests in an hour to one that stays away`)
 })
@@ -377,9 +377,9 @@ t.test('fetch() succeeds although an earlier connection attempt fails meanwhile'
   const { office, bob, box } = await silentHome(t)
   office.twist(2, (said) => (said.kind === 'ping' ? said : undefined))
   const hellos = office.requests(2, 'hello')
-  await office.clock.until(() => office.requests(2, 'hello') > hellos, 3_600_000)
+  await office.clock.until(() => office.requests(2, 'hello') > hellos, 'another hello', 3_600_000)
   // Wait until near the end of the attempt's 15 s, when its request is no longer repeated.
-  await office.clock.run(14_500)
+  await office.clock.pass(14_500)
   office.twist(2, undefined)
   office.at(2).store(send('bob', 1))
   t.equal(await office.clock.outcome(box.mailbox.fetch(bob.within())), 1)
@@ -418,14 +418,14 @@ t.test('follows the home nodes of the newest registration', async (t) => {
   const box = await office.open(bob, 'bob', device)
   await office.clock.settle()
   office.name('bob', [3, 1], { owner: device, isUpdate: true })
-  await office.clock.until(() => office.at(3).logins === 1, 700_000)
+  await office.clock.until(() => office.at(3).logins === 1, 'a login', 700_000)
   t.strictSame(
     box.mailbox.homes.map(({ node, state }) => ({ node, state })),
     [3, 1].map((member) => ({ node: office.nodeKey(member), state: 'live' })),
   )
   t.equal(office.at(1).logins, 1, 'stays')
   const heard = office.place.at(2).asked().length
-  await office.clock.run(600_000)
+  await office.clock.pass(600_000)
   const lookups = office.place.at(2).asked().slice(heard)
   t.ok(lookups.every(({ body }) => body.kind === 'lookup' || body.kind === 'presence'))
 })
@@ -474,7 +474,7 @@ t.test('closing acknowledges the envelopes already handled, and handles no more'
     [2, 3],
   )
   const heard = office.place.nodes.map((node) => node.heard.length)
-  await office.clock.run(3_600_000)
+  await office.clock.pass(3_600_000)
   t.strictSame(
     office.place.nodes.map((node) => node.heard.length),
     heard,
@@ -492,7 +492,7 @@ t.test('closing the client closes its mailbox', async (t) => {
   await bob.client.close()
   await box.mailbox.close()
   const heard = office.place.at(2).heard.length
-  await office.clock.run(3_600_000)
+  await office.clock.pass(3_600_000)
   t.equal(office.place.at(2).heard.length, heard)
 })
 
@@ -506,7 +506,7 @@ t.test('two devices of a name each have their own queue', async (t) => {
   }
   await office.clock.settle()
   office.at(2).store(send('bob', 1))
-  await office.clock.run(1_000)
+  await office.clock.pass(1_000)
   t.strictSame(boxes.map(numbersOf), [[1], [1]])
   const keys = [...office.at(2).sessions.values()].map(({ device }) => device)
   t.ok([first, second].every(({ publicKey }) => keys.some((key) => equalBytes(key, publicKey))))
@@ -527,7 +527,7 @@ t.test('reports a gap for an expired envelope, but not for a lost push', async (
   const arrive = async (number: number, pushes: typeof node.pushes) => {
     node.pushes = pushes
     node.store(send('bob', number))
-    await office.clock.run(5_000)
+    await office.clock.pass(5_000)
   }
   await arrive(1, 'envelope')
   await arrive(2, 'nothing')
@@ -552,7 +552,7 @@ t.test('records the reads of a mailbox that has been busy ever since a new login
   for (let number = 1; number <= 6; number++) {
     office.at(2).store(send('bob', number))
     await office.clock.outcome(mailbox.fetch(bob.within()))
-    await office.clock.run(30_000)
+    await office.clock.pass(30_000)
   }
   t.not(mailbox.homes[0].readAtMs, readAtMs)
 })

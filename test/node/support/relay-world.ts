@@ -10,8 +10,8 @@ import type { RegistrationContent } from '../../../proto/names/registration.js'
 import type { RelayedMessage, RelayOutcome } from '../../../proto/requests/relay.js'
 import type { Refusal } from '../../../proto/requests/responses.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
+import { createVirtualTime } from '../../../tools/clock/virtual-time.js'
 import { createRandomStream, type RandomStream } from '../../../tools/simulator/random-streams.js'
-import { createVirtualTime } from '../../../tools/simulator/virtual-time.js'
 import {
   certify,
   claimName,

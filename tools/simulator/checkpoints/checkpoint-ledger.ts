@@ -10,8 +10,8 @@ import type { CertifiedSlot } from '../../../proto/decisions/epoch-close.js'
 import type { Registration } from '../../../proto/names/registration.js'
 import type { OrderApproval } from '../../../proto/orders/header.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
+import type { VirtualTime } from '../../clock/virtual-time.js'
 import { worldStartMs } from '../node-identity.js'
-import type { VirtualTime } from '../virtual-time.js'
 import type { CheckpointScenario } from './checkpoint-scenario.js'
 
 const largeSetSlots = 40

@@ -15,10 +15,10 @@ import type { Driver, NodeId, Overlay, Timers, TurnWrites } from '../../../clust
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../../proto/members/manifest.js'
 import { decodeOrder, type Order } from '../../../proto/orders/order.js'
+import type { VirtualTime } from '../../clock/virtual-time.js'
 import { createDisk, type SimulatedDisk, snapshotOf } from '../disk.js'
 import { keyOfNode, nameOfNode, worldStartMs } from '../node-identity.js'
 import { simulatedSignatures } from '../signatures.js'
-import type { VirtualTime } from '../virtual-time.js'
 import { createVotingKeyRing, type VotingKeyRing } from '../voting-keys.js'
 
 /** The intervals are shorter than in production, so that a world is short. */

@@ -12,8 +12,8 @@ import {
   type TicketRequest,
 } from '../../../proto/polls/ticket-request.js'
 import type { SignatureVerifier, Signer } from '../../../proto/signatures/signatures.js'
+import { createVirtualTime, type VirtualTime } from '../../clock/virtual-time.js'
 import { fakeEd25519Signer, fakeP256Signer, simulatedSignatures } from '../signatures.js'
-import { createVirtualTime, type VirtualTime } from '../virtual-time.js'
 import { fakeKeyFromSecret, isSignedCheaply } from './cheap-tickets.js'
 import type { PollFault } from './poll-faults.js'
 import { choices, type PollScenario } from './poll-scenario.js'

@@ -1,4 +1,4 @@
-/** A virtual clock that jumps from event to event, so that a world never waits in real time. */
+/** The queue of timers behind the simulations. Its time jumps from event to event, and never waits in real time. */
 
 interface ScheduledEvent {
   readonly atMs: number
@@ -19,9 +19,16 @@ export interface VirtualTime {
    * @returns a function that cancels it
    */
   after(ms: number, run: () => void): () => void
+  /**
+   * Runs the next event if it is due by `atMs`, and returns whether there was one.
+   * @param beforeAdvance Called first, if the time has to move for that event.
+   */
+  runNext(atMs: number, beforeAdvance?: () => void): boolean
+  /** Moves the time forward to `atMs` without running events. Those that it passes will run late. */
+  skipTo(atMs: number): void
   /** Runs all events up to and including `atMs`, unless the clock is halted. */
   runUntil(atMs: number): void
-  /** Stops the clock. No event runs after the current one. */
+  /** Stops the clock: `runUntil` runs no event after the current one. */
   halt(): void
 }
 
@@ -29,12 +36,36 @@ export interface VirtualTime {
  * Creates a virtual clock.
  * @param eventsMax The clock throws after this many events, because a world that never ends is also a failure.
  */
-export function createVirtualTime(eventsMax: number): VirtualTime {
+export function createVirtualTime(eventsMax: number, startMs = 0): VirtualTime {
   const scheduled = new EventHeap()
-  let nowMs = 0
+  let nowMs = startMs
   let turn = 0
   let events = 0
   let halted = false
+
+  function nextDueBy(atMs: number): ScheduledEvent | undefined {
+    for (let next = scheduled.first; next && next.atMs <= atMs; next = scheduled.first) {
+      if (next.run !== undefined) return next
+      scheduled.removeEarliest()
+    }
+    return undefined
+  }
+
+  function skipTo(atMs: number): void {
+    nowMs = Math.max(nowMs, atMs)
+  }
+
+  function runNext(atMs: number, beforeAdvance?: () => void): boolean {
+    const next = nextDueBy(atMs)
+    if (next === undefined) return false
+    scheduled.removeEarliest()
+    if (next.atMs > nowMs) beforeAdvance?.()
+    skipTo(next.atMs)
+    events += 1
+    if (events > eventsMax) throw new RangeError(`More than ${eventsMax} events`)
+    next.run?.()
+    return true
+  }
 
   return {
     get nowMs() {
@@ -53,19 +84,14 @@ export function createVirtualTime(eventsMax: number): VirtualTime {
         event.run = undefined
       }
     },
+    runNext,
+    skipTo,
     runUntil(atMs) {
-      for (;;) {
-        const next = scheduled.first
-        if (next === undefined || next.atMs > atMs) break
-        scheduled.removeEarliest()
-        if (next.run === undefined) continue
-        if (halted) return
-        nowMs = next.atMs
-        events += 1
-        if (events > eventsMax) throw new RangeError(`More than ${eventsMax} events`)
-        next.run()
+      while (nextDueBy(atMs) !== undefined) {
+        if (halted) return scheduled.removeEarliest()
+        runNext(atMs)
       }
-      nowMs = Math.max(nowMs, atMs)
+      skipTo(atMs)
     },
     halt() {
       halted = true
