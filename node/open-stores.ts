@@ -1,6 +1,7 @@
 /** Opens the keys and databases of a data directory, and checks that they belong together. */
 import { existsSync } from 'node:fs'
 import { pathExists } from '../client/platform/files/folders.js'
+import { acquireExclusiveFileLock } from '../client/platform/sqlite/file-lock.js'
 import type { OrderStore } from '../cluster/orders/order-book.js'
 import type { NymNodeList } from '../proto/members/nym-node-list.js'
 import type { Signer } from '../proto/signatures/signatures.js'
@@ -27,7 +28,6 @@ import { openOrderStore } from './orders/order-store.js'
 import { openPushDatabase } from './push/database.js'
 import { openPushKey, type PushKey } from './push/push-key.js'
 import type { ShutdownSequence } from './shutdown.js'
-import { acquireExclusiveFileLock } from './store/lock.js'
 import { type NameStore, openNameStore } from './store/store.js'
 
 export interface NodeStores {

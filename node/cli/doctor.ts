@@ -1,10 +1,10 @@
 /** The `doctor` command: checks the mixnet, and reaches the nodes as a client does. The node may be running. */
 import { diagnoseInNode } from '../../client/doctor/in-node.js'
+import { isLockHeld } from '../../client/platform/sqlite/file-lock.js'
 import { describeSystem } from '../../client/platform/system/describe-system.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { gatewayPartOf } from '../../proto/invites/mixnet-address.js'
 import { lastMixnetAddress } from '../keys/data-directory.js'
-import { isLockHeld } from '../store/lock.js'
 import { programVersion as version } from '../version.js'
 import { buildInviteFromStoredAddress } from './invite.js'
 import { parseTransportOptions } from './mixnet-options.js'

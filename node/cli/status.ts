@@ -1,4 +1,6 @@
 /** The `status` and `health` commands, with output for people or as JSON. */
+
+import { isLockHeld } from '../../client/platform/sqlite/file-lock.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { FormerAddressStatus } from '../addresses/former-address-status.js'
 import { readBackupRecord } from '../damage/records.js'
@@ -11,7 +13,6 @@ import { formatMember } from '../orders/labels.js'
 import type { Health } from '../status/health.js'
 import type { PeerStatus } from '../status/peer-status.js'
 import type { NodeStatus } from '../status/status.js'
-import { isLockHeld } from '../store/lock.js'
 import type { NameStore } from '../store/store.js'
 import { healthTimeoutMs } from './limits.js'
 import { requireInitialisedDataPaths, withReadOnlyStore } from './node-directory.js'

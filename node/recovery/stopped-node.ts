@@ -1,11 +1,16 @@
 /** Opens the data directory of a stopped node for one step of a recovery. */
+
+import {
+  acquireExclusiveFileLock,
+  type ExclusiveFileLock,
+  LockedError,
+} from '../../client/platform/sqlite/file-lock.js'
 import { type BaseSource, entriesOfNode, RecoveryError } from '../../cluster/recovery/base.js'
 import type { ManifestChain } from '../../proto/members/manifest.js'
 import { type Certificate, decodeCertificate } from '../../proto/names/certificate.js'
 import type { DataPaths } from '../keys/data-directory.js'
 import { nodeSignatures } from '../keys/signatures.js'
 import { verifyStoredChain } from '../membership/federation.js'
-import { acquireExclusiveFileLock, type ExclusiveFileLock, LockedError } from '../store/lock.js'
 import { type NameStore, openNameStore } from '../store/store.js'
 
 export interface StoppedNode {

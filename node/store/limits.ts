@@ -1,9 +1,6 @@
 /** The limits and timeouts of the node's database. */
 
-// Locks and caches
-
-/** How long to wait for the lock. A process that only checks whether it is held blocks it for a moment. */
-export const lockBusyTimeoutMs = 250
+// Caches
 
 /** The number of names cached as absent. The claims of one flush of the driver look up their names several times. */
 export const cachedAbsentNamesMax = 4_096

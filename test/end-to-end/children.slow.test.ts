@@ -1,7 +1,7 @@
 /** Child processes end with their parent, however the parent ends. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -38,16 +38,17 @@ async function untilGone(pids: readonly number[]): Promise<void> {
 t.test('the children of a killed parent shut down cleanly', async (t) => {
   const folder = temporaryFolder(t)
   const program = fileURLToPath(repositoryFile('dist/test/end-to-end/parent-process.js'))
+  const preload = new URL('record-exit.js', import.meta.url)
   const parent = spawn(process.execPath, [program, folder], {
+    env: { ...process.env, NODE_OPTIONS: `--import=${preload}`, EXIT_FOLDER: folder },
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   const [line] = (await once(parent.stdout, 'data')) as [Buffer]
   const pids = JSON.parse(line.toString()) as number[]
   t.strictSame(pids.map(runs), [true, true])
-  t.ok(existsSync(join(folder, 'mixnet', 'lock')))
   parent.kill('SIGKILL')
   await untilGone(pids)
-  t.notOk(existsSync(join(folder, 'mixnet', 'lock')), 'the mixnet closed its directory')
+  t.equal(readFileSync(join(folder, `exit-${pids[0]}`), 'utf8'), '0', 'the mixnet ended by itself')
 })
 
 /**

@@ -108,7 +108,7 @@ t.test('keys, ports, clients and messages survive a restart of the network', asy
   hasMode(t, join(dataDirectory, 'network.json'), 0o600)
   await t.rejects(
     startLocalnet({ dataDirectory }),
-    /in use by process \d+\. If that process does not use it, delete/,
+    /is locked: another process uses this data directory/,
   )
   await before.close()
   await before.close()

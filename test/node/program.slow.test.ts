@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { type AddressInfo, createConnection, createServer } from 'node:net'
 import { join } from 'node:path'
 import t from 'tap'
-import { acquireExclusiveFileLock } from '../../node/store/lock.js'
+import { acquireExclusiveFileLock } from '../../client/platform/sqlite/file-lock.js'
 import { v8Options } from '../../node/v8-options.js'
 import { parseInvite } from '../../proto/invites/invite.js'
 import { startLocalnet } from '../../tools/localnet/index.js'

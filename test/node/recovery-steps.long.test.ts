@@ -10,6 +10,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import t from 'tap'
+import { acquireExclusiveFileLock } from '../../client/platform/sqlite/file-lock.js'
 import { openSlot } from '../../cluster/rules/slot-opening.js'
 import { dataPaths } from '../../node/keys/data-directory.js'
 import { openKeyFile } from '../../node/keys/key-file.js'
@@ -23,7 +24,6 @@ import {
   writeRecordFile,
 } from '../../node/recovery/files.js'
 import { installRecovery } from '../../node/recovery/install.js'
-import { acquireExclusiveFileLock } from '../../node/store/lock.js'
 import { openNameStore } from '../../node/store/store.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import { type Phase, signBatch } from '../../proto/decisions/votes.js'

@@ -4,13 +4,13 @@
  */
 import { existsSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
-import { dataPaths } from '../../node/keys/data-directory.js'
 import {
   acquireExclusiveFileLock,
   type ExclusiveFileLock,
   LockedError,
-} from '../../node/store/lock.js'
-import { DirectoryInUseError, lockDirectory } from '../localnet/store/directory-lock.js'
+} from '../../client/platform/sqlite/file-lock.js'
+import { dataPaths } from '../../node/keys/data-directory.js'
+import { mixnetLockPath } from '../localnet/store/storage.js'
 import { ClusterError } from './cluster-error.js'
 import { type ClusterPaths, type ClusterPlan, formatPathForShell } from './cluster-plan.js'
 import { askCluster } from './control-client.js'
@@ -54,18 +54,9 @@ export async function waitForPreviousCluster(
   { nodes }: ClusterPlan,
   options: HandoverOptions,
 ): Promise<void> {
-  for (const { name } of nodes) {
-    const { lock } = dataPaths(paths.node(name))
-    await retryWhileHeld(options, async () =>
-      existsSync(lock) ? checkWhetherLockIsHeld(() => acquireExclusiveFileLock(lock)) : undefined,
-    )
-  }
-  const { mixnet } = paths
-  await retryWhileHeld(options, async () =>
-    existsSync(mixnet)
-      ? checkWhetherLockIsHeld(async () => ({ release: await lockDirectory(mixnet) }))
-      : undefined,
-  )
+  const locks = nodes.map(({ name }) => dataPaths(paths.node(name)).lock)
+  for (const lock of [...locks, mixnetLockPath(paths.mixnet)])
+    await retryWhileHeld(options, async () => checkWhetherLockIsHeld(lock))
 }
 
 /** The result of an attempt that found a lock held by another process. */
@@ -77,15 +68,12 @@ class LockHeld {
   ) {}
 }
 
-async function checkWhetherLockIsHeld(
-  take: () => { release(): unknown } | Promise<{ release(): unknown }>,
-): Promise<undefined | LockHeld> {
+function checkWhetherLockIsHeld(path: string): undefined | LockHeld {
   try {
-    await (await take()).release()
+    if (existsSync(path)) acquireExclusiveFileLock(path).release()
     return undefined
   } catch (error) {
-    const isHeld = error instanceof LockedError || error instanceof DirectoryInUseError
-    if (isHeld) return new LockHeld(new ClusterError(error.message))
+    if (error instanceof LockedError) return new LockHeld(new ClusterError(error.message))
     throw error
   }
 }

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { ArgumentsCamelCase, Argv, CommandModule, InferredOptionTypes } from 'yargs'
-import { acquireExclusiveFileLock, LockedError } from '../../node/store/lock.js'
+import { acquireExclusiveFileLock, LockedError } from '../../client/platform/sqlite/file-lock.js'
 import type { ClusterOverview } from './cluster.js'
 import { ClusterError, type ExitCode, exitCodes } from './cluster-error.js'
 import { type ClusterPaths, formatPathForShell } from './cluster-plan.js'

@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
+import { acquireExclusiveFileLock } from '../../../client/platform/sqlite/file-lock.js'
 import { fsyncDirectory, renameFile } from '../../../client/platform/system/file-system.js'
 import { ensureFolderForPrivateFiles } from '../../../client/platform/system/private-paths.js'
 import type { GatewayStore, StoreLimits } from '../gateway/gateway-store.js'
 import type { Clock } from '../network/counters.js'
 import { openPrivateFile } from './append-log.js'
-import { lockDirectory } from './directory-lock.js'
 import { openLogStore } from './log-store.js'
 import { createMemoryStore } from './memory-store.js'
 import { decodeState, emptyState, encodeState, type NetworkState } from './network-state.js'
@@ -52,9 +52,13 @@ export async function openStorage(
   return withStorageError(directory, () => openDiskStorage(resolve(directory), limits))
 }
 
+export function mixnetLockPath(directory: string): string {
+  return join(directory, 'lock')
+}
+
 async function openDiskStorage(directory: string, limits: StoreLimits): Promise<NetworkStorage> {
   ensureFolderForPrivateFiles(directory)
-  const unlock = await lockDirectory(directory)
+  const lock = acquireExclusiveFileLock(mixnetLockPath(directory))
   const statePath = join(directory, 'network.json')
   const stores: GatewayStore[] = []
   // Saves run one at a time, because they all use the same temporary file.
@@ -79,11 +83,11 @@ async function openDiskStorage(directory: string, limits: StoreLimits): Promise<
         for (const store of stores) await store.close()
         // A failure has already been reported to the caller of `saveState`.
         await lastSave.catch(() => {})
-        await unlock()
+        lock.release()
       },
     }
   } catch (error) {
-    await unlock()
+    lock.release()
     throw error
   }
 }

@@ -1,7 +1,9 @@
 /** Locks a data directory against a second process. */
 import { existsSync, statSync, truncateSync } from 'node:fs'
-import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
-import { lockBusyTimeoutMs } from './limits.js'
+import { openSqlite } from './sqlite.js'
+
+/** How long to wait for the lock. A process that only checks whether it is held blocks it for a moment. */
+const lockBusyTimeoutMs = 250
 
 export class LockedError extends Error {
   override readonly name = 'LockedError'
@@ -17,6 +19,17 @@ export interface ExclusiveFileLock {
  * @throws LockedError if another process, or this one, holds the lock
  */
 export function acquireExclusiveFileLock(path: string): ExclusiveFileLock {
+  try {
+    return lockFile(path)
+  } catch (error) {
+    if (!isDamaged(error)) throw error
+    // The file has no content of its own. Deleting it would let two processes lock two different files.
+    if (statSync(path).size > 0) truncateSync(path)
+    return lockFile(path)
+  }
+}
+
+function lockFile(path: string): ExclusiveFileLock {
   const database = openSqlite(path, { timeout: lockBusyTimeoutMs })
   try {
     // Nothing is ever written, so no journal file is needed.
@@ -24,11 +37,6 @@ export function acquireExclusiveFileLock(path: string): ExclusiveFileLock {
     database.exec('BEGIN EXCLUSIVE')
   } catch (cause) {
     database.close()
-    if (isDamaged(cause) && statSync(path).size > 0) {
-      // The file has no content of its own. Deleting it would let two processes lock two different files.
-      truncateSync(path)
-      return acquireExclusiveFileLock(path)
-    }
     if ((cause as { code?: unknown }).code !== 'SQLITE_BUSY') throw cause
     throw new LockedError(`${path} is locked: another process uses this data directory.`, { cause })
   }
