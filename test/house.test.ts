@@ -113,7 +113,7 @@ const house: readonly Room[] = [
   },
   {
     folder: 'tools/localnet/',
-    rooms: ['proto/nym-api/', nymWire, system],
+    rooms: ['proto/nym-api/', nymWire, system, 'client/platform/sqlite/'],
     packages: ['node:', '@noble/', '@scure/base', 'ws', 'hash-wasm'],
   },
   { folder: 'proto/nym-api/', rooms: [], packages: ['@scure/base'] },
