@@ -1,19 +1,13 @@
-/**
- * Benchmarks sending a picture and a large file through the local mixnet, with a delay of 15 ms at each mix, and the
- * latency of messages sent during the transfer.
- */
-import { fork } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
-import { once } from 'node:events'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import { openRookery, type Rookery } from '../../client/library/index.js'
 import type { AttachedFile } from '../../client/messaging/content/attached-file.js'
 import { startLocalNode } from '../cluster/local-node.js'
+import { UserProcess } from '../people/user-process.js'
 import { createResultRow, quantile, type Row, timed } from './measure.js'
 import { startMixnetProcess } from './mixnet-process.js'
-import type { ReadersRequest } from './readers-process.js'
+import type { ReaderCalls, ReadersRequest } from './readers-process.js'
 import { createTemporaryFolder } from './temporary-folder.js'
 
 const averageHopDelayMs = 15
@@ -21,7 +15,6 @@ const pictureBytes = 300_000
 const largeBytes = 10 * 1_024 * 1_024
 const readers = 30
 const messageIntervalMs = 2_000
-const readersProgram = fileURLToPath(new URL('readers-process.js', import.meta.url))
 
 export async function benchFiles(): Promise<Row[]> {
   const closers: (() => Promise<void> | void)[] = []
@@ -143,15 +136,13 @@ async function sendMessagesDuring<Value>(sender: Rookery, work: Promise<Value>) 
   return { ...done, textsMs }
 }
 
-async function timeConcurrentDownloads(sender: Rookery, request: ReadersRequest) {
-  const child = fork(readersProgram, { serialization: 'advanced' })
-  const ended = once(child, 'exit').then(() => Promise.reject(new Error('The readers have ended.')))
-  const nextMessage = () => Promise.race([once(child, 'message'), ended])
+async function timeConcurrentDownloads(sender: Rookery, { file, ...options }: ReadersRequest) {
+  const child = new UserProcess<ReaderCalls>(new URL('readers-process.js', import.meta.url))
   try {
-    child.send(request)
-    await nextMessage()
-    return await sendMessagesDuring(sender, nextMessage())
+    await child.start()
+    await child.call('connect', options)
+    return await sendMessagesDuring(sender, child.call('download', file))
   } finally {
-    child.kill()
+    await child.kill()
   }
 }

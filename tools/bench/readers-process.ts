@@ -4,12 +4,12 @@
  * the mixnet and the sender leave.
  */
 import { constants, setPriority } from 'node:os'
-import process from 'node:process'
 import { type Client, connect, contextOf } from '../../client/core/connect.js'
 import type { AttachedFile } from '../../client/messaging/content/attached-file.js'
 import { ChunkFetcher } from '../../client/messaging/files/chunk-fetcher.js'
 import { openNymWasmTransport } from '../../client/mixnet/nym-wasm-transport.js'
 import { nodeSignatures } from '../../node/keys/signatures.js'
+import { serveParent } from '../people/user-process.js'
 import { runAndTimeConcurrentJobs } from './measure.js'
 
 export interface ReadersRequest {
@@ -44,18 +44,24 @@ async function download(client: Client, file: AttachedFile): Promise<void> {
 
 // Threads that start later inherit this priority.
 setPriority(constants.priority.PRIORITY_LOW)
-process.once('disconnect', () => process.exit())
-process.once('message', async ({ invite, readers, file, ...mixnet }: ReadersRequest) => {
-  const clients: Client[] = []
-  while (clients.length < readers) {
-    const client = await connect({
-      invite,
-      signatures: nodeSignatures,
-      openCarrier: (events) => openNymWasmTransport({ ...mixnet, coverTraffic: false }, events),
-    })
-    clients.push(client)
-  }
-  process.send?.('connected')
-  await Promise.all(clients.map((client) => download(client, file)))
-  process.send?.('read')
-})
+const clients: Client[] = []
+
+const calls = {
+  async connect({ invite, readers, ...mixnet }: Omit<ReadersRequest, 'file'>): Promise<void> {
+    while (clients.length < readers) {
+      const client = await connect({
+        invite,
+        signatures: nodeSignatures,
+        openCarrier: (events) => openNymWasmTransport({ ...mixnet, coverTraffic: false }, events),
+      })
+      clients.push(client)
+    }
+  },
+  async download(file: AttachedFile): Promise<void> {
+    await Promise.all(clients.map((client) => download(client, file)))
+  },
+}
+
+export type ReaderCalls = typeof calls
+
+serveParent(calls)

@@ -2,9 +2,12 @@
 import { constants, setPriority } from 'node:os'
 import process from 'node:process'
 import { ClientError } from '../../client/core/errors.js'
+import { serveParent } from '../people/user-process.js'
 import { BrowserUser } from './browser-user.js'
+import type { SoakPlan } from './plan.js'
 import { LibraryUser } from './simulated-user.js'
-import type { UserProcessRequestName, UserProcessRequests } from './user-process-requests.js'
+import type { GroupMemberRemoval, UserConfig, UserProcessStatus } from './user-process-requests.js'
+import type { UserReport } from './verdict.js'
 
 /**
  * The most users to open at once. Each first compiles a Nym client, and a thread that is starved for too long gives up.
@@ -35,14 +38,8 @@ async function retryOnTimeout<Result>(work: () => Promise<Result>): Promise<Resu
   }
 }
 
-type Handlers = {
-  readonly [A in UserProcessRequestName]: (
-    content: UserProcessRequests[A]['ask'],
-  ) => Promise<UserProcessRequests[A]['answer']>
-}
-
-const handlers: Handlers = {
-  async open({ homes }) {
+const calls = {
+  async open(homes: readonly UserConfig[]): Promise<void> {
     const waiting = [...homes]
     const openSome = async () => {
       for (let home = waiting.shift(); home !== undefined; home = waiting.shift()) {
@@ -56,9 +53,8 @@ const handlers: Handlers = {
       }
     }
     await Promise.all(Array.from({ length: openingMax }, openSome))
-    return null
   },
-  async makeGroups({ groups }) {
+  async makeGroups({ groups }: Pick<SoakPlan, 'groups'>): Promise<void> {
     await Promise.all(
       groups.map((group) =>
         retryOnTimeout(async () =>
@@ -66,30 +62,29 @@ const handlers: Handlers = {
         ),
       ),
     )
-    return null
   },
-  async outsiders({ groups }) {
+  /** Counts the planned members of these groups in this process that have not joined them yet. */
+  async outsiders({ groups }: Pick<SoakPlan, 'groups'>): Promise<number> {
     return groups.flatMap((group) =>
       users.filter((one) => group.members.includes(one.name) && !one.seesAllGroupMembers(group)),
     ).length
   },
-  async remove({ group, name }) {
+  /** Makes the group's creator remove the member, if the creator is in this process. */
+  async remove({ group, name }: GroupMemberRemoval): Promise<void> {
     await users.find((one) => one.name === group.members[0])?.remove(group, name)
-    return null
   },
-  async unaware({ group, name }) {
+  /** Counts the other members in this process that still list the removed member in the group. */
+  async unaware({ group, name }: GroupMemberRemoval): Promise<number> {
     const others = users.filter((one) => one.name !== name && group.members.includes(one.name))
     return others.filter((one) => one.seesGroupMember(group, name)).length
   },
-  async send() {
+  async send(): Promise<void> {
     for (const one of users) one.startSending()
-    return null
   },
-  async fetch() {
+  async fetch(): Promise<void> {
     await Promise.all(users.map((one) => one.fetch()))
-    return null
   },
-  async status() {
+  async status(): Promise<UserProcessStatus> {
     const sum = (of: (one: AnyUser) => number) => users.reduce((total, one) => total + of(one), 0)
     return {
       live: users.filter(({ isLive }) => isLive).length,
@@ -100,39 +95,18 @@ const handlers: Handlers = {
       rssBytes: process.memoryUsage.rss(),
     }
   },
-  async report() {
+  async report(): Promise<{ users: UserReport[]; warnings: string[] }> {
     return {
       users: await Promise.all(users.map((one) => one.report())),
       warnings: users.flatMap(({ warnings }) => warnings),
     }
   },
-  async close() {
+  async close(): Promise<void> {
     closeController.abort()
     await Promise.all(users.map((one) => one.close()))
-    return null
   },
 }
 
-interface ParentRequest<A extends UserProcessRequestName = UserProcessRequestName> {
-  readonly id: number
-  readonly ask: A
-  readonly content: UserProcessRequests[A]['ask']
-}
+export type SoakCalls = typeof calls
 
-async function handleRequest<A extends UserProcessRequestName>({
-  ask,
-  content,
-}: ParentRequest<A>): Promise<object> {
-  try {
-    return { answer: await handlers[ask](content) }
-  } catch (error) {
-    return { error: error instanceof Error ? (error.stack ?? error.message) : String(error) }
-  }
-}
-
-process.on('message', (request: ParentRequest) => {
-  handleRequest(request).then((answered) => process.send?.({ id: request.id, ...answered }))
-})
-// The parent process is gone, so no more requests can come.
-process.on('disconnect', () => process.exit(1))
-process.send?.({ ready: true })
+serveParent(calls)

@@ -8,7 +8,7 @@ import type { TransportName } from '../../node/mixnet/node-transport.js'
 import { Cluster } from '../cluster/cluster.js'
 import type { PersonEnvironment } from '../people/person.js'
 import { expectedTextsFor, makePlan, type SoakPlan } from './plan.js'
-import { UserProcess } from './user-process.js'
+import { SoakProcess } from './user-process.js'
 import type { UserProcessStatus } from './user-process-requests.js'
 import { type DeliveryFault, findDeliveryFaults } from './verdict.js'
 
@@ -91,7 +91,7 @@ export async function runSoakTest(options: SoakOptions): Promise<SoakResult> {
     recordsIn: options.recordsIn,
     onEvent: (source, text) => tell(`${source}: ${text}`),
   })
-  const town: UserProcess[] = []
+  const town: SoakProcess[] = []
   try {
     await cluster.startAll()
     const isPageNeeded = (options.browsers ?? 0) > 0
@@ -120,7 +120,7 @@ function createUserProcesses(
   cluster: Cluster,
   options: SoakOptions,
   page: string | undefined,
-): UserProcess[] {
+): SoakProcess[] {
   const { invite, mixnet, apiUrls, nodes } = cluster
   if (invite === undefined) throw new Error('No node has started.')
   const surroundings: PersonEnvironment = {
@@ -143,22 +143,22 @@ function createUserProcesses(
   const processes = Math.max(2, Math.ceil(libraryUsers.length / usersPerProcess))
   const programs = Array.from(
     { length: processes },
-    (_, at) => new UserProcess(libraryUsers.filter((_, i) => i % processes === at)),
+    (_, at) => new SoakProcess(libraryUsers.filter((_, i) => i % processes === at)),
   )
-  return browserUsers.length === 0 ? programs : [...programs, new UserProcess(browserUsers)]
+  return browserUsers.length === 0 ? programs : [...programs, new SoakProcess(browserUsers)]
 }
 
 class SoakRun {
   figures = { talkedMs: 0, nodeAwayMs: 0, peopleBytesMax: 0, killedUsers: 0 }
   readonly #expectedDeliveries: number
   /** The last known status of each process. It is not updated while the process is down. */
-  readonly #statuses = new Map<UserProcess, UserProcessStatus>()
-  readonly #killed = new Set<UserProcess>()
+  readonly #statuses = new Map<SoakProcess, UserProcessStatus>()
+  readonly #killed = new Set<SoakProcess>()
 
   constructor(
     private readonly plan: SoakPlan,
     private readonly cluster: Cluster,
-    private readonly town: readonly UserProcess[],
+    private readonly town: readonly SoakProcess[],
     private readonly options: SoakOptions,
   ) {
     this.#expectedDeliveries = plan.users.reduce(
@@ -177,12 +177,12 @@ class SoakRun {
       return live === plan.users.length ? true : `${live} of ${plan.users.length}`
     })
     // After this fetch, the users' key packages are available to the others.
-    await Promise.all(town.map((one) => one.ask('fetch', {})))
+    await Promise.all(town.map((one) => one.call('fetch')))
     const groups = { groups: plan.groups }
     tell(`${plan.groups.length} groups are made`)
-    await Promise.all(town.map((one) => one.ask('makeGroups', groups)))
+    await Promise.all(town.map((one) => one.call('makeGroups', groups)))
     await this.#pollUntil('all are in their groups', async () => {
-      const left = await this.#sumOverProcesses((one) => one.ask('outsiders', groups))
+      const left = await this.#sumOverProcesses((one) => one.call('outsiders', groups))
       return left === 0 ? true : `${left} are not`
     })
   }
@@ -193,7 +193,7 @@ class SoakRun {
     const { messages } = this.options
     const startedMs = performance.now()
     tell(`${messages} texts, ${this.#expectedDeliveries} to arrive`)
-    await Promise.all(this.town.map((one) => one.ask('send', {})))
+    await Promise.all(this.town.map((one) => one.call('send')))
     const crashing = this.#injectCrashes()
     // Only log the error here. It is thrown below, when sending has ended.
     crashing.catch((error: unknown) => tell(`What was gone does not come back: ${String(error)}`))
@@ -225,15 +225,15 @@ class SoakRun {
     if (group === undefined || name === undefined) return
     const removal = { group, name }
     this.options.tell(`${name} is taken out of ${group.title}`)
-    await Promise.all(this.town.map((one) => one.ask('remove', removal)))
+    await Promise.all(this.town.map((one) => one.call('remove', removal)))
     await this.#pollUntil(`${name} is out`, async () => {
-      const left = await this.#sumOverProcesses((one) => one.ask('unaware', removal))
+      const left = await this.#sumOverProcesses((one) => one.call('unaware', removal))
       return left === 0 ? true : `${left} members do not know`
     })
   }
 
   /** Sums the answers of all processes. */
-  async #sumOverProcesses(ask: (one: UserProcess) => Promise<number>): Promise<number> {
+  async #sumOverProcesses(ask: (one: SoakProcess) => Promise<number>): Promise<number> {
     const counts = await Promise.all(this.town.map(ask))
     return counts.reduce((sum, one) => sum + one, 0)
   }
@@ -267,7 +267,7 @@ class SoakRun {
       this.figures.killedUsers = victims.homes.length
       options.tell(`${victims.homes.length} users are gone (SIGKILL)`)
       await victims.open()
-      await victims.ask('send', {})
+      await victims.call('send')
       this.#killed.delete(victims)
       options.tell('and are back, with their homes')
     }
@@ -295,7 +295,7 @@ class SoakRun {
   #startPeriodicMailboxFetch(): { stop(): void } {
     const timer = setInterval(() => {
       for (const one of this.town) {
-        if (!this.#killed.has(one)) one.ask('fetch', {}).catch(() => {})
+        if (!this.#killed.has(one)) one.call('fetch').catch(() => {})
       }
     }, fetchIntervalMs)
     return { stop: () => clearInterval(timer) }
@@ -306,7 +306,7 @@ class SoakRun {
       this.town.map(async (one) => {
         if (this.#killed.has(one)) return
         try {
-          this.#statuses.set(one, await one.ask('status', {}))
+          this.#statuses.set(one, await one.call('status'))
         } catch (error) {
           // The process may have been killed during the request.
           if (!this.#killed.has(one)) throw error
@@ -352,7 +352,7 @@ class SoakRun {
   }
 
   async collectResults() {
-    const reports = await Promise.all(this.town.map((one) => one.ask('report', {})))
+    const reports = await Promise.all(this.town.map((one) => one.call('report')))
     return {
       plan: this.plan,
       due: this.#expectedDeliveries,

@@ -5,6 +5,7 @@ import type { Rookery } from '../../../client/library/index.js'
 import { TrafficControl, type TrafficMode } from '../../../client/mixnet/traffic-modes.js'
 import type { ClientTransport, TransportEvents } from '../../../client/mixnet/transport.js'
 import { decodeResponse } from '../../../proto/requests/requests.js'
+import { serveParent } from '../../people/user-process.js'
 import { importFrom } from '../../release/installed-release.js'
 import { pollUntil } from '../cluster-processes.js'
 
@@ -149,15 +150,4 @@ function withAnswerCounting(events: TransportEvents): TransportEvents {
   }
 }
 
-process.once('disconnect', () => process.exit())
-process.on(
-  'message',
-  ({ id, name, args }: { id: number; name: keyof UserCalls; args: never[] }) => {
-    const call: (...args: never[]) => Promise<unknown> = calls[name]
-    call(...args).then(
-      (value) => process.send?.({ id, value }),
-      (error: unknown) => process.send?.({ id, error: `${name}: ${String(error)}` }),
-    )
-  },
-)
-process.send?.({})
+serveParent(calls)

@@ -1,15 +1,13 @@
-/** Starts a user's process, and meters its traffic where it arrives: at its gateway and at nym-api. */
-import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { fileURLToPath } from 'node:url'
 import type { TrafficMode } from '../../../client/mixnet/traffic-modes.js'
+import { UserProcess } from '../../people/user-process.js'
 import { timed } from '../measure.js'
 import type { InstalledBuild, Network } from './network.js'
 import type { UserCalls } from './user-process.js'
 
-const program = fileURLToPath(new URL('user-process.js', import.meta.url))
+const program = new URL('user-process.js', import.meta.url)
 
 export type User = Awaited<ReturnType<typeof startRegisteredUserProcess>>
 
@@ -26,7 +24,9 @@ export async function startRegisteredUserProcess(
   const name = network.newName()
   const api = await startCountingApi(network.apiUrl)
   const before = await network.traffic(gateway)
-  const { call, kill } = await forkUserProcess()
+  const child = new UserProcess<UserCalls>(program)
+  await child.start()
+  const call = child.call.bind(child)
   const { invite } = network
   const options = { folder, invite, apiUrl: api.url, gateway: network.gateway(gateway), mode }
   const { ms: registerMs } = await timed(call('register', name, options))
@@ -47,30 +47,8 @@ export async function startRegisteredUserProcess(
     },
     async close(): Promise<void> {
       await call('close')
-      kill()
+      await child.kill()
       api.close()
-    },
-  }
-}
-
-async function forkUserProcess() {
-  const child = fork(program)
-  const ended = once(child, 'exit').then(() => Promise.reject(new Error('A user has ended.')))
-  await Promise.race([once(child, 'message'), ended])
-  type Outcome = { readonly id: number; readonly value?: unknown; readonly error?: string }
-  const waiting: ((outcome: Outcome) => void)[] = []
-  child.on('message', (outcome: Outcome) => waiting[outcome.id]?.(outcome))
-  return {
-    kill: () => child.kill(),
-    async call<Name extends keyof UserCalls>(
-      name: Name,
-      ...args: Parameters<UserCalls[Name]>
-    ): Promise<Awaited<ReturnType<UserCalls[Name]>>> {
-      child.send({ id: waiting.length, name, args })
-      const outcome = new Promise<Outcome>((resolve) => waiting.push(resolve))
-      const { value, error } = await Promise.race([outcome, ended])
-      if (error !== undefined) throw new Error(error)
-      return value as Awaited<ReturnType<UserCalls[Name]>>
     },
   }
 }
