@@ -7,6 +7,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { createDisk, type SimulatedDisk } from './disk.js'
+import { withoutFault } from './faults/active-fault.js'
 import { keyOfNode, nameOfNode, worldStartMs } from './node-identity.js'
 import type { RandomStream } from './random-streams.js'
 import type { NodePlan } from './scenario.js'
@@ -141,7 +142,10 @@ class SimulatedNode implements MemberNode {
     const { plan, settings, stage: world } = this.#deps
     const { time } = world
     const ifStillRunning = (run: () => void) => () => {
-      if (incarnation === this.#incarnation) run()
+      if (incarnation !== this.#incarnation) return
+      // A planted fault is a bug of the honest members. It would only hinder a liar.
+      if (this.liar) withoutFault(run)
+      else run()
     }
     return {
       now: () => Math.floor(worldStartMs + plan.clockOffsetMs + time.nowMs * plan.clockRate),

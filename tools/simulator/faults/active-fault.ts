@@ -5,3 +5,14 @@ export let activeFault: string | undefined
 export function activateFault(fault: string | undefined): void {
   activeFault = fault
 }
+
+/** Runs synchronous work with the fault switched off. */
+export function withoutFault(work: () => void): void {
+  const fault = activeFault
+  activeFault = undefined
+  try {
+    work()
+  } finally {
+    activeFault = fault
+  }
+}
