@@ -117,7 +117,7 @@ const layers: readonly Layer[] = [
   },
   {
     folder: 'tools/localnet/',
-    mayImport: ['proto/nym-api/', nymWire, system],
+    mayImport: ['proto/nym-api/', nymWire, system, 'client/platform/sqlite/'],
     packages: ['node:', '@noble/', '@scure/base', 'ws', 'hash-wasm'],
   },
   { folder: 'proto/nym-api/', mayImport: [], packages: ['@scure/base'] },

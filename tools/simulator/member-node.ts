@@ -2,12 +2,12 @@
 import { createDriver } from '../../cluster/driver.js'
 import type { PeerMessage } from '../../cluster/messages.js'
 import type { Driver, DriverSettings, NodeId, Overlay, Timers } from '../../cluster/ports.js'
-import type { PlantedFault } from '../../cluster/rules/planted-faults.js'
 import type { Hex } from '../../cluster/rules/slot.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { CertifiedManifest } from '../../proto/members/manifest.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
 import { createDisk, type SimulatedDisk } from './disk.js'
+import { withoutFault } from './faults/active-fault.js'
 import { keyOfNode, nameOfNode, worldStartMs } from './node-identity.js'
 import type { RandomStream } from './random-streams.js'
 import type { NodePlan } from './scenario.js'
@@ -29,7 +29,6 @@ export interface MemberNodeDeps {
   readonly plan: NodePlan
   readonly genesis: CertifiedManifest
   readonly settings: DriverSettings
-  readonly planted: PlantedFault | undefined
   /** The node's unmodified connection to the others. */
   readonly overlay: Overlay
   /** Wraps the overlay of a liar, so that it can tamper with its driver's messages. */
@@ -106,7 +105,7 @@ class SimulatedNode implements MemberNode {
   }
 
   start(): void {
-    const { stage: world, settings, plan, planted } = this.#deps
+    const { stage: world, settings, plan } = this.#deps
     this.#incarnation += 1
     this.#deferred = 0
     const name = nameOfNode(this.index)
@@ -123,7 +122,6 @@ class SimulatedNode implements MemberNode {
         this.prevotesAnyManifest || this.approved.has(bytesToHex(id)),
       onFault: (fault) =>
         world.promises.reportBrokenPromise('no fault', `${name} gave up: ${describeFault(fault)}`),
-      planted: this.liar ? undefined : planted,
       keepsOutFormerOwners: plan.isOfEarlierVersion,
       gathersNoVotes: plan.isOfEarlierVersion,
     })
@@ -144,7 +142,10 @@ class SimulatedNode implements MemberNode {
     const { plan, settings, stage: world } = this.#deps
     const { time } = world
     const ifStillRunning = (run: () => void) => () => {
-      if (incarnation === this.#incarnation) run()
+      if (incarnation !== this.#incarnation) return
+      // A planted fault is a bug of the honest members. It would only hinder a liar.
+      if (this.liar) withoutFault(run)
+      else run()
     }
     return {
       now: () => Math.floor(worldStartMs + plan.clockOffsetMs + time.nowMs * plan.clockRate),

@@ -11,12 +11,12 @@ import type { CertifiedManifest } from '../../../proto/members/manifest.js'
 import type { Certificate } from '../../../proto/names/certificate.js'
 import type { Registration } from '../../../proto/names/registration.js'
 import { encodeOrder, type Order } from '../../../proto/orders/order.js'
+import { createVirtualTime, type VirtualTime } from '../../clock/virtual-time.js'
 import { describeMessage } from '../describe.js'
 import { genesisOf } from '../genesis.js'
 import { worldStartMs } from '../node-identity.js'
 import { createRandomStream, type RandomStream } from '../random-streams.js'
 import { simulatedSignatures } from '../signatures.js'
-import { createVirtualTime, type VirtualTime } from '../virtual-time.js'
 import { EpochKeys, type RegistrationPlan, registrationOf } from './epoch-keys.js'
 import type { OldKeyScenario } from './old-key-scenario.js'
 import { OldKeyThief, thiefId } from './old-key-thief.js'
@@ -73,7 +73,6 @@ export class OldKeyWorld {
           genesis,
           time: this.time,
           overlay: this.#overlayOf(index),
-          planted: options.planted,
           onWrites: (node, writes) => this.#checkWrites(node, writes),
           onOrder: (node, { id, epoch }) => {
             if (!equalBytes(id, this.order.id)) this.#checkForgery(node, epoch, 'order')
