@@ -12,8 +12,10 @@ import {
   sameEventMs,
 } from '../conversations/deleted-for-me.js'
 import { removeMessages } from '../conversations/message-removal.js'
+import { findMessageKey } from '../legacy/message-keys.js'
+import { keyAndSuccessorsOf } from '../membership/membership.js'
 import { historyPageMax } from '../runtime/limits.js'
-import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { sendToOwnDevices } from '../send/sync-own-devices.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -35,12 +37,20 @@ export function deleteForMe(deps: MessengerDeps, keys: readonly string[]): Promi
     for (const key of new Set(keys)) {
       const row = await transaction.get('history', key)
       if (row === undefined || row.amends !== undefined) continue
-      const rows = byConversation.get(row.conversation) ?? []
-      rows.push(row)
-      byConversation.set(row.conversation, rows)
+      const chat =
+        row.kind === 'text' ? keyAndSuccessorsOf(transaction, row.conversation) : [row.conversation]
+      for (const conversation of chat) {
+        const rows = byConversation.get(conversation) ?? []
+        rows.push(row)
+        byConversation.set(conversation, rows)
+      }
     }
     for (const [conversation, rows] of byConversation) {
-      await removeMessages(deps, transaction, rows)
+      await removeMessages(
+        deps,
+        transaction,
+        rows.filter((row) => row.conversation === conversation),
+      )
       const all = rows.map(deletedMessageOf)
       for (const one of all) rememberDeletedForMe(transaction, conversation, one)
       for (let from = 0; from < all.length; from += locallyDeletedMax) {
@@ -62,12 +72,12 @@ export async function handleLocalDeletion(
   for (const message of messages) {
     rememberDeletedForMe(transaction, conversation, message)
     if (message.noteAtMs !== 0) continue
-    const key = messageKeyOf(conversation, message.writer, message.id)
+    const key = await findMessageKey(transaction, conversation, message.writer, message.id)
     const row = await transaction.get('history', key)
     if (row !== undefined && row.amends === undefined) rows.set(row.key, row)
   }
   for (const row of rows.values())
-    rememberDeletedForMe(transaction, conversation, deletedMessageOf(row))
+    rememberDeletedForMe(transaction, row.conversation, deletedMessageOf(row))
   await removeMessages(deps, transaction, [...rows.values()])
 }
 

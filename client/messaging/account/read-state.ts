@@ -16,9 +16,10 @@ import {
   scheduleReadReceipt,
   storeReadReceipt,
 } from '../conversations/read-receipts.js'
+import { findMessageKey } from '../legacy/message-keys.js'
+import { keyAndSuccessorsOf, predecessorsOf } from '../membership/membership.js'
 import { historyPageMax, syncedUnreadMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { randomDelayMs } from '../runtime/timings.js'
 import { addressesInUse, makeOwnCopiesDueWithin, nextCopyDueAtMs } from '../send/own-copies.js'
 import { otherOwnDevices, sendToOwnDevices } from '../send/sync-own-devices.js'
@@ -68,7 +69,8 @@ export async function handleReadReceipt(
   if (ids.length === 0) return
   const known = await Promise.all([...missing].map((id) => readReceipts.get(transaction, id)))
   for (const id of missing) storeReadReceipt(transaction, id, readAtMs)
-  await markAsRead(deps, transaction, conversation, missing, readAtMs)
+  for (const one of [conversation, ...predecessorsOf(transaction, conversation.key)])
+    await markAsRead(deps, transaction, one, missing, readAtMs)
   await startExpiryFromReadReceipt(transaction, conversation, ids, readAtMs)
   // A receipt about a closed conversation arrives in another one. This device may not know yet that it is closed.
   for (const other of transaction.list('conversations')) {
@@ -91,10 +93,12 @@ async function markAsRead(
 ): Promise<void> {
   const unread = await readUnreadRows(transaction, conversation.key)
   const read: HistoryRow[] = []
+  const chat = keyAndSuccessorsOf(transaction, conversation.key)
   for (const { key } of unread) {
+    const authorAndId = key.slice(conversation.key.length)
     const row =
       missing.size > 0 &&
-      missing.delete(bytesToHex(readReceiptIdOf(key))) &&
+      chat.some((one) => missing.delete(bytesToHex(readReceiptIdOf(one + authorAndId)))) &&
       (await transaction.get('history', key))
     if (row) read.push(row)
   }
@@ -166,7 +170,7 @@ export async function handleUnreadList(
 ): Promise<void> {
   const gone: DeletedMessage[] = []
   for (const message of messages) {
-    const key = messageKeyOf(conversation, message.writer, message.id)
+    const key = await findMessageKey(transaction, conversation, message.writer, message.id)
     const row = await transaction.get('history', key)
     if (row) await repeatReadReceipt(deps, transaction, row)
     else if ((await findEarlyUpdates(transaction, key)).isDeleted) gone.push(message)

@@ -7,6 +7,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import { activeGroupOf } from '../membership/group-states.js'
+import { keyAndSuccessorsOf } from '../membership/membership.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
@@ -35,16 +36,17 @@ export function scheduleReadReceipt(
   row: HistoryRow,
   atMs: number,
 ): void {
-  const { conversation } = row
   if ((transaction.find('contacts', name)?.devices.length ?? 0) < 2) return
-  const key = `${conversation}/${name}/read`
-  const before = transaction.find('pendingReceipts', key)
-  const dueAtMs = before?.dueAtMs ?? atMs
-  const id = readIdOfRow(row)
-  // A receipt that lists an id twice is malformed.
-  if (before?.ids.some((one) => equalBytes(one, id))) return
-  const ids = [...(before?.ids ?? []), id]
-  transaction.put('pendingReceipts', { key, conversation, name, ids, dueAtMs, about: 'read' })
+  for (const conversation of keyAndSuccessorsOf(transaction, row.conversation)) {
+    const key = `${conversation}/${name}/read`
+    const before = transaction.find('pendingReceipts', key)
+    const dueAtMs = before?.dueAtMs ?? atMs
+    const id = readIdOfRow({ ...row, conversation })
+    // A receipt that lists an id twice is malformed.
+    if (before?.ids.some((one) => equalBytes(one, id))) continue
+    const ids = [...(before?.ids ?? []), id]
+    transaction.put('pendingReceipts', { key, conversation, name, ids, dueAtMs, about: 'read' })
+  }
 }
 
 /** Makes all pending read receipts due. */

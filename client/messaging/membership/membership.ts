@@ -47,14 +47,21 @@ export function recipientNamesWithOwn(group: GroupRow): string[] {
 
 /** Returns the key of the group that has automatically taken over from `key`, or `key` itself. */
 export function latestSuccessorKeyOf(reading: RowReader, key: string): string {
-  const visited = new Set([key])
-  for (let current = key; ; ) {
+  return keyAndSuccessorsOf(reading, key).at(-1) ?? key
+}
+
+/**
+ * Returns `key`, and then the groups that have automatically taken over from it. A device that never joined `key` stores its
+ * messages in one of those, and our other devices must name them accordingly.
+ */
+export function keyAndSuccessorsOf(reading: RowReader, key: string): string[] {
+  const keys = [key]
+  for (const current of keys) {
     const next = reading.find('conversations', current)?.continuedIn
-    if (next === undefined || visited.has(next) || !reading.find('conversations', next))
-      return current
-    visited.add(next)
-    current = next
+    if (next !== undefined && !keys.includes(next) && reading.find('conversations', next))
+      keys.push(next)
   }
+  return keys
 }
 
 /** Returns the name that has created a group, and may turn admins on. */

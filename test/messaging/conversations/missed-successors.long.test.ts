@@ -3,7 +3,7 @@
 import t, { type Test } from 'tap'
 import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/missed-successors.js'
 import { keptUpdatesMax } from '../../../client/messaging/runtime/limits.js'
-import { countGapNotes } from './gaps.js'
+import { countGapNotes, unreadTextsOf } from './gaps.js'
 import { takeOver } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
 import { createWorld, openDevices } from './people.js'
@@ -406,4 +406,42 @@ t.test('a returning member finds a successor whose title she has missed', async 
   await carol.open()
   await clock.pass(hourMs / 4)
   t.equal(current(carol), current(bob))
+})
+
+t.test('own devices agree on a message that one of them has only in the successor', async (t) => {
+  const { place, clock, office, alice, bob, key, current } = await createMixedGroup(t, 5032)
+  const [phone, laptop] = await openDevices(place, 'erin', 2)
+  t.teardown(() => closeAll([phone, laptop]))
+  const keysOf = async ({ messenger }, text: string) =>
+    (await messenger.history(current(bob))).filter((one) => one.text === text).map((one) => one.key)
+  const read = async (device, text: string) => {
+    const keys = await keysOf(device, text)
+    await device.messenger.noteShown(keys)
+    await device.memory.commit(keys.map((remove) => ({ table: 'news', remove })))
+  }
+  await laptop.messenger.close()
+  await alice.messenger.invite(key, ['erin'])
+  await clock.pass(hourMs)
+  await phone.messenger.acceptRequest(key)
+  await clock.pass(15 * dayMs)
+  const kept = ['read early', 'read 0', 'read 1', 'unread']
+  for (const text of [...kept, 'deleted 0', 'deleted 1']) await bob.messenger.sendGroup(key, text)
+  await clock.pass(hourMs)
+  await read(phone, 'read early')
+  alice.kill()
+  office.forget('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(hourMs)
+  await laptop.open()
+  await clock.pass(dayMs)
+  t.notSame(await keysOf(phone, 'unread'), await keysOf(laptop, 'unread'))
+  for (const [i, device] of [phone, laptop].entries()) {
+    await read(device, `read ${i}`)
+    await device.messenger.deleteForMe(await keysOf(device, `deleted ${i}`))
+  }
+  await clock.pass(dayMs)
+  for (const device of [phone, laptop]) {
+    t.strictSame(await device.texts(current(bob)), kept)
+    t.strictSame(await unreadTextsOf(device), ['unread'])
+  }
 })
