@@ -2,7 +2,7 @@
  * Exports the chat page for a static web host: its files, their hashes, and its HTTP headers in the formats that hosts
  * read.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { sdkWorkerDefault } from '../mixnet/browser-messages.js'
 import { HomeError } from '../store/errors.js'
@@ -25,17 +25,22 @@ export function exportSite(files: SiteFiles, folder: string): void {
     ...[...files].map(([path, { content }]) => [path, content] as const),
   ])
   mkdirSync(folder, { recursive: true })
-  assertHoldsOnlySite(folder, written)
+  for (const name of findObsoleteFiles(folder, written)) rmSync(join(folder, name))
   for (const [path, content] of written) writeFileSync(join(folder, path), content)
 }
 
-function assertHoldsOnlySite(folder: string, files: ReadonlyMap<string, unknown>): void {
+/**
+ * Returns the files of an earlier export that this version no longer has.
+ * @throws HomeError `exists` if the folder contains a file of neither version
+ */
+function findObsoleteFiles(folder: string, files: ReadonlyMap<string, unknown>): string[] {
   const entries = readdirSync(folder)
-  if (entries.length === 0) return
-  const hashes = join(folder, hashesFile)
-  const isSite = existsSync(hashes) && readFileSync(hashes, 'utf8').includes(sdkWorkerDefault)
-  const foreignFile = entries.find((name) => !isSite || !files.has(name))
-  if (foreignFile === undefined) return
+  const path = join(folder, hashesFile)
+  const hashes = existsSync(path) ? readFileSync(path, 'utf8') : ''
+  const isSite = hashes.includes(sdkWorkerDefault)
+  const isOurs = (name: string): boolean => files.has(name) || hashes.includes(`  ${name}\n`)
+  const foreignFile = entries.find((name) => !isSite || !isOurs(name))
+  if (foreignFile === undefined) return entries.filter((name) => !files.has(name))
   const errorMessage = `${folder} holds something else: ${foreignFile}. Name a new or an empty folder.`
   throw new HomeError('exists', errorMessage)
 }

@@ -287,6 +287,18 @@ t.test('--export does not overwrite files that it did not create', async (t) => 
   const exported = (name: string) =>
     run(['web', '--export', join(folder, name), '--invite', invite, '--mixnet', 'nym'])
   matches(t, await exported('grown'), { exitCode: 0 })
+  const current = readdirSync(join(folder, 'grown'))
+  writeFileSync(join(folder, 'grown', 'chunk-OLD.js'), '')
+  writeFileSync(join(folder, 'grown', 'SHA256SUMS'), `${'0'.repeat(64)}  chunk-OLD.js\n`, {
+    flag: 'a',
+  })
+  matches(
+    t,
+    await exported('grown'),
+    { exitCode: 0 },
+    'the export of an earlier version is replaced',
+  )
+  t.strictSame(readdirSync(join(folder, 'grown')), current)
   writeFileSync(join(folder, 'grown', 'notes.txt'), 'mine')
   for (const [name, stranger] of [
     ['site', 'index.html'],
