@@ -12,8 +12,8 @@ import { putChangedMessage } from '../conversations/history.js'
 import { eraseDeletedMessage } from '../conversations/message-removal.js'
 import { mergeReactionIfNewer } from '../conversations/reactions.js'
 import { findMessageKey } from '../legacy/message-keys.js'
-import { mayAdminsDelete } from '../membership/permissions.js'
-import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import { isAdmin, mayAdminsDelete } from '../membership/permissions.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { scheduleReceipt } from '../send/receipts.js'
 import { tombstoneOf } from '../store/message-versions.js'
 import type { Transaction } from '../store/transactions.js'
@@ -57,16 +57,18 @@ export async function handleDeletion(
   const isByWriter = writer === sender.name
   if (isByWriter && writer !== deps.name)
     scheduleReceipt(deps, transaction, receiptTargetOf(conversation.key, scene, of))
-  // An admin's right covers only this group.
-  const key = isByWriter
-    ? await findMessageKey(transaction, conversation.key, writer, of, sender.name)
-    : messageKeyOf(conversation.key, writer, of)
+  const key = await findMessageKey(transaction, conversation.key, writer, of, sender.name)
   const row = await transaction.get('history', key)
   // The record of a message that the user has deleted must not be replaced by one that is pruned later.
   if (row === undefined && (await findEarlyUpdates(transaction, key)).isDeleted) return
   if (row === undefined) return storeEarlyUpdates(transaction, key, { isDeleted: true })
   if (row.isDeleted || row.kind !== 'text' || row.amends !== undefined) return
-  if (!isByWriter && !mayAdminsDelete(transaction, scene.group.key, row.arrivedAtMs)) return
+  // A copy in another group of the chat needs the admin's right there too.
+  const hasRight =
+    row.conversation === conversation.key ||
+    isAdmin(transaction.find('groups', row.conversation), sender.name)
+  if (!isByWriter && !(hasRight && mayAdminsDelete(transaction, row.conversation, row.arrivedAtMs)))
+    return
   await eraseDeletedMessage(deps, transaction, row)
   putChangedMessage(transaction, {
     ...tombstoneOf(row),

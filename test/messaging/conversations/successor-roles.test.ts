@@ -1,6 +1,6 @@
 /** Tests a change of roles that waits for an unresponsive sequencer. */
 import t from 'tap'
-import { closeAtEnd } from './hostile.js'
+import { closeAtEnd, takeOver } from './hostile.js'
 import { createWorld, type Device, openUser } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 
@@ -20,6 +20,8 @@ t.test('a waiting change of roles is made in the successor', async (t) => {
   await alice.messenger.changeRoles(key, { promote: ['bob'] })
   await clock.pass(hourMs)
   for (const member of [bob, carol]) await member.messenger.acceptRequest(key)
+  const spam = await carol.messenger.sendGroup(key, 'Spam')
+  await clock.pass(hourMs)
   place.office.silent.add('alice')
   const changed = bob.messenger.changeRoles(key, { restrict: ['rename'] })
   await clock.pass(30 * hourMs)
@@ -27,4 +29,11 @@ t.test('a waiting change of roles is made in the successor', async (t) => {
   const successor = carol.messenger.currentGroup(key)
   t.not(successor, key)
   t.strictSame(carol.messenger.conversation(successor)?.roles?.rights, ['invite', 'timer'])
+  // An admin's device that never joined the replaced group has the message in the successor, and deletes it there.
+  const { id } = await carol.memory.get('history', spam.key)
+  const send = await takeOver(bob, successor)
+  t.strictSame(await carol.texts(successor), ['Spam'])
+  await send(carol, { kind: 'deletion', id: id.toReversed(), of: id, writer: 'carol' })
+  await clock.pass(hourMs)
+  t.equal((await carol.memory.get('history', spam.key)).isDeleted, true)
 })
