@@ -36,7 +36,7 @@ const layers: readonly Layer[] = [
   {
     folder: 'client/platform/native/',
     mayImport: ['proto/'],
-    packages: ['node:module', '@chainsafe/blst'],
+    packages: ['node:crypto', 'node:module', '@chainsafe/blst'],
   },
   {
     folder: 'client/platform/files/',

@@ -20,5 +20,10 @@ export async function openNames(given: NamesOptions): Promise<NameResolver> {
   const { assertValidMixnet, createTransportFactories } = await import('./homes/mixnet.js')
   const { mixnet = { kind: 'nym' }, ...options } = validateResolverOptions(given, object)
   assertValidMixnet(mixnet)
-  return openResolver(options, createTransportFactories(mixnet, undefined, options.timeoutMs))
+  // The portable verifier would grow the heap by about 30 MB.
+  const { nodeSignatures: signatures } = await import('../platform/native/signature-verifier.js')
+  return openResolver(
+    { ...options, signatures },
+    createTransportFactories(mixnet, undefined, options.timeoutMs),
+  )
 }

@@ -5,7 +5,7 @@
  * Within a queue, the sender that has recently caused the fewest packets goes first. The reply itself counts, so short
  * ones overtake bulk. The count decays, so no reply waits forever. One sender's replies keep their order.
  */
-import { RecentEntries } from '../limits/recent-entries.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import { chargedSendersMax, packetChargeDecayMs } from './limits.js'
 
 /** The account that is charged for a reply: a name with all its devices, or else a sender tag. */

@@ -3,8 +3,8 @@
  * responses do, which shows that others can reach this node. An open socket to the gateway does not show that.
  */
 import type { ClientTransport, Frame } from '../../client/mixnet/transport.js'
+import { bytesToMapKey } from '../../client/platform/native/byte-key.js'
 import type { Timers } from '../../cluster/ports.js'
-import { bytesToMapKey } from '../limits/byte-key.js'
 import { rememberedProbesMax } from './limits.js'
 
 /** The length of a probe. Its bytes are random, so that others cannot forge one. */

@@ -7,7 +7,7 @@
  * newest reply blocks expire. The device's next request brings new ones, and the session continues.
  */
 import type { SenderTag } from '../../client/mixnet/transport.js'
-import { bytesToMapKey } from '../limits/byte-key.js'
+import { bytesToMapKey } from '../../client/platform/native/byte-key.js'
 import { replyBudgetMax } from './limits.js'
 import { type ReplyBlockExpiry, replyBlockExpiry } from './reply-block-expiry.js'
 

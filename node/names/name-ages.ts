@@ -2,11 +2,12 @@
  * Determines how long a name has had its owner, by the members' clocks. See docs/protocol/names.md, "The age of a
  * name".
  */
+
+import { bytesToMapKey } from '../../client/platform/native/byte-key.js'
 import type { StoredCertificate } from '../../cluster/ports.js'
 import { isFormerOwner } from '../../cluster/rules/validity.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import { RefusedError } from '../../proto/errors.js'
-import { bytesToMapKey } from '../limits/byte-key.js'
-import { RecentEntries } from '../limits/recent-entries.js'
 
 /** How long the other members have to answer before a name counts as too young. */
 const answerMs = 3_000

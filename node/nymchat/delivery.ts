@@ -11,6 +11,7 @@
 
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { bytesToHex, equalBytes } from '../../proto/basics/bytes.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import { RefusedError } from '../../proto/errors.js'
 import { acknowledgedMax } from '../../proto/limits.js'
 import type { Registration } from '../../proto/names/registration.js'
@@ -21,7 +22,6 @@ import {
   storedMessageId,
 } from '../../proto/nymchat/message.js'
 import { isSignedText } from '../../proto/nymchat/signature.js'
-import { RecentEntries } from '../limits/recent-entries.js'
 import type { BlockLedger } from './block-ledger.js'
 import { blockWaitMs, directPushesMax } from './limits.js'
 import type { NymchatDeps, WaitingMessage } from './ports.js'

@@ -1,13 +1,13 @@
 /** Looks up the owners of names for nymCHAT's clients. */
 import { ECDH } from 'node:crypto'
+import { bytesToMapKey } from '../../client/platform/native/byte-key.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import { catchRefusal } from '../../proto/errors.js'
 import { expectNormalName } from '../../proto/names/names.js'
 import { keysAllowedToLogIn, type Registration } from '../../proto/names/registration.js'
 import type { JsonValue } from '../../proto/nymchat/json.js'
 import { pemOfPoint } from '../../proto/nymchat/public-key.js'
-import { bytesToMapKey } from '../limits/byte-key.js'
-import { RecentEntries } from '../limits/recent-entries.js'
 import { cachedPemsMax } from './limits.js'
 import type { NymchatDeps } from './ports.js'
 

@@ -3,7 +3,7 @@
  * limited.
  */
 import type { SenderTag } from '../../client/mixnet/transport.js'
-import { RecentEntries } from '../limits/recent-entries.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import type { NymchatSettings } from './ports.js'
 
 export interface PendingChallenges<Value> {

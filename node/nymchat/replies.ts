@@ -4,10 +4,10 @@
  */
 
 import type { SenderTag } from '../../client/mixnet/transport.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import { serialiseServerReply, type UnsignedServerReply } from '../../proto/nymchat/frames.js'
 import { signTextAsDerHex } from '../../proto/nymchat/signature.js'
 import { countReplyPackets } from '../../proto/requests/reply-packets.js'
-import { RecentEntries } from '../limits/recent-entries.js'
 import type { BlockLedger, ReplyOutcome } from './block-ledger.js'
 import { cachedReplySignaturesMax } from './limits.js'
 import type { NymchatDeps } from './ports.js'

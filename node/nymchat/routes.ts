@@ -6,7 +6,7 @@
 
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
-import { RecentEntries } from '../limits/recent-entries.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import { type ReplyBlockExpiry, replyBlockExpiry } from '../mixnet/reply-block-expiry.js'
 import { namesPerTagMax } from './limits.js'
 import type { SentReply } from './replies.js'

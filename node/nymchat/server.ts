@@ -4,11 +4,11 @@
  */
 
 import type { SenderTag } from '../../client/mixnet/transport.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import { RefusedError } from '../../proto/errors.js'
 import { nymchatFrameBytesMax } from '../../proto/limits.js'
 import { type JsonObject, parseJsonObject } from '../../proto/nymchat/json.js'
 import { tryDecodeUtf8 } from '../../proto/nymchat/text.js'
-import { RecentEntries } from '../limits/recent-entries.js'
 import { replyBlockExpiry } from '../mixnet/reply-block-expiry.js'
 import { type ActionHandler, createAccountHandlers } from './accounts.js'
 import { BlockLedger } from './block-ledger.js'

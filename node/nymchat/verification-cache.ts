@@ -4,9 +4,9 @@
  * checked on arrival, and again when it is pushed.
  */
 import { createHash } from 'node:crypto'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import { ownerKeyBytes, signatureBytes } from '../../proto/limits.js'
 import type { SignatureVerifier } from '../../proto/signatures/signatures.js'
-import { RecentEntries } from '../limits/recent-entries.js'
 import { cachedVerificationsMax } from './limits.js'
 
 export function withVerificationCache(signatures: SignatureVerifier): SignatureVerifier {

@@ -1,7 +1,9 @@
 /** Reads and stores the polls in which this member takes part, and their poll files. */
 
+import { bytesToMapKey } from '../../client/platform/native/byte-key.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
 import { formatDayAsIsoDate, utcDayNumberOf } from '../../proto/basics/days.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import { RefusedError } from '../../proto/errors.js'
 import {
   decodePollFile,
@@ -11,8 +13,6 @@ import {
   type PollHead,
   type PollKey,
 } from '../../proto/polls/poll-file.js'
-import { bytesToMapKey } from '../limits/byte-key.js'
-import { RecentEntries } from '../limits/recent-entries.js'
 import type { LazyDatabase } from '../store/lazy-database.js'
 import { cachedPollFilesMax } from './limits.js'
 import { decodePollKeys } from './poll-keys.js'

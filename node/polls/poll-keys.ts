@@ -4,12 +4,14 @@
  */
 import { hkdfSync } from 'node:crypto'
 import { ed25519, x25519 } from '@noble/curves/ed25519.js'
+import { bytesToMapKey } from '../../client/platform/native/byte-key.js'
 import {
   asciiBytes,
   concatBytes,
   equalBytes,
   uint32BigEndianBytes,
 } from '../../proto/basics/bytes.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import { blsKeyBytes, keyProofBytes, membersMax, signatureBytes } from '../../proto/limits.js'
 import {
   type BlindSigner,
@@ -26,8 +28,6 @@ import {
 import type { AcknowledgingMembers } from '../../proto/polls/ticket-request.js'
 import { sha256OfParts } from '../../proto/signatures/sha256.js'
 import type { Signer } from '../../proto/signatures/signatures.js'
-import { bytesToMapKey } from '../limits/byte-key.js'
-import { RecentEntries } from '../limits/recent-entries.js'
 import { cachedSignersMax } from './limits.js'
 
 const keyBytes = blsKeyBytes + keyProofBytes + signatureBytes

@@ -4,11 +4,11 @@
  */
 import { randomBytes } from 'node:crypto'
 import type { ClientTransport } from '../../client/mixnet/transport.js'
+import { bytesToMapKey } from '../../client/platform/native/byte-key.js'
 import type { Timers } from '../../cluster/ports.js'
 import { requestIdBytes } from '../../proto/limits.js'
 import type { MeasuredNode } from '../../proto/members/quality-report.js'
 import { encodeRequest, requestIdOfResponse } from '../../proto/requests/requests.js'
-import { bytesToMapKey } from '../limits/byte-key.js'
 import { qualityProbeIntervalMs, qualityProbeTimeoutMs } from '../settings.js'
 
 /** At most one probe is sent per tick, so that many members are not probed at once. */

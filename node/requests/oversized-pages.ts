@@ -5,8 +5,8 @@
  */
 import type { SenderTag } from '../../client/mixnet/transport.js'
 import { equalBytes } from '../../proto/basics/bytes.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import type { RequestBody, ResponseBody } from '../../proto/requests/requests.js'
-import { RecentEntries } from '../limits/recent-entries.js'
 import type { RequestContext } from './context.js'
 
 /** The time in which an idle device supplies the reply blocks for the largest envelope. */

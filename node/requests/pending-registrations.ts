@@ -4,13 +4,13 @@
  * once it exists, and repeating the request at any node returns it too (docs/protocol/requests.md, "Names").
  */
 import type { SenderTag } from '../../client/mixnet/transport.js'
+import { bytesToMapKey } from '../../client/platform/native/byte-key.js'
 import type { ClaimOutcome, Driver, Timers } from '../../cluster/ports.js'
 import { RefusedError } from '../../proto/errors.js'
 import type { Voucher } from '../../proto/members/voucher.js'
 import type { Registration } from '../../proto/names/registration.js'
 import type { RegisterOutcome, ResponseBody } from '../../proto/requests/requests.js'
 import { markAsVerified, type Verified } from '../../proto/signatures/signatures.js'
-import { bytesToMapKey } from '../limits/byte-key.js'
 import type { ReplyBlockExpiry } from '../mixnet/reply-block-expiry.js'
 import { notifiedLaterMax } from './limits.js'
 

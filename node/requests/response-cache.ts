@@ -4,7 +4,7 @@
  * docs/protocol/requests.md, "Repeats".
  */
 import type { SenderTag } from '../../client/mixnet/transport.js'
-import { bytesToMapKey } from '../limits/byte-key.js'
+import { bytesToMapKey } from '../../client/platform/native/byte-key.js'
 
 export interface ResponseCacheLimits {
   readonly bytesMax: number

@@ -2,8 +2,9 @@
  * Remembers the newest challenge used by each device of a name, so that no login or logout is replayed or accepted out
  * of order. See docs/protocol/requests.md, "Sessions".
  */
+
+import { bytesToMapKey } from '../../client/platform/native/byte-key.js'
 import { RefusedError } from '../../proto/errors.js'
-import { bytesToMapKey } from '../limits/byte-key.js'
 import { usedChallengeGenerationMax } from './limits.js'
 
 export interface UsedChallenges {

@@ -1,5 +1,5 @@
 /** Joins fragments into messages in bounded memory, and drops retransmissions. */
-import { RecentEntries } from '../limits/recent-entries.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import type { Fragment } from './fragments.js'
 import {
   incomingMessageBytesMax,

@@ -4,7 +4,7 @@
  */
 import { replyBlockMsMax } from '../../client/mixnet/settings.js'
 import type { SenderTag } from '../../client/mixnet/transport.js'
-import { RecentEntries } from '../limits/recent-entries.js'
+import { RecentEntries } from '../../proto/basics/recent-entries.js'
 import type { ReplyBlockCounts } from '../mixnet/node-transport.js'
 import { type KeyPhase, oldestRotationOfClients, oldestUsableRotation } from './key-phase.js'
 import {

@@ -7,7 +7,7 @@ import {
   signal,
   text,
 } from '../../../proto/basics/input-validators.js'
-import { connect, contextOf, timeoutMsDefault } from '../../core/connect.js'
+import { type ConnectOptions, connect, contextOf, timeoutMsDefault } from '../../core/connect.js'
 import { deadlineIn } from '../../core/deadlines.js'
 import { discoverMemberAddresses } from '../../core/nodes/discover-members.js'
 import type { OpenCarrier } from '../../core/ports.js'
@@ -37,7 +37,7 @@ export function validateResolverOptions<Options extends ResolverOptions>(
 }
 
 export async function openResolver(
-  options: ResolverOptions,
+  options: Omit<ConnectOptions, 'openCarrier'>,
   { openCarrier, trafficControl }: ResolverTransport,
 ): Promise<NameResolver> {
   const { timeoutMs = timeoutMsDefault } = options
