@@ -57,7 +57,11 @@ t.test('the library runs in Chromium', { skip }, async (t) => {
     await build({ stdin, bundle: true, format: 'esm', outfile: join(folder, 'names.js') })
     const page = await browser.newPage()
     await page.goto(`${url}/home.html`)
-    const options = { invite, mixnet: { ...mixnet, workerUrl: '/rookery/worker.js' }, timeoutMs: 120_000 }
+    const options = {
+      invite,
+      mixnet: { ...mixnet, workerUrl: '/rookery/worker.js' },
+      timeoutMs: 120_000,
+    }
     const answers = await page.evaluate(
       async (given) => {
         const names = await (await import(`${location.origin}/names.js`)).openNames(given.options)

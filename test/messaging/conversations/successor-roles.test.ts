@@ -15,11 +15,14 @@ t.test('a waiting change of roles is made in the successor', async (t) => {
     'carol',
     await loadReleasedMessenger('cc07c4f'),
   )) as [Device]
-  closeAtEnd(t, alice, bob, carol)
-  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'], { hasAdmins: true })
+  const dave = await openUser(place, 'dave')
+  closeAtEnd(t, alice, bob, carol, dave)
+  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol', 'dave'], {
+    hasAdmins: true,
+  })
   await alice.messenger.changeRoles(key, { promote: ['bob'] })
   await clock.pass(hourMs)
-  for (const member of [bob, carol]) await member.messenger.acceptRequest(key)
+  for (const member of [bob, carol, dave]) await member.messenger.acceptRequest(key)
   const spam = await carol.messenger.sendGroup(key, 'Spam')
   await clock.pass(hourMs)
   place.office.silent.add('alice')
@@ -30,10 +33,10 @@ t.test('a waiting change of roles is made in the successor', async (t) => {
   t.not(successor, key)
   t.strictSame(carol.messenger.conversation(successor)?.roles?.rights, ['invite', 'timer'])
   // An admin's device that never joined the replaced group has the message in the successor, and deletes it there.
-  const { id } = await carol.memory.get('history', spam.key)
+  const { id } = await dave.memory.get('history', spam.key)
   const send = await takeOver(bob, successor)
-  t.strictSame(await carol.texts(successor), ['Spam'])
-  await send(carol, { kind: 'deletion', id: id.toReversed(), of: id, writer: 'carol' })
+  t.strictSame(await dave.texts(successor), ['Spam'])
+  await send(dave, { kind: 'deletion', id: id.toReversed(), of: id, writer: 'carol' })
   await clock.pass(hourMs)
-  t.equal((await carol.memory.get('history', spam.key)).isDeleted, true)
+  t.equal((await dave.memory.get('history', spam.key)).isDeleted, true)
 })
