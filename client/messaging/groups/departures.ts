@@ -117,7 +117,11 @@ export function handleNamesWithoutDevices(
     if (!isUnlisted || isRemovalAnnouncedOrQueued(transaction, before, name)) {
       dropDeviceAdditions(transaction, after.key, name)
       commitEndOfMembership(deps, transaction, after.key, name)
-      if (isDepartureAlreadyShown(transaction, before, name)) explained.push(name)
+      if (
+        isDepartureAlreadyShown(transaction, before, name) ||
+        showUnprovenDeparture(deps, transaction, after, name)
+      )
+        explained.push(name)
       // The next commit may invite the name again, before this device gets to its own removal of it.
       transaction.remove('pendingChanges', pendingChangeRowKey(after.key, { want: 'remove', name }))
       continue
@@ -136,6 +140,25 @@ export function handleNamesWithoutDevices(
     } else if (mayReturn && wasMember) keepAsMemberWithoutDevice(deps, transaction, after.key, name)
   }
   return explained
+}
+
+/** Shows the leave note that we could not verify, now that a commit has followed it. Returns whether there was one. */
+function showUnprovenDeparture(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { key, conversation }: GroupRow,
+  name: string,
+): boolean {
+  const departure = unprovenDepartures.find(transaction, key, name)
+  if (departure === undefined || departure.isReported) return false
+  addSystemMessage(deps, transaction, {
+    conversation,
+    note: 'left',
+    sender: name,
+    names: [name],
+    atMs: departure.atMs,
+  })
+  return true
 }
 
 /**

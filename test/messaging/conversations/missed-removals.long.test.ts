@@ -1,5 +1,6 @@
 /** Tests that a removed member cannot change a group through a device that was away during the removal. */
 import t from 'tap'
+import { pendingChangeRowKey } from '../../../client/messaging/membership/pending-changes.js'
 import { day, hour, minute } from './gaps.js'
 import { forgeCommit, takeOver } from './hostile.js'
 import { createWalks, settings } from './walks.js'
@@ -253,5 +254,50 @@ t.test('a departure keeps its time if its commit follows more than 30 days later
   t.ok(
     timesMs.length > 0 && Math.max(...timesMs) < leftAtMs,
     'nothing that he has sent since counts',
+  )
+})
+
+t.test('a removed device that keeps running does not invite a member again', async (t) => {
+  const { clock, alice, bob, phone, laptop, key, addDevice, expectAllRead } = await createWalks(t)
+  for (const { messenger } of [bob, phone, laptop]) await messenger.close()
+  const replacement = await addDevice('alice')
+  await clock.pass(day)
+  await alice.messenger.close()
+  // The old device gets no more receipts, so it takes bob for a member who has never joined.
+  const change = { group: key, want: 'renew', name: 'bob', deviceKey: bob.signer.publicKey }
+  const put = {
+    ...change,
+    key: pendingChangeRowKey(key, change),
+    shelf: key,
+    attempts: 0,
+    dueAtMs: 0,
+  }
+  await alice.memory.commit([{ table: 'wishes', put }])
+  await alice.open()
+  await clock.pass(hour)
+  await alice.messenger.close()
+  await bob.open()
+  await clock.pass(day)
+  await expectAllRead('Still here', bob, replacement)
+})
+
+t.test('a member who left while we were away is not shown as removed', async (t) => {
+  const { clock, bob, phone, laptop, key, addDevice } = await createWalks(t)
+  for (const { messenger } of [phone, laptop]) await messenger.close()
+  const tablet = await addDevice('bob', bob)
+  await clock.pass(day)
+  await tablet.messenger.leave(key)
+  await clock.pass(day)
+  for (const { messenger } of [bob, tablet]) await messenger.close()
+  await addDevice('bob')
+  await clock.pass(day)
+  await phone.open()
+  await clock.pass(day)
+  const notes = (await phone.messenger.history(key)).filter(
+    ({ note }) => note === 'left' || note === 'removed',
+  )
+  t.strictSame(
+    notes.map(({ sender, note }) => `${sender} ${note}`),
+    ['bob left'],
   )
 })

@@ -3,6 +3,7 @@
  * them into a commit, and `post-commit.ts` submits it.
  */
 
+import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../../proto/errors.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
@@ -57,10 +58,20 @@ export function groupChangeDueTimes(deps: MessengerDeps): WorkQueue[] {
  * Returns the pending changes that can be committed. The invitation of a name that has left, or whose removal is
  * announced, waits until that removal is committed.
  */
-function committableChanges({ transactions }: MessengerDeps): GroupChangeRow[] {
+function committableChanges({
+  transactions,
+  name: ownName,
+  engine,
+}: MessengerDeps): GroupChangeRow[] {
   return transactions.list('pendingChanges').filter(({ group, want, name, deviceKey }) => {
     const row = transactions.find('groups', group)
     if (want === 'remove' || row === undefined) return true
+    // The Welcome of an unlisted device is refused, so its renewal would lock a member out.
+    if (
+      want === 'renew' &&
+      transactions.find('contacts', ownName)?.unlistedAtMs?.[bytesToHex(engine.deviceKey)]
+    )
+      return false
     const invitesLeaver =
       want === 'add' && !deviceKey && hasLeftWithoutCommit(transactions, row, name)
     return !invitesLeaver && !hasUncommittedRemoval(row, name)
