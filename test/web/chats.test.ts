@@ -99,3 +99,29 @@ t.test('lists a replaced group and its successor as one chat', async (t) => {
   t.equal(chats.currentKeyOf('#old'), '#new')
   chats.close()
 })
+
+t.test('knows the recipient of a first message before she answers', async (t) => {
+  const contacts: { name: string }[] = []
+  const listeners: ((event: unknown) => void)[] = []
+  const account = {
+    name: signal('alice'),
+    turn: signal(0),
+    onEvent(listener: (event: unknown) => void) {
+      listeners.push(listener)
+      return () => {}
+    },
+    rookery: async () => ({ ...rookeryWith([]), contacts: { list: async () => contacts } }),
+  } as unknown as Account
+  const chats = new ChatListStore(account, new EncryptedLocalStorage(vault, emptyStorage()))
+  const message = { conversation: '@bob', direction: 'out', sender: 'alice', text: 'Hello' }
+  const emit = (kind: string) => {
+    for (const listener of listeners) listener({ kind, message })
+    return new Promise(setImmediate)
+  }
+  await emit('message')
+  // The client looks the name up after it has queued the message.
+  contacts.push({ name: 'bob' })
+  await emit('state-change')
+  t.ok(chats.contacts.value.has('bob'))
+  chats.close()
+})

@@ -181,6 +181,8 @@ export class ChatListStore {
     if (event.kind === 'message-changed') this.#mentions.recheck(event.message.conversation)
     if (event.kind === 'message' || event.kind === 'message-changed')
       this.#mentions.handleMessage(event.message)
+    if (event.kind === 'message' || event.kind === 'state-change')
+      this.#loadUnknownContact(event.message)
     if (event.kind === 'message') this.#handleMessage(event.message)
     else if (event.kind === 'state-change' || event.kind === 'message-changed') {
       const { message } = event
@@ -216,12 +218,15 @@ export class ChatListStore {
     }
   }
 
-  #handleMessage(message: Message): void {
-    const { conversation: key, direction } = message
-    // In a direct conversation, the contact is the other party, regardless of who sent the message.
-    const name = key.startsWith('@') ? key.slice(1) : message.sender
+  /** No event announces a new contact. The recipient of a first message becomes one while the message is being sent. */
+  #loadUnknownContact({ conversation: key, sender }: Message): void {
+    const name = key.startsWith('@') ? key.slice(1) : sender
     const isKnown = name === this.#account.name.value || this.contacts.value.has(name)
     if (!isKnown) void this.#loadContacts().catch(() => {})
+  }
+
+  #handleMessage(message: Message): void {
+    const { conversation: key, direction } = message
     if (!this.byKey.value.has(key)) {
       void this.refresh(key).catch(() => {})
       return
