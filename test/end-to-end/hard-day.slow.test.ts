@@ -181,8 +181,14 @@ t.test('no message is lost or duplicated during a day of network events', async 
     ['ann', bob],
   ] as const) {
     // Messages that were pushed to a dropped connection are still in the mailbox, which is polled only every two
-    // minutes.
-    while (heard.length < texts) await messenger.fetch()
+    // minutes. A fetch is one short attempt, which can time out on a busy machine.
+    await until(async () => {
+      if (heard.length >= texts) return true
+      await messenger.fetch().catch((error) => {
+        if (error.code !== 'timeout') throw error
+      })
+      return false
+    }, `all texts of ${from} have arrived`)
     const expected = Array.from({ length: texts }, (_, i) => `from ${from} ${i}`)
     const came = heard.map(({ text }) => text)
     t.strictSame([...came].sort(), expected.sort(), `each of ${from}'s texts came once`)
