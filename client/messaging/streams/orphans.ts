@@ -13,7 +13,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { Reader } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { readJournal } from './journal.js'
-import { containsRange } from './number-ranges.js'
+import { containsRange, missingRanges } from './number-ranges.js'
 import {
   findByDevice,
   journalPartitionOf,
@@ -112,7 +112,7 @@ export async function areOwnContentsReturned(
 }
 
 /**
- * Returns the note for a device that has missed our lost contents, once. Their numbers are in use again, so it sees no gap.
+ * Returns the note for a device that lacks any of our lost contents, once. Their numbers are in use again, so it sees no gap.
  * @param stale The device's report of our stream, if that has lost numbers. It passes their contents on to its other devices.
  */
 export function takeLossNoteFor(
@@ -124,7 +124,10 @@ export function takeLossNoteFor(
   const { ownLoss } = streamsRowOf(transaction, key)
   if (ownLoss === undefined || !findByDevice(ownLoss.unaware, device)) return []
   const end = { first: ownLoss.last, last: ownLoss.last }
-  const hasContents = stale !== undefined && !containsRange(stale.unshown, end)
+  const hasContents =
+    stale !== undefined &&
+    missingRanges(stale.received, 1, end.last).length === 0 &&
+    !containsRange(stale.unshown, end)
   const unaware = withoutDevice(ownLoss.unaware, device).filter(
     (one) => !hasContents || one.name !== name,
   )
