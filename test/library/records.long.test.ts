@@ -341,6 +341,8 @@ t.test('records outlast a home node that is down, and its restart', async (t) =>
   const old = ownSet().bytes
   await nodes[2].close()
   matches(t, await shop.records.set('text', 'new'), { storedAt: 2, homeNodes: 3 })
+  // A running client would repeat its offer, which could reach the restarted node.
+  await shop.close()
   nodes[2] = await federation.startFounder(2)
   await untilAcquainted(nodes)
   const request = { kind: 'records', name: 'shop', offered: new Uint8Array() } as const
