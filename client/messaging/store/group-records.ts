@@ -130,8 +130,8 @@ export const unprovenDepartures: GroupRecords<{ readonly isReported?: true }> =
 export const lastSlots: GroupRecords<{
   readonly epoch: number
   readonly order: CommitOrder
-  /** Whether the commit was made or fetched after a standby node had replaced the sequencer. */
-  readonly isAtReplacement?: boolean
+  /** The standby node that had replaced the sequencer when the commit was made or fetched, if any. */
+  readonly replacement?: Uint8Array | undefined
 }> = recordsOfKind('last-slot')
 
 /**

@@ -1,5 +1,7 @@
 /** Tests what happens when a device acts before it has learned who has joined or left. */
 import t from 'tap'
+import { standbyNodesOf } from '../../../client/messaging/send/log-copies.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { backUp, createSettledGroup, day, hour, minute, whileLosing } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
 import { Device, openUser, register } from './people.js'
@@ -205,3 +207,32 @@ t.test(
     t.strictSame(await laptop.texts('@bob'), ['Hello', 'Withheld'])
   },
 )
+
+t.test('the log outlasts the node that has replaced the sequencer', async (t) => {
+  const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(5)
+  const { office } = world
+  office.keepCommitLog()
+  const moveAliceTo = (homeNodes: Uint8Array[]) => {
+    const { sequence, ...before } = office.registered('alice')
+    office.register({ ...before, sequence: sequence + 1, homeNodes })
+  }
+  const nodes = [201, 202, 203].map((byte) => new Uint8Array(32).fill(byte))
+  const [replacement, ...others] = standbyNodesOf(nodes, key, new Uint8Array())
+  for (const one of [bob, phone, laptop]) await one.messenger.close()
+  moveAliceTo(nodes)
+  office.swallowed.add('bob')
+  await alice.messenger.remove(key, 'carol')
+  await clock.pass(hour)
+  office.swallowed.clear()
+  office.silentNodes.add(bytesToHex(replacement))
+  moveAliceTo(others)
+  await clock.pass(15 * day)
+  await alice.messenger.sendGroup(key, 'hello')
+  await clock.pass(minute)
+  await alice.messenger.close()
+  await bob.open()
+  await clock.pass(5 * minute)
+  t.strictSame(await bob.texts(key), ['hello'])
+  const { verdict } = await bob.memory.get('returns', `${key}/log-read`)
+  t.equal(verdict, 'incomplete', 'a node that has only copies confirms no state')
+})

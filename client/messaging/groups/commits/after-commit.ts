@@ -39,7 +39,7 @@ import { sendLeaveNoteToNewDevices } from '../leave-notes.js'
 import { dropRequestedRenewal, markRejoinRequestsDone } from '../resync/rejoin-requests.js'
 import { applyRoleEffects } from '../roles/role-effects.js'
 import { hasChangedRecently, sendSharedSettings } from '../shared-settings.js'
-import { isOrderedByReplacement } from './ask-sequencer.js'
+import { replacementOf } from './ask-sequencer.js'
 import { retainDroppedEpochs } from './retained-epochs.js'
 
 /** Keeps the keys and the slot that the group's stored state has and `next` lacks. Call it before saving `next`. */
@@ -57,8 +57,8 @@ export async function closeEpoch(
   if (describeGroup(stored).epoch !== epoch - 1) return lastSlots.remove(transaction, key)
   const order = await nextCommitOrder(deps.engine, stored)
   const row = transaction.find('groups', key)
-  const isAtReplacement = row !== undefined && isOrderedByReplacement(deps, row)
-  lastSlots.put(transaction, key, { epoch, order, isAtReplacement, atMs: deps.timeMs() })
+  const replacement = row && replacementOf(deps, row)
+  lastSlots.put(transaction, key, { epoch, order, replacement, atMs: deps.timeMs() })
   endedEpochs.put(
     transaction,
     key,

@@ -103,12 +103,11 @@ async function replacementSequencerAfterError(
   return allSupportFailover ? standbyNodesOf(homeNodes, key, sequencer)[0] : undefined
 }
 
-/** Whether a replacement orders a group whose members read logs. It changes whenever the creator leaves it. */
-export function isOrderedByReplacement({ mail }: MessengerDeps, group: GroupRow): boolean {
-  const homeNodes = mail.remembered(group.creator)?.addressee?.homeNodes
-  return (
-    group.upkeep !== undefined && homeNodes !== undefined && !hasKey(homeNodes, group.sequencer)
-  )
+/** Returns the node that orders a group whose members read logs, if it is not the group's own. It changes whenever the creator leaves it. */
+export function replacementOf({ mail }: MessengerDeps, group: GroupRow): Uint8Array | undefined {
+  const homeNodes = mail.remembered(group.creator)?.addressee?.homeNodes ?? []
+  if (group.upkeep === undefined || hasKey(homeNodes, group.sequencer)) return undefined
+  return standbyNodesOf(homeNodes, group.key, group.sequencer)[0]
 }
 
 export function isNotHome(error: unknown): boolean {

@@ -39,7 +39,7 @@ import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { askAboutAbsence, markStateStale } from '../resync/stale-groups.js'
 import { isRoleChange, isRoleChangeDone } from '../roles/role-changes.js'
 import { closeEpoch, runStepsAfterCommit } from './after-commit.js'
-import { isOrderedByReplacement } from './ask-sequencer.js'
+import { replacementOf } from './ask-sequencer.js'
 import {
   appendUnconfirmedCommit,
   commitSlotOf,
@@ -213,17 +213,19 @@ async function queueCommitAndWelcome(
   const isForCreator = recipients
     .get(creator)
     ?.some((key) => !equalBytes(key, deps.engine.deviceKey))
-  const isLasting = pending.isMove || pending.isUnordered || isOrderedByReplacement(deps, before)
+  const hasSlot = !pending.isMove && !pending.isUnordered
+  const replacement = replacementOf(deps, before)
+  const isLasting = !hasSlot || replacement !== undefined
   const isGroup = !conversation.startsWith('@')
   // An older client gets the commits of a direct conversation again with later messages.
   const needsSpare = isGroup || before.upkeep !== undefined
   const slot = before.upkeep && commitSlotOf(pending)
-  if ((isForCreator || slot) && !isLasting && needsSpare) {
+  if ((isForCreator || slot) && hasSlot && needsSpare) {
     queueRedundantCopy(
       deps,
       transaction,
       { ...pending, recipient: creator, group, ...(slot && { slot }) },
-      before.sequencer,
+      replacement ?? before.sequencer,
     )
   }
   if (!isLasting) recipients.delete(creator)

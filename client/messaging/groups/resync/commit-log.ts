@@ -3,11 +3,10 @@
  * member in an epoch knows the id of its slot, so each commit costs one request.
  */
 
-import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import type { SlotContent } from '../../mail/mail.js'
-import { loadMlsState } from '../../membership/group-states.js'
+import { hasKey, loadMlsState } from '../../membership/group-states.js'
 import { absentSinceMs } from '../../membership/own-absence.js'
 import {
   isCommitAllowed,
@@ -173,7 +172,7 @@ async function readNextCommit(
       // A slot is also free at a node that has lost or forgotten the group. Such a node lacks our last commit too.
       const last = lastSlots.find(deps.transactions, group.key)
       // A replacement may have only a copy of our last commit, and lack that of the next.
-      if (group.upkeep && !equalBytes(node, group.sequencer) && !last?.isAtReplacement)
+      if (group.upkeep && !hasKey([group.sequencer, last?.replacement ?? group.sequencer], node))
         return 'incomplete'
       const isKnown = last?.epoch === group.epoch && (await read(last.order, node)) !== 'free'
       // A restored device that knows no earlier slot was in sync some days ago, like any device that commits.
@@ -268,13 +267,13 @@ async function applyFromLog(
     return undefined
   // The note or registration that justified a commit may be gone, and passing over the commit would then split the group.
   if (isConditional && !(isAllowed && isLastSlot)) return 'conditional'
-  const { isAtReplacement = false } = lastSlots.find(transaction, key) ?? {}
+  const { replacement } = lastSlots.find(transaction, key) ?? {}
   await applyCommit(deps, transaction, row, received, { message, isFromLog: true })
   const last = lastSlots.find(transaction, key)
   const after = transaction.find('groups', key)
   if (copyAt && after) {
     lastSlots.remove(transaction, key)
     logCopyReads.put(transaction, key, { atMs: deps.timeMs(), epoch: after.epoch, node: copyAt })
-  } else if (last) lastSlots.put(transaction, key, { ...last, isAtReplacement })
+  } else if (last) lastSlots.put(transaction, key, { ...last, replacement })
   return undefined
 }
