@@ -9,7 +9,7 @@ import { hasKey } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
 import { isKnownUnregistered, type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs } from '../runtime/timings.js'
-import type { Stream } from '../store/rows/stream-rows.js'
+import type { OwnLoss, Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { probeAfterSignOfLoss, scheduleRequest } from '../streams/gap-requests.js'
 import { hasExpectedGap, hasGap } from '../streams/gaps.js'
@@ -183,13 +183,16 @@ async function noteUntilAnswered(
   return isNew
 }
 
-/** Notes that this device was restored, and has lost contents of its own, up to the end of a reported range. */
+/**
+ * Notes that this device was restored, and has lost contents of its own, up to the end of a reported range.
+ * @returns The devices that seemed to have all lost contents until this report.
+ */
 export async function noteOwnContentsLost(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
   { last, tag }: NumberRange,
-): Promise<void> {
+): Promise<OwnLoss['unaware']> {
   const { name: sender, engine } = deps
   const { ownLoss, readers } = streamsRowOf(transaction, conversation)
   // A member who has been away reports the same loss later.
@@ -197,14 +200,17 @@ export async function noteOwnContentsLost(
     last <= (ownLoss?.last ?? 0) ||
     (await areOwnContentsReturned(deps, transaction, conversation, tag))
   )
-    return
+    return []
   const isBlocked = transaction.find('contacts', conversation.slice(1))?.isBlocked
-  if (transaction.find('conversations', conversation)?.standing !== 'open' || isBlocked) return
+  if (transaction.find('conversations', conversation)?.standing !== 'open' || isBlocked) return []
   // Any member can claim such a loss, so a week has at most one note.
   const id = noteIdOf(engine.deviceKey, `restored ${Math.floor(deps.timeMs() / dayMs / 7)}`)
   const note = messageKeyOf(conversation, sender, id)
+  const spared = ownLoss?.spared ?? []
   const unaware =
-    ownLoss?.note === note ? ownLoss.unaware : readers.map(({ name, device }) => ({ name, device }))
+    ownLoss?.note === note
+      ? [...ownLoss.unaware, ...spared]
+      : readers.map(({ name, device }) => ({ name, device }))
   updateStreamsRow(transaction, conversation, { ownLoss: { note, last, tag, unaware } })
   if ((await transaction.get('history', note)) === undefined)
     addSystemMessage(deps, transaction, {
@@ -214,6 +220,7 @@ export async function noteOwnContentsLost(
       names: [sender],
       id,
     })
+  return spared
 }
 
 /** Removes that note once another of our devices has returned the contents. */

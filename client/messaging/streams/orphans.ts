@@ -131,6 +131,10 @@ export function takeLossNoteFor(
   const unaware = withoutDevice(ownLoss.unaware, device).filter(
     (one) => !hasContents || one.name !== name,
   )
-  updateStreamsRow(transaction, key, { ownLoss: { ...ownLoss, unaware } })
+  const spared = [
+    ...(ownLoss.spared ?? []),
+    ...ownLoss.unaware.filter((one) => hasContents && one.name === name),
+  ]
+  updateStreamsRow(transaction, key, { ownLoss: { ...ownLoss, unaware, spared } })
   return hasContents ? [] : [{ kind: 'history-note', note: 'messages-lost', text: '' }]
 }

@@ -83,7 +83,9 @@ export async function handleReport(
       // The sender has contents that we do not remember, so this device was restored from an older copy.
       scheduleAnswer(deps, transaction, group, sender, { streams })
       probeAfterSignOfLoss(deps, transaction, key)
-      await noteOwnContentsLost(deps, transaction, key, unknown)
+      for (const { name, device } of await noteOwnContentsLost(deps, transaction, key, unknown))
+        if (name !== sender.name)
+          scheduleSnapshot(deps, transaction, group, { name, deviceKey: device })
     }
   }
 }

@@ -78,6 +78,8 @@ export interface OwnLoss {
   readonly tag: number
   /** The devices that were not told of the loss, and whose names have not reported any of the contents. */
   readonly unaware: readonly Pick<Reader, 'name' | 'device'>[]
+  /** The devices that were not told because their names have all contents up to `last`. */
+  readonly spared?: OwnLoss['unaware']
 }
 
 /** Names the title with the picture, the lifetime and the join link by the right that a member needs to change them. */
