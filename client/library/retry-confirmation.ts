@@ -4,6 +4,7 @@
  */
 import { retryDelayMs } from '../../proto/basics/exponential-delay.js'
 import { contextOf } from '../core/client-context.js'
+import { randomBetween } from '../core/random-between.js'
 import { needsFreshnessNotice } from './freshness-notice.js'
 import { confirmationRetryDelays } from './limits.js'
 import type { ActiveName, ActiveNameDeps, BackgroundTask } from './messenger/active-name.js'
@@ -27,7 +28,7 @@ export function createConfirmationRetry(
     const { clock, random, closed } = contextOf(client)
     if (signal.aborted || closed.aborted) return
     // The random factor keeps nodes from linking the retry to the lookup of a contact that has just failed.
-    const factor = 0.5 + (random(1)[0] ?? 0) / 256
+    const factor = randomBetween(0.5, 1.5, random)
     const delayMs = factor * retryDelayMs(attempt, confirmationRetryDelays)
     cancelTimer = clock.startTimer(delayMs, async () => {
       if (needsFreshnessNotice(client.freshness)) {

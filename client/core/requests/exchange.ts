@@ -32,6 +32,7 @@ import {
 import { ClientError, misbehaviour, shortAddress } from '../errors.js'
 import { lateRequestsMax } from '../limits.js'
 import type { Clock, OpenCarrier, RandomBytes } from '../ports.js'
+import { randomBetween } from '../random-between.js'
 import { NodeWaitStopwatch } from '../stopwatch.js'
 import { classifyFrame } from './classify-frame.js'
 import { createListeners } from './listeners.js'
@@ -336,8 +337,7 @@ export class RequestExchange {
    * step.
    */
   #addJitterMs(ms: number): number {
-    const [byte = 0] = this.#options.random(1)
-    return ms * (0.8 + (0.4 * byte) / 255)
+    return ms * randomBetween(0.8, 1.2, this.#options.random)
   }
 
   /**

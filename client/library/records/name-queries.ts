@@ -4,6 +4,7 @@ import type { CallOptions, Client } from '../../core/connect.js'
 import { type Deadline, deadlineIn, sleep } from '../../core/deadlines.js'
 import { ClientError, type ClientErrorCode } from '../../core/errors.js'
 import { normalizeName } from '../../core/names/lookup.js'
+import { randomBetween } from '../../core/random-between.js'
 import type { NameQueries, WatchedName, WatchOptions } from '../interface/records.js'
 import { resolveName, type Settings } from './resolve.js'
 import { verifyNameSignature } from './verify.js'
@@ -54,7 +55,7 @@ export function createNameQueries(
         if (summary !== last) yield state
         last = summary
         // A fixed rhythm would let nodes recognise the watcher. An expiry is reported when it happens.
-        const pauseMs = intervalMs * (0.5 + (random(1)[0] ?? 0) / 255)
+        const pauseMs = intervalMs * randomBetween(0.5, 1.5, random)
         const validMs = (resolved?.expiresAtMs ?? Infinity) - clock.nowMs()
         await sleep(Math.min(pauseMs, validMs), { clock, signal }).catch(() => {})
       }

@@ -14,6 +14,7 @@ import type { Signer } from '../../../proto/signatures/signatures.js'
 import type { Context } from '../../core/context.js'
 import { type Deadline, narrowDeadline, sleep } from '../../core/deadlines.js'
 import { asInvalidInput, ClientError } from '../../core/errors.js'
+import { randomBetween } from '../../core/random-between.js'
 import type { HomeStorage } from '../homes/storage-location.js'
 import type { ResolvedName } from '../interface/records.js'
 import { findDeviceKey } from '../messenger/own-names.js'
@@ -88,7 +89,7 @@ export async function publishRecords(
     if (rival !== undefined) {
       base = rival
       // Without a random pause, two devices could keep taking the same numbers.
-      await sleep(4 * (context.random(1)[0] ?? 0), deadline)
+      await sleep(randomBetween(0, 1_000, context.random), deadline)
       continue
     }
     const resolved = toResolvedName(set, registration, answers.sets)

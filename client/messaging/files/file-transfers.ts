@@ -8,6 +8,7 @@ import { messageIdBytes } from '../../../proto/limits.js'
 import { contactFileId } from '../../../proto/requests/contact-file-id.js'
 import { sleep } from '../../core/deadlines.js'
 import { ClientError } from '../../core/errors.js'
+import { randomBetween } from '../../core/random-between.js'
 import type { AttachedFile } from '../content/attached-file.js'
 import { messageFromRow } from '../conversations/history.js'
 import type { Message, MessengerEvent } from '../events.js'
@@ -318,9 +319,7 @@ export class FileTransfers {
     const isWanted = type.startsWith('image/') && size <= prefetchBytesMax
     const { standing } = messenger.conversation(message.conversation) ?? {}
     if (!isWanted || message.isDoubtful || standing !== 'open' || context === undefined) return
-    const [randomByte = 0] = random(1)
-    const delayMs =
-      prefetchDelayMs.min + ((prefetchDelayMs.max - prefetchDelayMs.min) * randomByte) / 255
+    const delayMs = randomBetween(prefetchDelayMs.min, prefetchDelayMs.max, random)
     this.#runBackgroundTask(async () => {
       await sleep(delayMs, { clock, signal: this.#closing.signal })
       const conversation = messenger.conversation(message.conversation)

@@ -15,6 +15,7 @@ import { ClientError } from '../../core/errors.js'
 import { suspendedError } from '../../core/names/known-suspensions.js'
 import type { Suspension } from '../../core/names/suspension.js'
 import { findNewAddress } from '../../core/nodes/discover-members.js'
+import { randomBetween } from '../../core/random-between.js'
 import { isNodeUnresponsive, isRefusedFor } from '../../core/requests/failures.js'
 import { loginAtNode } from '../../core/requests/sessions.js'
 import type { FetchWaiters } from './fetch-waiters.js'
@@ -325,7 +326,7 @@ export class HomeSession {
     const isBrief = this.#nowMs < (this.#silentSinceMs ?? -never) + timings.briefMs
     const longestMs = isBrief ? timings.briefBackoffMsMax : timings.backoffMsMax
     const delayMs = retryDelayMs(this.#failures++, { firstMs: timings.backoffMs, longestMs })
-    return delayMs * (0.85 + (0.15 * (context.random(1)[0] ?? 0)) / 255)
+    return delayMs * randomBetween(0.85, 1, context.random)
   }
 
   async #pause(delayMs: number): Promise<void> {
