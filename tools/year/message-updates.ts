@@ -79,6 +79,11 @@ export class MessageUpdates {
     await this.updateMessage(device, message, kind)
   }
 
+  countIn(conversation: string): number {
+    const all = [...this.#messages.values()].flatMap(({ updates }) => updates)
+    return all.filter((update) => update.conversation === conversation).length
+  }
+
   /** Makes an update on a device, and records it for the comparison. */
   async updateMessage(
     device: Device,

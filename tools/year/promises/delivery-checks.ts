@@ -79,7 +79,7 @@ export class DeliveryChecks {
   /** Returns whether a device may hold a message back, because its user does not want to hear from the writer. */
   isHeld(message: WrittenMessage, reader: Device): boolean {
     const { facts } = this
-    const { decisions, ledger } = facts.simulation
+    const { decisions, ledger, updates } = facts.simulation
     const { from, conversation } = message
     if (from === reader.name) return false
     if (
@@ -87,7 +87,15 @@ export class DeliveryChecks {
       decisions.wasBlockedSince(reader.name, from, facts.nowMs - hourMs)
     )
       return true
-    if (facts.chatOn(reader, facts.chatKeyFor(reader, message))?.standing === 'open') return false
+    const chat = facts.chatOn(reader, facts.chatKeyFor(reader, message))
+    if (chat?.standing === 'open') return false
+    // The messages and updates of all writers in a group count towards one limit.
+    if (
+      chat?.kind === 'group' &&
+      facts.viewOf(reader).countShownIn(chat.key) + updates.countIn(chat.key) >=
+        requestLimits.messages
+    )
+      return true
     if (isDirect(conversation) && ledger.hasDeletedChat(reader.name, from)) return true
     const { messages = 0, characters = 0 } = this.#volumes.get(`${from} ${conversation}`) ?? {}
     return messages > requestLimits.messages || characters > requestLimits.characters

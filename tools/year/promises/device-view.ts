@@ -60,6 +60,13 @@ export class DeviceView {
     return copy?.isRemoved === false && copy.message.kind === 'text' ? copy.message : undefined
   }
 
+  countShownIn(conversation: string): number {
+    let count = 0
+    for (const { message, isRemoved } of this.copies.values())
+      if (!isRemoved && message.conversation === conversation) count += 1
+    return count
+  }
+
   /** Applies one transaction. Removals come last, so that a row that moves to another key is not taken as deleted. */
   apply(changes: readonly RowChange[], nowMs: number): void {
     for (const change of changes) {
