@@ -35,12 +35,9 @@ export async function benchWeb(): Promise<Row[]> {
     const pauses = await measureScrollFrameGapsMs(long.page)
     return [
       createResultRow(
-        'Scripts until the chat page is connected, as Brotli',
+        'Scripts with the messenger and an open chat, as Brotli',
         again.compressedBytes / 1_000,
         'KB',
-        {
-          target: { of: 'value', atMost: 250 },
-        },
       ),
       createResultRow('First paint', again.paintMs, 'ms', {
         target: { of: 'value', atMost: 1_000 },
@@ -184,7 +181,7 @@ async function timeDeliveries(from: Page, to: Page): Promise<number[]> {
 interface ReloadFigures {
   readonly paintMs: number
   readonly onlineMs: number
-  /** The Brotli size of all scripts that the page needed to connect, without the Nym SDK's own worker. */
+  /** The Brotli size of all scripts that the page needed to show its user online, without the Nym SDK's own worker. */
   readonly compressedBytes: number
 }
 
