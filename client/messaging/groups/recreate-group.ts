@@ -9,7 +9,12 @@ import { formerNamesMax } from '../content/group-link-content.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { sequencerGoneReason } from '../legacy/recreation-reasons.js'
 import { acceptSuccessor } from '../legacy/successors.js'
-import { activeGroupOf, memberNamesOf } from '../membership/group-states.js'
+import {
+  activeGroupOf,
+  hasKey,
+  memberDevicesOf,
+  memberNamesOf,
+} from '../membership/group-states.js'
 import { latestSuccessorKeyOf, recipientNamesWithOwn } from '../membership/membership.js'
 import { isRemovalQueued } from '../membership/pending-changes.js'
 import { assertPermission, isAdmin, mayRecreateGroup } from '../membership/permissions.js'
@@ -164,6 +169,13 @@ async function gatherSuccessorMembers(
       const packages = await fetchKeyPackagesOf(deps, name, deadline)
       const contact = transactions.find('contacts', name)
       if (contact === undefined || !hasKeyChanged(contact)) return packages
+      // A device that is verified in the old group needs no trust in the new key.
+      const known = packages.filter(
+        ({ deviceKey }) =>
+          hasKey(memberDevicesOf(group, name), deviceKey) &&
+          !hasKey(group.unchecked ?? [], deviceKey),
+      )
+      if (known.length > 0) return known
     } catch (error) {
       if (error instanceof ClientError && error.code === 'unknown-name') return []
       if (isRetryable(error)) failures.push(error)

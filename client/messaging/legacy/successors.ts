@@ -36,6 +36,7 @@ import { announceSuccessor } from '../send/announce-successor.js'
 import type { SuccessorOffer } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { keepAbandonedCommit } from './abandoned-commits.js'
 import { sequencerGoneReason } from './recreation-reasons.js'
 import { resendToWaitingDevices } from './resend-in-successor.js'
 
@@ -170,5 +171,6 @@ async function moveChangesToSuccessor(
     else if (deviceKey !== undefined && contact)
       syncGroupsWithRegistration(deps, transaction, contact)
   }
+  keepAbandonedCommit(deps, transaction, old.key)
   dropPendingChangesAndCommits(transaction, old.key)
 }

@@ -1,4 +1,6 @@
 /** Serialises the keys of single past epochs, so that they can be stored apart from the state of their group. */
+
+import { addHistoricalReceiverData } from 'ts-mls/clientState.js'
 import { encode } from 'ts-mls/codec/tlsEncoder.js'
 import { decodeEpochReceiverData, epochReceiverDataEncoder } from 'ts-mls/epochReceiverData.js'
 import type { DeviceMlsEngine } from './engine.js'
@@ -38,4 +40,15 @@ export async function decryptInPastEpoch(
   const remaining = received.group.mls.historicalReceiverData.get(epoch)
   if (remaining === undefined) throw new Error('A message has dropped its own epoch.')
   return { received: { ...received, group }, keys: encodeEpoch(remaining) }
+}
+
+/** Returns `group` with the past epochs that it would inherit from `previous`, or with none. It shares their keys, so only encode it. */
+export function withPastEpochsOf(
+  group: MlsGroupHandle,
+  previous: MlsGroupHandle | undefined,
+): MlsGroupHandle {
+  const [historicalReceiverData] = previous
+    ? addHistoricalReceiverData(requireUnspentState(previous))
+    : [new Map()]
+  return { mls: { ...requireUnspentState(group), historicalReceiverData } }
 }

@@ -5,7 +5,7 @@
 
 import type { CommitOrder } from '../../../proto/requests/messages.js'
 import type { SettingSignature } from '../content/content-extensions.js'
-import type { GroupRow } from './rows/group-rows.js'
+import type { GroupRow, PendingCommitRow } from './rows/group-rows.js'
 import type { StoredEnvelope } from './rows/queue-rows.js'
 import type { RowReader, Transaction } from './transactions.js'
 
@@ -64,6 +64,10 @@ export const earlierRemovals: GroupRecords<{ readonly rejoinedEpoch: number }> =
 
 /** When the messages of a replaced group were resent to a device that had never joined it. The id is its key (hex). */
 export const resentInSuccessor: GroupRecords = recordsOfKind('resent-in-successor')
+
+/** Our commit that had no answer when a successor replaced the group. */
+export const abandonedCommits: GroupRecords<{ readonly pending: PendingCommitRow }> =
+  recordsOfKind('abandoned-commit')
 
 /** When this device was added by a member whose word for the settings does not count. It ends with an admin's first answer. */
 export const unvouchedJoins: GroupRecords = recordsOfKind('unvouched-join')

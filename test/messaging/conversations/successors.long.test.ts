@@ -2,6 +2,7 @@
 
 import t from 'tap'
 import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
+import { outgoingEnvelopeOf } from '../../../client/messaging/send/outgoing-envelopes.js'
 import { matches } from '../../support/matches.js'
 import { createMixedGroup } from './mixed-group.js'
 import { createWorld, Device, openUser, register } from './people.js'
@@ -343,3 +344,70 @@ t.test(
     t.not(erin.messenger.currentGroup(key), key)
   },
 )
+
+t.test('a device of the old group joins the successor although its key has changed', async (t) => {
+  const { place, clock, office, bob, carol, key, current } = await createMixedGroup(t, 5034)
+  office.silent.add('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(12 * hourMs)
+  await carol.messenger.close()
+  const fresh = new Device(place, 'carol')
+  register(place, 'carol', [fresh, carol], 2)
+  await fresh.open()
+  t.teardown(() => closeAll([fresh]))
+  await clock.pass(13 * hourMs)
+  t.equal(fresh.messenger.conversation(current(bob)), undefined, 'a new device needs trust')
+  await carol.open()
+  await clock.pass(hourMs)
+  t.not(current(bob), key)
+  t.equal(current(carol), current(bob))
+})
+
+t.test('an author supplies old messages although its abandoned commit has won', async (t) => {
+  const { clock, office, bob, carol, key, current } = await createMixedGroup(t, 5037)
+  office.keepCommitLog()
+  office.keepsWelcomes = true
+  await carol.messenger.close()
+  await bob.messenger.sendGroup(key, 'Missed')
+  await clock.pass(20 * dayMs)
+  office.silent.add('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(hourMs)
+  const pending = await bob.memory.get('pendings', key)
+  const { sequencer } = await bob.memory.get('groups', key)
+  await clock.pass(25 * hourMs)
+  t.not(current(bob), key)
+  office.silent.clear()
+  // The request has waited at the sequencer's gateway.
+  const late = office
+    .mail('gateway', () => true)
+    .postInOrder(outgoingEnvelopeOf('alice', pending), pending.order, sequencer)
+  await clock.pass(dayMs)
+  matches(t, await late, { outcome: 'stored' })
+  await carol.open()
+  await clock.pass(6 * hourMs)
+  t.equal(current(carol), current(bob))
+  t.strictSame(await carol.texts(current(carol)), ['Hello', 'Hello', 'Hello', 'Missed'])
+})
+
+t.test('a removal that overtakes a claim does not replace the group', async (t) => {
+  const { clock, office, alice, bob, carol, key, current } = await createMixedGroup(t, 5038)
+  const { sequence, ...before } = office.registered('alice')
+  office.register({ ...before, sequence: sequence + 1, homeNodes: [new Uint8Array(32).fill(201)] })
+  await bob.messenger.close()
+  const mail = office.mail(bob.address, () => true)
+  let delayMs = 20_000
+  const postInOrder = async (...given) => {
+    await clock.sleep(delayMs)
+    return mail.postInOrder(...given)
+  }
+  bob.options = { mail: { ...mail, postInOrder } }
+  await bob.open()
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(5_000)
+  delayMs = 0
+  await alice.messenger.remove(key, carol.name)
+  await clock.pass(hourMs)
+  t.equal(current(bob), key)
+  t.strictSame(bob.messenger.conversation(key).members, ['alice', 'dave'])
+})

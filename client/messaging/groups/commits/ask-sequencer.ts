@@ -3,6 +3,7 @@ import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { hasKey, loadMlsState } from '../../membership/group-states.js'
+import { describeGroup } from '../../mls/group.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
 import {
   type MessengerDeps,
@@ -85,7 +86,7 @@ export async function askSequencer<Answer>(
 /** Returns the node that replaces the group's original sequencer after this error, or undefined if none does. */
 async function replacementSequencerAfterError(
   deps: MessengerDeps,
-  { key, creator, sequencer, members }: GroupRow,
+  { key, creator, sequencer }: GroupRow,
   error: unknown,
 ): Promise<Uint8Array | undefined> {
   const isRefused = isNotHome(error)
@@ -98,7 +99,9 @@ async function replacementSequencerAfterError(
   // Older clients know only the original sequencer, so switching would split the group.
   const allSupportFailover = await transactions.step(async (transaction) => {
     const group = await loadMlsState(deps, transaction, key)
-    return members.every(({ leafIndex }) => supportsMessageStates(group, leafIndex))
+    return describeGroup(group).members.every(({ leafIndex }) =>
+      supportsMessageStates(group, leafIndex),
+    )
   })
   return allSupportFailover ? standbyNodesOf(homeNodes, key, sequencer)[0] : undefined
 }

@@ -5,6 +5,7 @@
 
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
+import { resumeAbandonedCommit } from '../../legacy/abandoned-commits.js'
 import type { SlotContent } from '../../mail/mail.js'
 import { hasKey, loadMlsState } from '../../membership/group-states.js'
 import { absentSinceMs } from '../../membership/own-absence.js'
@@ -246,6 +247,7 @@ async function applyFromLog(
   if (row?.epoch !== epoch || isBusy(transaction, key)) return undefined
   const state = await loadMlsState(deps, transaction, key)
   const message = await openWinningCommit(deps, state, row.creator, envelope)
+  if (message && (await resumeAbandonedCommit(deps, transaction, key, message))) return undefined
   const received = message && (await decryptAndVerifyMessage(deps.engine, state, message))
   if (received?.kind === 'own') await resyncIfRestored(deps, transaction, key, message)
   if (received?.kind !== 'commit' || (copyAt && received.isSelfRemoved)) return 'incomplete'
