@@ -133,20 +133,24 @@ async function addEarlierUpdates(
   if (selection.bytes > answerBytesMax) return
   // Each becomes a range of its own, and the reader's reports must not overflow.
   let room = Math.min(answerEntriesMax - selection.count, reportedRangesMax - 1 - received.length)
-  for (const gap of missingRanges(received, 1, (entries[0]?.first ?? 0) - 1).reverse()) {
-    if (room <= 0) return
-    for (const row of await readJournal(transaction, key, own.device, gap, 4 * answerEntriesMax)) {
-      const { id, target } = row
-      const isUpdate = id && target && target.what !== 'reaction' && !equalBytes(id, target.id)
-      if (!isUpdate || isTooOld(selection, own, row) || !wasReader(reader, row)) continue
-      const entry = await entryOf(selection, own, row, await findTarget(selection, row))
-      if (entry.content === undefined || bytesOf(entry) > earlyUpdateBytesMax) continue
-      selection.count += 1
-      selection.bytes += bytesOf(entry)
-      entries.unshift(entry)
-      room -= 1
-      if (room === 0) return
-    }
+  if (room <= 0) return
+  const rows: JournalRow[] = []
+  for (const gap of missingRanges(received, 1, (entries[0]?.first ?? 0) - 1).reverse())
+    rows.push(...(await readJournal(transaction, key, own.device, gap, 4 * answerEntriesMax)))
+  const missing = new Set(rows.map(({ id }) => id && bytesToHex(id)))
+  for (const row of rows) {
+    const { id, target } = row
+    // A message is its own target, so this also leaves out all that is no update.
+    const changesShown =
+      id && target && target.what !== 'reaction' && !missing.has(bytesToHex(target.id))
+    if (!changesShown || isTooOld(selection, own, row) || !wasReader(reader, row)) continue
+    const entry = await entryOf(selection, own, row, await findTarget(selection, row))
+    if (entry.content === undefined || bytesOf(entry) > earlyUpdateBytesMax) continue
+    selection.count += 1
+    selection.bytes += bytesOf(entry)
+    entries.unshift(entry)
+    room -= 1
+    if (room === 0) return
   }
 }
 

@@ -160,6 +160,10 @@ t.test('a deletion and an edit do not wait behind a large gap', async (t) => {
   await bob.messenger.close()
   await alice.messenger.deleteForAll(secret.key)
   await alice.messenger.edit(typo.key, 'Typo')
+  for (let i = 0; i < 8; i++) {
+    const missed = await alice.messenger.send('bob', 'This one is in the gap')
+    await alice.messenger.edit(missed.key, 'So its edit can wait')
+  }
   for (let i = 0; i < 50; i++) await alice.messenger.send('bob', `${i}`.padEnd(16_000, '.'))
   await clock.pass(20 * day)
   await bob.open()
