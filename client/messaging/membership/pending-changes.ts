@@ -5,6 +5,7 @@
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { ClientError } from '../../core/errors.js'
+import type { Member } from '../mls/group.js'
 import { changesPerGroupMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { unprovenDepartures } from '../store/group-records.js'
@@ -244,4 +245,14 @@ export function commitEndOfMembership(
     !possibleMembersWithoutDevice(group).includes(name)
   )
     queueGroupChange(deps, transaction, key, { want: 'refresh', name: deps.name })
+}
+
+/** Drops the renewal that a device has asked for, because it has written or committed in our epoch. */
+export function dropRequestedRenewal(
+  transaction: Transaction,
+  group: string,
+  { name, deviceKey }: Pick<Member, 'name' | 'deviceKey'>,
+): void {
+  const key = pendingChangeRowKey(group, { want: 'renew', name, deviceKey })
+  if (transaction.find('pendingChanges', key)?.request) transaction.remove('pendingChanges', key)
 }

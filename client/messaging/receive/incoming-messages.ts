@@ -41,7 +41,6 @@ import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
 import { tellRequesterOfDeparture } from '../groups/leave-notes.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
-import { dropRequestedRenewal } from '../groups/resync/rejoin-requests.js'
 import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
 import { isSenderVerified } from '../groups/unchecked-members.js'
 import { confirmLeafUpdates } from '../legacy/missed-leaf-updates.js'
@@ -56,6 +55,7 @@ import {
   memberNamesOf,
   saveGroupAfterMessage,
 } from '../membership/group-states.js'
+import { dropRequestedRenewal } from '../membership/pending-changes.js'
 import { mayBeLost } from '../membership/removed-senders.js'
 import { senderRightsOf } from '../membership/sender-rights.js'
 import {

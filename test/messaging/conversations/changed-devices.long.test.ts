@@ -3,6 +3,7 @@
 import t from 'tap'
 import {
   backUp,
+  backUpWithPositions,
   countGapNotes,
   createSettledGroup,
   day,
@@ -283,4 +284,24 @@ t.test('a member is told of a further lost message that another one reports late
   await clock.pass(day)
   t.strictSame([await alice.texts(key), await countGapNotes(alice, key)], [['received', 'new'], 1])
   t.strictSame([(await phone.texts(key)).length, await countGapNotes(phone, key)], [3, 0])
+})
+
+t.test('a returning device reaches a contact who has lost their chat in a restore', async (t) => {
+  const world = createWorld(27)
+  const { clock, office } = world
+  office.keepCommitLog()
+  office.keepsWelcomes = true
+  const [alice, bob] = [await openUser(world, 'alice'), await openUser(world, 'bob')]
+  await clock.pass(hour)
+  const restore = await backUpWithPositions(alice)
+  await bob.messenger.close()
+  await alice.messenger.send('bob', 'lost')
+  await clock.pass(hour)
+  await restore()
+  await clock.pass(20 * day)
+  await bob.open()
+  await clock.pass(minute)
+  await bob.messenger.send('alice', 'I am back')
+  await clock.pass(2 * hour)
+  t.strictSame(await alice.texts('@bob'), ['I am back'])
 })

@@ -24,6 +24,7 @@ import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { directConversationKey } from '../../runtime/messenger-deps.js'
 import { overtakingMs, rejoinRequestAgeMsMax } from '../../runtime/timings.js'
 import { scheduleReceipt } from '../../send/receipts.js'
 import { endedEpochs, handledRejoins } from '../../store/group-records.js'
@@ -33,7 +34,8 @@ import { findByDevice, streamsRowOf } from '../../streams/streams.js'
 import { canMove } from '../commits/sequencer-moves.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { sendSharedSettings } from '../shared-settings.js'
-import { isStateCurrent } from './resync-state.js'
+import { isStateCurrent, resyncStateOf } from './resync-state.js'
+import { markStateStale } from './stale-groups.js'
 
 /** Handles a new request for a group in which we no longer write. */
 type OnFormerGroup = (deps: MessengerDeps, transaction: Transaction, request: RejoinRequest) => void
@@ -95,7 +97,12 @@ async function answerRejoinRequest(
   // During our own resync we cannot vouch for the state, unless both states match and the group has no third device
   // that could have committed.
   const isResyncing = !isStateCurrent(transaction, key)
-  if (isResyncing && !(isSame && row.members.length === 2)) return
+  if (isResyncing && !(isSame && row.members.length === 2)) {
+    // A contact without a state cannot answer our own request, so both sides would wait for each other.
+    if (request.epoch > 0 || row.conversation !== directConversationKey(name)) return
+    if (resyncStateOf(transaction, key) === 'asking-members') markStateStale(deps, transaction, key)
+    return
+  }
   handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
   if (isSame) {
     const { conversation } = row
@@ -247,14 +254,4 @@ function mustYieldInFork(
   if (!canMove(group) || hasPermission(group, deps.name, 'manage')) return false
   const { readers } = streamsRowOf(reading, group.conversation)
   return findByDevice(readers, deviceKey)?.joinedEpoch === undefined
-}
-
-/** Drops the renewal that a device has asked for, because it has written or committed in our epoch. */
-export function dropRequestedRenewal(
-  transaction: Transaction,
-  group: string,
-  { name, deviceKey }: Pick<Member, 'name' | 'deviceKey'>,
-): void {
-  const key = pendingChangeRowKey(group, { want: 'renew', name, deviceKey })
-  if (transaction.find('pendingChanges', key)?.request) transaction.remove('pendingChanges', key)
 }

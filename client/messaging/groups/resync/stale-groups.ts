@@ -19,6 +19,7 @@ import { loadMlsState } from '../../membership/group-states.js'
 import {
   dropPendingAdditions,
   dropPendingChanges,
+  dropRequestedRenewal,
   joinedUnreplacedGroups,
   pendingChangesOf,
 } from '../../membership/pending-changes.js'
@@ -59,7 +60,6 @@ import { askMembersIfStateIsCurrent, leavesSupportingRejoin } from './ask-member
 import { dueAfterFetch } from './fetch-progress.js'
 import { isLaterStateLost } from './last-device.js'
 import { isMissingCommits, lastSkippedCommitAtMs, recordFalseAlarm } from './missed-commits.js'
-import { dropRequestedRenewal } from './rejoin-requests.js'
 import { dropRestoredChanges } from './restored-changes.js'
 import { isStateCurrent, logVerdictOf, needsMemberHelp, resyncStateOf } from './resync-state.js'
 
