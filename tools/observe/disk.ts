@@ -47,6 +47,7 @@ const pendingReason = 'says what waits for somebody now, and goes with it'
 const publicReason = 'registrations are public'
 const inviteQuotaReason = 'a name may invite three friends a month'
 const pollReason = 'polls are public, and name their organiser'
+const floodReason = 'rises only when a flood has made the name replace its token'
 const rowNumberReason = 'numbers the rows of all names together'
 
 /** The numeric columns that are allowed in a row with a username, each with its justification. */
@@ -64,6 +65,8 @@ const allowedColumns: Readonly<Record<string, string>> = {
   'queues.queue': rowNumberReason,
   'queues.waiting': pendingReason,
   'ring_numbers.is_due': pendingReason,
+  'contact_words.number': floodReason,
+  'contact_words.number_before': floodReason,
   'inviters.month': inviteQuotaReason,
   'inviters.codes': inviteQuotaReason,
   'polls.month': pollReason,
