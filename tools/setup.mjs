@@ -9,11 +9,14 @@ import { fail, printNotice, runNpm } from './current-node.mjs'
 
 export const root = fileURLToPath(new URL('..', import.meta.url))
 
+const hasPrebuiltSqlite = /^(linux|darwin|win32)-(x64|arm64)$/.test(
+  `${process.platform}-${process.arch}`,
+)
 /**
- * `npm ci` runs node-gyp for better-sqlite3, which fails without Python and Visual Studio or Xcode, although there is
- * nothing to compile: the package comes with its binaries for these systems.
+ * `npm ci` runs node-gyp for better-sqlite3, which fails without Python, build tools and the headers of Node.js, even if
+ * there is nothing to compile.
  */
-const withoutBuildTools = ['win32', 'darwin'].includes(process.platform) ? ['--ignore-scripts'] : []
+const withoutBuildTools = hasPrebuiltSqlite ? ['--ignore-scripts'] : []
 
 /**
  * Installs the locked packages, unless node_modules already has them.
