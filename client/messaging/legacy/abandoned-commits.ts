@@ -7,7 +7,7 @@ import { equalBytes } from '../../../proto/basics/bytes.js'
 import { loadMlsState } from '../membership/group-states.js'
 import { decodeGroup, encodeGroup } from '../mls/group.js'
 import { withPastEpochsOf } from '../mls/past-epochs.js'
-import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { type MessengerDeps, retryAtMs } from '../runtime/messenger-deps.js'
 import { abandonedCommits } from '../store/group-records.js'
 import type { Transaction } from '../store/transactions.js'
 
@@ -21,7 +21,10 @@ export function keepAbandonedCommit(
   if (row === undefined) return
   const { welcome: _welcome, stateBefore: _state, silentSinceMs: _silence, ...pending } = row
   const next = encodeGroup(withPastEpochsOf(decodeGroup(deps.engine, row.next), undefined))
-  abandonedCommits.put(transaction, key, { atMs: deps.timeMs(), pending: { ...pending, next } })
+  abandonedCommits.put(transaction, key, {
+    atMs: deps.timeMs(),
+    pending: { ...pending, next, attempts: 0 },
+  })
 }
 
 /** Makes the abandoned commit pending again if it is `winner`, and returns whether it is. */
@@ -35,7 +38,9 @@ export async function resumeAbandonedCommit(
   if (pending === undefined || !equalBytes(pending.commit, winner)) return false
   const current = await loadMlsState(deps, transaction, key)
   const next = encodeGroup(withPastEpochsOf(decodeGroup(deps.engine, pending.next), current))
-  abandonedCommits.remove(transaction, key)
-  transaction.put('pendingCommits', { ...pending, next, attempts: 0, dueAtMs: deps.clock.nowMs() })
+  // A replaced group drops a pending commit after one failed claim, so the record stays until its epoch ends.
+  const attempts = pending.attempts + 1
+  abandonedCommits.put(transaction, key, { atMs: deps.timeMs(), pending: { ...pending, attempts } })
+  transaction.put('pendingCommits', { ...pending, next, dueAtMs: retryAtMs(deps, attempts) })
   return true
 }

@@ -1,8 +1,10 @@
 /** Tests that a group with a released client continues in a successor when its commits can no longer be ordered. */
 
 import t from 'tap'
+import { ClientError } from '../../../client/core/errors.js'
 import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
 import { outgoingEnvelopeOf } from '../../../client/messaging/send/outgoing-envelopes.js'
+import { equalBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
 import { createMixedGroup } from './mixed-group.js'
 import { createWorld, Device, openUser, register } from './people.js'
@@ -384,10 +386,21 @@ t.test('an author supplies old messages although its abandoned commit has won', 
     .postInOrder(outgoingEnvelopeOf('alice', pending), pending.order, sequencer)
   await clock.pass(dayMs)
   matches(t, await late, { outcome: 'stored' })
+  await bob.messenger.close()
+  const mail = office.mail(bob.address, () => true)
+  let claims = 0
+  const postInOrder = async (envelope, ...others) => {
+    if (equalBytes(envelope.messageId, pending.messageId) && claims++ === 0)
+      throw new ClientError('timeout', 'The first repeated claim is lost.')
+    return mail.postInOrder(envelope, ...others)
+  }
+  bob.options = { mail: { ...mail, postInOrder } }
+  await bob.open()
   await carol.open()
   await clock.pass(6 * hourMs)
   t.equal(current(carol), current(bob))
   t.strictSame(await carol.texts(current(carol)), ['Hello', 'Hello', 'Hello', 'Missed'])
+  t.equal(await bob.memory.get('returns', `${key}/abandoned-commit`), undefined)
 })
 
 t.test('a removal that overtakes a claim does not replace the group', async (t) => {

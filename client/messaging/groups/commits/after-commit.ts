@@ -21,6 +21,7 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { repeatSuccessorAnnouncement } from '../../send/announce-successor.js'
 import { resendToRejoined } from '../../send/resend.js'
 import {
+  abandonedCommits,
   addedDevices,
   endedEpochs,
   lastSlots,
@@ -53,6 +54,7 @@ export async function closeEpoch(
 ): Promise<void> {
   const stored = await loadMlsState(deps, transaction, key)
   retainDroppedEpochs(deps, transaction, key, stored, next)
+  abandonedCommits.remove(transaction, key)
   const { epoch } = describeGroup(next)
   // After a rollback, the stored state belongs to the branch that has lost.
   if (describeGroup(stored).epoch !== epoch - 1) return lastSlots.remove(transaction, key)
