@@ -76,6 +76,7 @@ import { scheduleRequest } from '../streams/gap-requests.js'
 import { recordArrival, recordHead } from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
 import { hasRejoinedSince, recordReportedEpoch, updateReaders } from '../streams/readers.js'
+import { hasJustReturned, streamsRowOf } from '../streams/streams.js'
 import { handleReport, informLaterDevices } from '../sync/reports.js'
 import { recordMemberActive } from './active-members.js'
 import type { Verdict } from './authority.js'
@@ -144,7 +145,9 @@ export async function handleApplicationMessage(
     const hasWaited = deps.timeMs() - arrivedAtMs > deps.timings.catchUpMs
     for (const name of position && hasWaited ? [deps.name, sender.name] : [])
       scheduleRequest(deps, transaction, key, name, { isProbe: true })
-    return
+    // A removed sender must not cause notes, but its last message may be the only sign of what we have missed while away.
+    if (outcome !== 'after-removal' || !hasJustReturned(deps, streamsRowOf(transaction, key)))
+      return
   }
   // The number stays missing, so that it is requested once the key is accepted.
   if (

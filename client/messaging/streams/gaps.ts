@@ -21,7 +21,14 @@ import {
   withoutRanges,
   withRange,
 } from './number-ranges.js'
-import { findByDevice, putStream, streamOf, streamsRowOf, updateStreamsRow } from './streams.js'
+import {
+  findByDevice,
+  hasJustReturned,
+  putStream,
+  streamOf,
+  streamsRowOf,
+  updateStreamsRow,
+} from './streams.js'
 
 type Author = Pick<Member, 'name' | 'deviceKey'>
 
@@ -92,8 +99,7 @@ export function recordHead(
     stream.highest === 0 && findByDevice(row.readers, author.deviceKey)?.joinedEpoch !== undefined
   // `first` moves with each member who joins, so it may hide what the author has written to us during our absence.
   const mayBeMoved =
-    row.absence !== undefined &&
-    deps.timeMs() - row.absence.untilMs < deps.timings.awayMs &&
+    hasJustReturned(deps, row) &&
     row.readers.some(({ name, joinedEpoch }) => name !== author.name && joinedEpoch !== undefined)
   const highest = Math.max(stream.highest, number)
   putStream(deps, transaction, key, {

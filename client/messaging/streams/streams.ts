@@ -25,6 +25,14 @@ export function updateStreamsRow(
   transaction.put('streams', { ...streamsRowOf(transaction, key), ...changes })
 }
 
+/** Whether this device has recently returned from an absence in which envelopes may have expired. */
+export function hasJustReturned(
+  { timeMs, timings }: MessengerDeps,
+  { absence }: StreamsRow,
+): boolean {
+  return absence !== undefined && timeMs() - absence.untilMs < timings.awayMs
+}
+
 interface HasDevice {
   readonly device: Uint8Array
 }

@@ -44,6 +44,7 @@ import { takeLossNoteFor } from '../streams/orphans.js'
 import { refreshReaders } from '../streams/readers.js'
 import {
   findByDevice,
+  hasJustReturned,
   pictureTimeOf,
   reportFor,
   streamsRowOf,
@@ -221,7 +222,7 @@ async function sendRequest(
   }
   const unread = isOwn ? await unreadListsOf(transaction, row.key) : []
   // Two users may be away for weeks in turn, so the first request waits as long as a Welcome.
-  const hasReturned = deps.timeMs() - (row.absence?.untilMs ?? 0) < timings.awayMs
+  const hasReturned = hasJustReturned(deps, row)
   const isLasting = (attempts === 0 || request.isHastened === true) && (hasReturned || isMissing)
   await queueContents(
     deps,

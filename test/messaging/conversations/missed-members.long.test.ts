@@ -21,6 +21,17 @@ async function openWithoutFetching(device: Device): Promise<void> {
   device.options = {}
 }
 
+/** Opens a reader after 15 days, when an author has written 'hello' and gone offline. */
+async function returnAfterWeeks(reader: Device, author: Device, key: string): Promise<void> {
+  const { clock } = reader.world
+  await clock.pass(15 * day)
+  await author.messenger.sendGroup(key, 'hello')
+  await clock.pass(minute)
+  await author.messenger.close()
+  await reader.open()
+  await clock.pass(5 * minute)
+}
+
 t.test('a message reaches exactly those who were members when it was written', async (t) => {
   const { world, clock, alice, bob, key } = await createSettledGroup(1)
   const [dave, erin] = [await openUser(world, 'dave'), await openUser(world, 'erin')]
@@ -79,22 +90,12 @@ t.test('a member catches up alone after the creator has changed home nodes twice
   const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(4)
   const { office } = world
   office.keepsWelcomes = true
-  const moveAliceTo = (node: number) => {
-    const { sequence, ...before } = office.registered('alice')
-    const homeNodes = [new Uint8Array(32).fill(node)]
-    office.register({ ...before, sequence: sequence + 1, homeNodes })
-  }
   for (const one of [bob, phone, laptop]) await one.messenger.close()
-  moveAliceTo(201)
+  office.setHomeNodes('alice', [new Uint8Array(32).fill(201)])
   await alice.messenger.remove(key, 'carol')
   await clock.pass(hour)
-  moveAliceTo(202)
-  await clock.pass(15 * day)
-  await alice.messenger.sendGroup(key, 'hello')
-  await clock.pass(minute)
-  await alice.messenger.close()
-  await bob.open()
-  await clock.pass(5 * minute)
+  office.setHomeNodes('alice', [new Uint8Array(32).fill(202)])
+  await returnAfterWeeks(bob, alice, key)
   t.strictSame(await bob.texts(key), ['hello'])
 })
 
@@ -212,26 +213,17 @@ t.test('the log outlasts the node that has replaced the sequencer', async (t) =>
   const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(5)
   const { office } = world
   office.keepCommitLog()
-  const moveAliceTo = (homeNodes: Uint8Array[]) => {
-    const { sequence, ...before } = office.registered('alice')
-    office.register({ ...before, sequence: sequence + 1, homeNodes })
-  }
   const nodes = [201, 202, 203].map((byte) => new Uint8Array(32).fill(byte))
   const [replacement, ...others] = standbyNodesOf(nodes, key, new Uint8Array())
   for (const one of [bob, phone, laptop]) await one.messenger.close()
-  moveAliceTo(nodes)
+  office.setHomeNodes('alice', nodes)
   office.swallowed.add('bob')
   await alice.messenger.remove(key, 'carol')
   await clock.pass(hour)
   office.swallowed.clear()
   office.silentNodes.add(bytesToHex(replacement))
-  moveAliceTo(others)
-  await clock.pass(15 * day)
-  await alice.messenger.sendGroup(key, 'hello')
-  await clock.pass(minute)
-  await alice.messenger.close()
-  await bob.open()
-  await clock.pass(5 * minute)
+  office.setHomeNodes('alice', others)
+  await returnAfterWeeks(bob, alice, key)
   t.strictSame(await bob.texts(key), ['hello'])
   const { verdict } = await bob.memory.get('returns', `${key}/log-read`)
   t.equal(verdict, 'incomplete', 'a node that has only copies confirms no state')

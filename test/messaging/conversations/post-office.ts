@@ -166,6 +166,11 @@ export class PostOffice {
     }
   }
 
+  setHomeNodes(name: string, homeNodes: readonly Uint8Array[]): void {
+    const { sequence, ...before } = this.registered(name)
+    this.register({ ...before, sequence: sequence + 1, homeNodes })
+  }
+
   /** Forgets a name, and tells those who look it up that it is retired. */
   retire(name: string): void {
     this.#retired.set(name, { sequence: this.registered(name).sequence + 1, sinceMs: this.nowMs })

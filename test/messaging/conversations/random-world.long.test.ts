@@ -114,9 +114,8 @@ class Town {
   /** Moves alice to other home nodes, away from the sequencer of her group. */
   moveAlice(): void {
     const { office } = this.place
-    const { sequence, ...before } = office.registered('alice')
     const homeNodes = [201, 202].map((number) => new Uint8Array(32).fill(number))
-    office.register({ ...before, sequence: sequence + 1, homeNodes })
+    office.setHomeNodes('alice', homeNodes)
   }
 
   /** Has two members invite guests concurrently, so that one commit loses its slot. */

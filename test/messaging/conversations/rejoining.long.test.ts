@@ -310,9 +310,8 @@ for (const areMovesForgotten of [false, true]) {
       for (const each of [bob, carol]) await each.messenger.acceptRequest(group)
       await carol.messenger.close()
       const move = (...numbers: number[]) => {
-        const { sequence, ...before } = office.registered('alice')
         const homeNodes = numbers.map((number) => new Uint8Array(32).fill(number))
-        office.register({ ...before, sequence: sequence + 1, homeNodes })
+        office.setHomeNodes('alice', homeNodes)
       }
       // This commit is ordered by the old home node, just before the creator leaves it.
       await bob.messenger.invite(group, ['dave'])

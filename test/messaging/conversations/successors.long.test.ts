@@ -405,8 +405,7 @@ t.test('an author supplies old messages although its abandoned commit has won', 
 
 t.test('a removal that overtakes a claim does not replace the group', async (t) => {
   const { clock, office, alice, bob, carol, key, current } = await createMixedGroup(t, 5038)
-  const { sequence, ...before } = office.registered('alice')
-  office.register({ ...before, sequence: sequence + 1, homeNodes: [new Uint8Array(32).fill(201)] })
+  office.setHomeNodes('alice', [new Uint8Array(32).fill(201)])
   await bob.messenger.close()
   const mail = office.mail(bob.address, () => true)
   let delayMs = 20_000
