@@ -99,6 +99,38 @@ t.test('a message that comes back after its deletion is noticed', async (t) => {
   t.notOk(isRevivedAfter({ table, shelf: '@bob', removeBelow: 5 }))
 })
 
+t.test('an epoch ends when the device first reaches a later one', async (t) => {
+  const view = new DeviceView(0)
+  for (const [atMs, epoch] of [1, 1, 2, 2, 5].entries())
+    view.apply([{ table: 'groups', put: { key: 'ab', epoch } }], atMs)
+  t.strictSame(
+    [1, 2, 3, 5].map((epoch) => view.epochEndedAtMs('ab', epoch)),
+    [2, 4, 4, Infinity],
+  )
+})
+
+t.test('the limit of a request counts what all writers have in that chat now', async (t) => {
+  const view = new DeviceView(0)
+  for (const [conversation, sender] of [
+    ['ab', 'bob'],
+    ['ab', 'carol'],
+    ['cd', 'dave'],
+  ]) {
+    const put = {
+      key: sender,
+      conversation,
+      sender,
+      kind: 'text',
+      text: sender,
+      id: new Uint8Array(16),
+    }
+    view.apply([{ table: 'history', put }], 0)
+  }
+  t.equal(view.countShownIn('ab'), 2)
+  view.apply([{ table: 'history', remove: 'bob' }], 0)
+  t.equal(view.countShownIn('ab'), 1)
+})
+
 t.test('findings are grouped by promise', async (t) => {
   const fault = { kind: 'a', about: 'a', day: 2, times: 1 }
   const lines = formatFindings([

@@ -8,6 +8,7 @@ import { awake, running } from './online-times.js'
 import {
   type Excuse,
   joinMs,
+  oldKeysMs,
   type Postponement,
   releasedSuccessorMs,
   repairCharactersMax,
@@ -186,6 +187,9 @@ export class DeliveryChecks {
     const isBeforeJoin = epoch < (firstEpochs.get(group) ?? Infinity)
     // Nodes do not keep the Welcome of a client of 0.3.0 for longer than a message.
     if (isBeforeJoin && readers.some(({ isReleased }) => isReleased)) return '0.3.0'
+    // After months away, 0.3.0 resends in the epoch that it left. Forward secrecy forbids keeping those keys.
+    const isOutdated = facts.viewOf(reader).epochEndedAtMs(group, epoch) < atMs - oldKeysMs
+    if (writer.isReleased && isOutdated) return '0.3.0'
     if (facts.wasInvitedByFormerDevice(reader, group, dueAtMs)) return 'unverifiable'
     if (!facts.isOwned(writer) && !knownDevices.has(keyOf(writer))) return 'unverifiable'
     const needsLog = facts.hasJustReturned(reader, dueAtMs) || facts.hasJustReturned(writer, atMs)

@@ -48,6 +48,10 @@ export class DeviceView {
   groupsWithLostCommit: ReadonlySet<string> = new Set()
   /** The keys (hex) of all devices that this one has ever seen in a registration. */
   readonly knownDevices = new Set<string>()
+  /** When the device reached each epoch of an MLS group. */
+  readonly #epochs = new Map<string, { readonly epoch: number; readonly atMs: number }[]>()
+  /** The results of `countShownIn` since the last transaction. */
+  readonly #counts = new Map<string, number>()
   readonly #requests = new Set<string>()
   readonly #dismissed = new Set<string>()
 
@@ -61,14 +65,23 @@ export class DeviceView {
   }
 
   countShownIn(conversation: string): number {
-    let count = 0
-    for (const { message, isRemoved } of this.copies.values())
-      if (!isRemoved && message.conversation === conversation) count += 1
+    const count =
+      this.#counts.get(conversation) ??
+      [...this.copies.values()].filter(
+        ({ message, isRemoved }) => !isRemoved && message.conversation === conversation,
+      ).length
+    this.#counts.set(conversation, count)
     return count
+  }
+
+  /** Returns when the device first reached a later epoch, or Infinity if it has not. */
+  epochEndedAtMs(group: string, epoch: number): number {
+    return this.#epochs.get(group)?.find((one) => one.epoch > epoch)?.atMs ?? Infinity
   }
 
   /** Applies one transaction. Removals come last, so that a row that moves to another key is not taken as deleted. */
   apply(changes: readonly RowChange[], nowMs: number): void {
+    this.#counts.clear()
     for (const change of changes) {
       if (change.table === 'news' && 'remove' in change) this.unread.delete(change.remove)
       if (!('put' in change)) continue
@@ -78,9 +91,7 @@ export class DeviceView {
       if (change.table === 'news') this.unread.add(change.put.key)
       if (change.table === 'pendings') this.committedAtMs.set(change.put.key, nowMs)
       if (change.table === 'streams') this.streams.set(change.put.key, change.put.streams)
-      if (change.table === 'groups' && !this.groups.has(change.put.key))
-        this.firstEpochs.set(change.put.key, change.put.epoch)
-      if (change.table === 'groups') this.groups.set(change.put.key, change.put)
+      if (change.table === 'groups') this.#putGroup(change.put, nowMs)
       if (change.table !== 'conversations') continue
       if (change.put.standing === 'request') this.#requests.add(change.put.key)
       if (change.put.standing === 'open') this.#requests.delete(change.put.key)
@@ -90,6 +101,15 @@ export class DeviceView {
       if ('remove' in change) this.#remove(change.remove)
       if ('removeBelow' in change) this.#removeBelow(change.shelf, change.removeBelow)
     }
+  }
+
+  #putGroup(row: GroupRow, atMs: number): void {
+    const { key, epoch } = row
+    const before = this.groups.get(key)
+    if (before === undefined) this.firstEpochs.set(key, epoch)
+    if (before?.epoch !== epoch)
+      this.#epochs.set(key, [...(this.#epochs.get(key) ?? []), { epoch, atMs }])
+    this.groups.set(key, row)
   }
 
   #put(row: HistoryRow, nowMs: number): void {
