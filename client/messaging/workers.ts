@@ -20,6 +20,7 @@ import { dueAfterCatchingUp, isCatchingUp } from './groups/resync/fetch-progress
 import { resyncDueTimes, runResync } from './groups/resync/stale-groups.js'
 import { adminSuccessionDueTimes, runAdminSuccession } from './groups/roles/role-changes.js'
 import { acceptJoinedSuccessors, successorOfferDueTimes } from './legacy/successors.js'
+import { retryUnavailableDevices } from './membership/unavailable-devices.js'
 import { runWaitingMessages, waitingMessageDueTimes } from './receive/inbox.js'
 import {
   errorMessageOf,
@@ -170,6 +171,7 @@ function createContactChecks(deps: MessengerDeps, onChecked: () => void) {
         await nameCache.lookUpAndNotify(name, newRequestDeadline(deps))
         if (name === ownName)
           await stepWithLookups(deps, async (transaction) => syncOwnDevices(deps, transaction))
+        else await retryUnavailableDevices(deps, name)
       } catch (error) {
         // The name is looked up again in the next interval, or sooner by any code that needs it.
         if (!deps.signal.aborted) rethrowIfFault(error)

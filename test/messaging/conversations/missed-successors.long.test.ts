@@ -1,6 +1,7 @@
 /** Tests members who return to a group with a released client after its sequencer has gone. */
 
 import t, { type Test } from 'tap'
+import { ClientError } from '../../../client/core/errors.js'
 import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/missed-successors.js'
 import { keptUpdatesMax } from '../../../client/messaging/runtime/limits.js'
 import { countGapNotes, unreadTextsOf } from './gaps.js'
@@ -445,3 +446,30 @@ t.test('own devices agree on a message that one of them has only in the successo
     t.strictSame(await unreadTextsOf(device), ['unread'])
   }
 })
+
+for (const texts of [['Without Carol'], []])
+  t.test(
+    `a member who joins a successor late gets a note for ${texts.length} messages`,
+    async (t) => {
+      const { clock, office, bob, carol, key, current, membersAt } = await createMixedGroup(t, 6680)
+      const mail = office.mail(bob.address, () => true)
+      let isReachable = false
+      const takeKeyPackages = async (name, ...rest) => {
+        if (name === 'carol' && !isReachable) throw new ClientError('timeout', 'No answer came.')
+        return mail.takeKeyPackages(name, ...rest)
+      }
+      await bob.messenger.close()
+      bob.options = { mail: { ...mail, takeKeyPackages } }
+      await bob.open()
+      office.silent.add('alice')
+      await bob.messenger.invite(key, ['dave'])
+      await clock.pass(2 * dayMs)
+      t.notOk(membersAt(bob).includes('carol'))
+      for (const text of texts) await bob.messenger.sendGroup(current(bob), text)
+      await clock.pass(hourMs)
+      isReachable = true
+      await clock.pass(dayMs)
+      t.equal(current(carol), current(bob))
+      t.equal(await countGapNotes(carol, current(carol)), texts.length)
+    },
+  )

@@ -440,3 +440,17 @@ t.test('messages that wait for a recovered name do not hold up the others', asyn
   t.equal((await bob.messenger.history(key, { limit: 1 }))[0]?.deliveries?.alice?.state, 'stored')
   await alice.open()
 })
+
+t.test('a recovered name is added although its device is first opened days later', async (t) => {
+  const { place, clock, alice, carol, key } = await walks(t, 6681)
+  carol.kill()
+  const fresh = new Device(place, 'carol')
+  register(place, 'carol', [fresh], 2)
+  await clock.pass(dayMs)
+  await alice.messenger.accept('carol')
+  await clock.pass(2 * dayMs)
+  await fresh.open()
+  t.teardown(() => closeAll([fresh]))
+  await clock.pass(7 * hourMs)
+  t.strictSame(fresh.messenger.conversation(key)?.members, ['alice', 'bob'])
+})

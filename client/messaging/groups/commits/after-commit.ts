@@ -5,6 +5,7 @@ import { syncNewOwnDevices } from '../../account/own-devices.js'
 import { conversationOf } from '../../conversations/conversation-view.js'
 import { reviewGaps } from '../../conversations/gap-notes.js'
 import { addSystemMessage } from '../../conversations/history.js'
+import { noteGapsOfLateMembers } from '../../legacy/late-successor-members.js'
 import { keepCommitForResend } from '../../legacy/missed-leaf-updates.js'
 import { resendToNewDevices } from '../../legacy/resend-to-new-devices.js'
 import { mayLackWelcome } from '../../membership/device-upkeep.js'
@@ -103,6 +104,7 @@ export async function runStepsAfterCommit(
   const isOwn = equalBytes(committer.deviceKey, deps.engine.deviceKey)
   recordFormerRoles(transaction, origin, after, commit.effectiveAtMs)
   keepCommitForResend(deps, transaction, commit)
+  await noteGapsOfLateMembers(deps, transaction, before, added)
   const explained = handleNamesWithoutDevices(deps, transaction, before, after, departure, {
     isOwn,
   })
