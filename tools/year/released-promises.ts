@@ -34,7 +34,10 @@ export interface DeliveryConditions {
   /** Its reader has left the group or was removed, and has not been invited again. */
   readonly isReaderOut?: boolean
   readonly isNodeOff?: boolean
-  /** Whether the receipt may have waited at a node that was off for weeks. 0.3.0 has deleted its keys by then. */
+  /**
+   * Whether the receipt may have waited for weeks, at a node that was off or on a closed device of 0.3.0. A writer on 0.3.0 has
+   * deleted its keys by then.
+   */
   readonly mayLackReceipt?: boolean
   /** The devices that may be unable to follow the message's group until a node is back. */
   readonly cutOff?: readonly string[]
@@ -290,6 +293,9 @@ export class ReleasedAllowances {
     const { rights } = this.simulation.ledger
     // Devices of 0.3.0 do not pass on what one of them has fetched from a node that is now gone.
     const isLostWithNode = atMs < this.simulation.nodeLostAtMs && recipient?.first.isReleased
+    const isLateBetweenReleased =
+      sendingDevice?.device.isReleased === true &&
+      (recipient?.owned ?? []).some((one) => one.device.isReleased && one.returnedAtMs > atMs)
     const sinceMs = Math.max(
       atMs,
       this.simulation.stableSinceMs,
@@ -303,7 +309,7 @@ export class ReleasedAllowances {
       devices: hasRecipientLeft || isLostWithNode ? [] : devicesDueToShow(recipient, atMs, nowMs),
       writerBackAtMs: hasSenderLeft ? Number.POSITIVE_INFINITY : sendingDevice?.returnedAtMs,
       isNodeOff: this.simulation.town.nodes.some(({ isOn, isGone }) => !isOn && !isGone),
-      mayLackReceipt: this.#precedesLongOutage(atMs, nowMs),
+      mayLackReceipt: this.#precedesLongOutage(atMs, nowMs) || isLateBetweenReleased,
       isReaderOut:
         hasRecipientLeft && rights.isRevoked(rights.membershipRightOf(tracked.conversation, name)),
       cutOff: [
