@@ -454,3 +454,17 @@ t.test('a recovered name is added although its device is first opened days later
   await clock.pass(7 * hourMs)
   t.strictSame(fresh.messenger.conversation(key)?.members, ['alice', 'bob'])
 })
+
+t.test('a device that had no key package when a chat began needs no other device', async (t) => {
+  const place = createWorld(6682)
+  const [alice, drawer] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  const phone = new Device(place, 'bob')
+  await drawer.messenger.close()
+  register(place, 'bob', [drawer, phone], 2)
+  await alice.messenger.send('bob', 'Hello')
+  await place.clock.pass(dayMs)
+  await phone.open()
+  t.teardown(() => closeAll([alice, phone]))
+  await place.clock.pass(7 * hourMs)
+  t.strictSame(await phone.texts('@alice'), ['Hello'])
+})

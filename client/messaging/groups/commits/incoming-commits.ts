@@ -20,7 +20,6 @@ import {
   syncGroupsWithRegistration,
 } from '../../membership/pending-changes.js'
 import { hasPermission, recordNewAdmins } from '../../membership/permissions.js'
-import { recordUnavailableDevice } from '../../membership/unavailable-devices.js'
 import type { Member, MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
 import { commitTriesMax } from '../../runtime/limits.js'
@@ -228,7 +227,6 @@ export async function handleCommitConflict(
   for (const change of pendingChangesOf(transaction, pending.key)) {
     const attempts = change.attempts + 1
     if (attempts >= commitTriesMax) {
-      recordUnavailableDevice(transaction, change)
       const sentence = describeReason({ code: 'concurrent-group-change' })
       giveUpChange(deps, transaction, change, sentence)
     } else transaction.put('pendingChanges', { ...change, attempts, dueAtMs: retryAtMs(deps, 0) })

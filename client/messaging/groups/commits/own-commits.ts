@@ -11,7 +11,6 @@ import { mayProbe } from '../../legacy/probes.js'
 import { hasUncommittedRemoval } from '../../membership/membership.js'
 import { giveUpChange } from '../../membership/pending-changes.js'
 import { hasLeftWithoutCommit } from '../../membership/removed-senders.js'
-import { recordUnavailableDevice } from '../../membership/unavailable-devices.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
@@ -187,7 +186,6 @@ async function postponeChanges(
         continue
       }
       giveUpChange(deps, transaction, change, reason)
-      recordUnavailableDevice(transaction, change)
     }
   })
 }

@@ -21,8 +21,6 @@ export interface ContactRow extends Row {
   readonly devices: readonly Uint8Array[]
   /** When this device last saw the list of devices change. */
   readonly devicesSinceMs?: number
-  /** True if we have given up adding one of its devices to a group, and try again after the next periodic lookup. */
-  readonly hasUnavailableDevice?: boolean
   /** The earliest time at which each later device may have been listed, by its key (hex). */
   readonly earliestListingMs?: Readonly<Record<string, number>>
   /**
