@@ -138,6 +138,12 @@ export class LifetimeChecker {
       (this.#currentLifetimes.get(this.#sharedKey(device, message.conversation)) ?? 0) !== one.ms
   }
 
+  /** Whether a name has written a message whose lifetime has passed since. Its other devices then drop their copies unseen. */
+  hasEndedForAuthor(name: string, head: string): boolean {
+    const sent = this.#lifetimes.get(head)
+    return sent?.device.name === name && sent.ms > 0 && this.#nowMs >= sent.writtenAtMs + sent.ms
+  }
+
   #repliesSentByUserIn({ name }: Device, conversation: string) {
     return this.#replies.get(`${name} ${conversation}`) ?? []
   }

@@ -27,6 +27,11 @@ interface Comparison {
   readonly isRequestOn?: (device: Device) => boolean
 }
 
+const settings = {
+  timer: { field: 'lifetimeMs', note: 'lifetime', right: 'timer' },
+  title: { field: 'title', note: 'renamed', right: 'rename' },
+} as const
+
 export class AgreementChecks {
   /** The differences between two devices in this round of checks, and in the one before. */
   #differences = new Map<string, Expectation>()
@@ -78,14 +83,45 @@ export class AgreementChecks {
       if (honest.length < devices.length) this.verdicts.excuse('forger', subject)
       const isRequestOn = (device: Device): boolean => chatOn(device).standing === 'request'
       const setting = { subject, devices: honest, sources, authors, isRequestOn }
-      this.#compare({ ...setting, property: 'timer', valueOn: (one) => chatOn(one).lifetimeMs })
+      const compareSetting = (property: keyof typeof settings): void => {
+        if (this.#isKnownOnlyToReleasedAdmins(key, admins, property))
+          this.verdicts.excuse('0.3.0', `${property} ${subject}`)
+        else
+          this.#compare({
+            ...setting,
+            property,
+            valueOn: (one) => chatOn(one)[settings[property].field],
+          })
+      }
+      compareSetting('timer')
       if (devices.some((one) => chatOn(one).kind === 'pair')) continue
-      this.#compare({ ...setting, property: 'title', valueOn: (one) => chatOn(one).title })
+      compareSetting('title')
       const membersOn = (one: Device): string => [one.name, ...chatOn(one).members].sort().join()
       const adminsOn = (one: Device): string => [...(chatOn(one).roles?.admins ?? [])].sort().join()
       this.#compare({ subject, devices, property: 'members', valueOn: membersOn })
       this.#compare({ subject, devices, property: 'admins', valueOn: adminsOn })
     }
+  }
+
+  /** Whether an admin on 0.3.0 has made the last change of a restricted setting, and no newer admin has got it. Members cannot prove it. */
+  #isKnownOnlyToReleasedAdmins(
+    key: string,
+    admins: readonly string[],
+    property: keyof typeof settings,
+  ): boolean {
+    const { facts } = this
+    const { field, note, right } = settings[property]
+    const views = [...new Set(admins)]
+      .flatMap((name) => facts.devicesOf(name))
+      .flatMap((device) => {
+        const chat = facts.chatOn(device, facts.originOf(key))
+        if (chat === undefined) return []
+        const setAtMs = facts.viewOf(device).ownSettings.get(`${note} ${chat.key}`) ?? 0
+        return { isReleased: device.isReleased, chat, setAtMs }
+      })
+    const [last] = views.filter(({ setAtMs }) => setAtMs > 0).sort((a, b) => b.setAtMs - a.setAtMs)
+    if (!last?.isReleased || last.chat.roles?.rights.includes(right)) return false
+    return views.every(({ isReleased, chat }) => isReleased || chat[field] !== last.chat[field])
   }
 
   #takesPart({ name }: Device, { key, standing }: Conversation): boolean {

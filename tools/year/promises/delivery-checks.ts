@@ -246,6 +246,8 @@ export class DeliveryChecks {
     if (!this.facts.isOwned(message.writer) && this.#suppliersOf(expected).length === 0)
       return 'device gone'
     if (!this.facts.isOwned(reader)) return 'device gone'
+    if (this.facts.simulation.lifetimes.hasEndedForAuthor(reader.name, message.text))
+      return 'deleted'
     return this.facts.simulation.ledger.waiverOf(message, reader.name)
   }
 

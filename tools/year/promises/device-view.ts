@@ -42,6 +42,8 @@ export class DeviceView {
   readonly sentAtMs = new Map<string, number>()
   /** The chats that the device had before its folder was restored. */
   chatsBeforeRestore: ReadonlySet<string> = new Set()
+  /** The date of the user's own last change of a title or timer, by note and conversation. */
+  readonly ownSettings = new Map<string, number>()
   /** When the device last created a commit in each MLS group. */
   readonly committedAtMs = new Map<string, number>()
   /** The groups in which a restore has taken a commit from the device that made it. MLS cannot process such a commit again. */
@@ -116,6 +118,8 @@ export class DeviceView {
     // Any member may send such a note about itself, so that of a hostile member need not stand for a gap.
     if (row.note === 'messages-lost' && !row.text.startsWith(forgedPrefix))
       this.gapNotes.set(row.key, row.conversation)
+    if (row.direction === 'out' && (row.note === 'renamed' || row.note === 'lifetime'))
+      this.ownSettings.set(`${row.note} ${row.conversation}`, row.sentAtMs)
     if (row.kind !== 'text' || row.amends !== undefined) return
     const head = this.heads.get(row.key) ?? firstLineOf(row.text)
     if (head === '') return

@@ -4,12 +4,13 @@ import { randomBytes } from 'node:crypto'
 import type { Conversation } from '../../../client/messaging/events.js'
 import { standbyNodesOf } from '../../../client/messaging/send/log-copies.js'
 import type { RowChange } from '../../../client/messaging/store/message-store.js'
-import { hasExpectedGap } from '../../../client/messaging/streams/gaps.js'
+import { hasExpectedGap } from '../../../client/messaging/streams/streams.js'
 import type { SenderTag } from '../../../client/mixnet/transport.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { decodeResponse, encodeRequest } from '../../../proto/requests/requests.js'
 import type { ContactDecisions, SimulationContext } from '../contact-decisions.js'
 import type { Device } from '../device.js'
+import type { LifetimeChecker } from '../disappearing-messages.js'
 import type { TrackedMessage } from '../ledger.js'
 import type { MessageUpdates } from '../message-updates.js'
 import { dayMs, minuteMs } from '../simulated-time.js'
@@ -21,6 +22,7 @@ import type { Excuse } from './rules.js'
 export interface JudgedSimulation extends SimulationContext {
   readonly decisions: ContactDecisions
   readonly updates: MessageUpdates
+  readonly lifetimes: LifetimeChecker
 }
 
 /** The stay of one message in one device's mailbox. */
@@ -158,6 +160,7 @@ export class Facts {
 
   /** Whether a message has disappeared on a device of a user. Its author's copy may be lost, or have had no lifetime. */
   hasDisappearedFor(name: string, text: string): boolean {
+    if (this.simulation.lifetimes.hasEndedForAuthor(name, text)) return true
     return this.devicesOf(name).some((device) => {
       const copy = this.viewOf(device).copies.get(text)
       return copy?.isRemoved === true && copy.hasLifetime
