@@ -12,11 +12,17 @@ import { gapNoteDelayMs } from '../runtime/timings.js'
 import type { OwnLoss, Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { probeAfterSignOfLoss, scheduleRequest } from '../streams/gap-requests.js'
-import { hasExpectedGap, hasGap } from '../streams/gaps.js'
 import { readJournal } from '../streams/journal.js'
 import { doTagsAgree } from '../streams/number-ranges.js'
 import { areOwnContentsReturned } from '../streams/orphans.js'
-import { findByDevice, streamOf, streamsRowOf, updateStreamsRow } from '../streams/streams.js'
+import {
+  findByDevice,
+  hasExpectedGap,
+  hasGap,
+  streamOf,
+  streamsRowOf,
+  updateStreamsRow,
+} from '../streams/streams.js'
 import { addSystemMessage, positionFromTimestamps } from './history.js'
 import { removeMessages } from './message-removal.js'
 

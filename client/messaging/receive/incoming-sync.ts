@@ -36,12 +36,14 @@ import { isReceiptPending } from '../send/receipts.js'
 import { unvouchedJoins } from '../store/group-records.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hastenRequest, hasUnansweredProbe, scheduleRequest } from '../streams/gap-requests.js'
-import { expectNumbersBetween, hasExpectedGap, hasGap, recordArrival } from '../streams/gaps.js'
+import { expectNumbersBetween, recordArrival } from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
 import { containsRange, withoutRanges } from '../streams/number-ranges.js'
 import { resetStream } from '../streams/orphans.js'
 import {
   findByDevice,
+  hasExpectedGap,
+  hasGap,
   streamOf,
   streamsRowOf,
   supportingDevicesOf,
@@ -127,8 +129,11 @@ export async function handleGapAnswer(
   for (const part of parts) {
     const isByAuthor = part.name === sender.name && equalBytes(part.device, sender.deviceKey)
     if (isByAuthor) await applyPart(deps, transaction, context, part, apply)
-    else if (isOwn) await applyForwardedPart(deps, transaction, context, part)
-    else if (part.name === sender.name && isStreamOfItsName(transaction, key, part)) {
+    else if (isOwn) {
+      await applyForwardedPart(deps, transaction, context, part)
+      const isNoted = part.name !== deps.name && findByDevice(report?.streams ?? [], part.device)
+      if (isNoted) expectNumbersBetween(deps, transaction, key, part)
+    } else if (part.name === sender.name && isStreamOfItsName(transaction, key, part)) {
       const author = { ...context, sender: { ...sender, deviceKey: part.device } }
       await applyPart(deps, transaction, author, { ...part, isReset: false }, apply)
       if (report && !hasMore) expectNumbersBetween(deps, transaction, key, part)

@@ -9,13 +9,11 @@ import type { Member } from '../mls/group.js'
 import { storedRangesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs } from '../runtime/timings.js'
-import type { Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { scheduleRequest } from './gap-requests.js'
 import { putJournalRow } from './journal.js'
 import {
   containsRange,
-  missingRanges,
   overstated,
   understated,
   withoutRanges,
@@ -23,6 +21,7 @@ import {
 } from './number-ranges.js'
 import {
   findByDevice,
+  hasGap,
   hasJustReturned,
   putStream,
   streamOf,
@@ -112,7 +111,7 @@ export function recordHead(
     scheduleRequest(deps, transaction, key, name)
 }
 
-/** Expects the numbers between the contents that their author's other device has passed on. That device lacks them too. */
+/** Expects the numbers between the contents that another device than their author has passed on. That device lacks them too. */
 export function expectNumbersBetween(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -123,15 +122,6 @@ export function expectNumbersBetween(
   const expectedFrom = entries.find(({ content }) => content)?.first
   if (stream.expectedFrom === undefined && expectedFrom && hasGap(stream, expectedFrom))
     putStream(deps, transaction, key, { ...stream, expectedFrom })
-}
-
-export function hasGap({ received, highest }: Stream, from = 1): boolean {
-  return missingRanges(received, from, highest).length > 0
-}
-
-/** Whether numbers are missing that were certainly meant for this device. */
-export function hasExpectedGap(stream: Stream): boolean {
-  return stream.expectedFrom !== undefined && hasGap(stream, stream.expectedFrom)
 }
 
 /**

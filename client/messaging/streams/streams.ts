@@ -10,7 +10,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { groupPictures } from '../store/group-records.js'
 import type { Stream, StreamsRow } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { understated, withoutRanges } from './number-ranges.js'
+import { missingRanges, understated, withoutRanges } from './number-ranges.js'
 
 export function streamsRowOf(reading: RowReader, key: string): StreamsRow {
   const empty = { streams: [], readers: [], requests: [], answers: [], nextIndex: 0, first: 1 }
@@ -58,6 +58,15 @@ export function streamOf(
 ): Stream {
   const known = findByDevice(row.streams, device)
   return known?.name === name ? known : { name, device, received: [], unshown: [], highest: 0 }
+}
+
+export function hasGap({ received, highest }: Stream, from = 1): boolean {
+  return missingRanges(received, from, highest).length > 0
+}
+
+/** Whether numbers are missing that were certainly meant for this device. */
+export function hasExpectedGap(stream: Stream): boolean {
+  return stream.expectedFrom !== undefined && hasGap(stream, stream.expectedFrom)
 }
 
 export function ownStreamOf({ name, engine }: MessengerDeps, row: StreamsRow): Stream {
@@ -164,7 +173,12 @@ export function reportFor(
   const { highest: number, received } = ownStreamOf(deps, row)
   // The name's other devices can vouch for what we have refused from a lost one.
   const { lostEarlier = [] } = deps.transactions.find('contacts', name) ?? {}
-  const streams = row.streams.filter((one) => hasAllStreams || one.name === name)
+  // Our other devices may know a stream only from us, and learn here that it has a gap.
+  const isNoted = (one: Stream): boolean =>
+    name === deps.name && one.name !== name && hasExpectedGap(one)
+  const streams = hasAllStreams
+    ? row.streams
+    : [...row.streams.filter(isNoted), ...row.streams.filter((one) => one.name === name)]
   return {
     ...(number > 0 && {
       head: { number, tag: received[0]?.tag ?? 0, previousTag: 0, first: row.first },

@@ -39,11 +39,11 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingAnswer, PendingRequest, StreamsRow } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasUnansweredProbe, scheduleRequest } from '../streams/gap-requests.js'
-import { hasGap } from '../streams/gaps.js'
 import { takeLossNoteFor } from '../streams/orphans.js'
 import { refreshReaders } from '../streams/readers.js'
 import {
   findByDevice,
+  hasGap,
   hasJustReturned,
   pictureTimeOf,
   reportFor,

@@ -16,8 +16,7 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { retainedEpochMarginMs, retainedEpochMsMax } from '../../runtime/timings.js'
 import { retainedEpochs } from '../../store/group-records.js'
 import type { Transaction } from '../../store/transactions.js'
-import { hasGap } from '../../streams/gaps.js'
-import { streamOf, streamsRowOf } from '../../streams/streams.js'
+import { hasGap, streamOf, streamsRowOf } from '../../streams/streams.js'
 
 const keyOf = (group: string, epoch: number | string): string => `${group}/retained-epoch/${epoch}`
 

@@ -1,0 +1,40 @@
+/** Tests the notes on a device that learns a stream only from its user's other device. */
+import t from 'tap'
+import { countGapNotes, day, hour, whileLosing } from './gaps.js'
+import { closeAtEnd } from './hostile.js'
+import { createWorld, openDevices, openUser } from './people.js'
+
+for (const isAccepted of [false, true])
+  for (const isLost of [true, false])
+    t.test(
+      `a ${isLost ? 'lost message gets a' : 'timer gets no'} note in a ${isAccepted ? 'chat' : 'request'}`,
+      async (t) => {
+        const world = createWorld(6683)
+        const { clock, office } = world
+        office.keepsWelcomes = true
+        office.keepCommitLog()
+        const bob = await openUser(world, 'bob')
+        const [phone, laptop] = await openDevices(world, 'carol', 2)
+        closeAtEnd(t, bob, phone, laptop)
+        await laptop.messenger.close()
+        await bob.messenger.send('carol', 'one')
+        await clock.pass(hour)
+        if (isLost) await whileLosing(phone, () => bob.messenger.send('carol', 'two'))
+        else
+          for (const lifetimeMs of [day, 0]) await bob.messenger.setLifetime('@carol', lifetimeMs)
+        await bob.messenger.send('carol', 'three')
+        await clock.pass(10_000)
+        await bob.messenger.close()
+        if (isAccepted) await phone.messenger.acceptRequest('@bob')
+        await clock.pass(20 * day)
+        await laptop.open()
+        await clock.pass(hour)
+        t.strictSame(await laptop.texts('@bob'), ['one', 'three'])
+        t.equal(await countGapNotes(laptop, '@bob'), Number(isLost))
+        if (!isAccepted) await phone.messenger.acceptRequest('@bob')
+        await bob.open()
+        await clock.pass(day)
+        t.strictSame(await laptop.texts('@bob'), await bob.texts('@carol'))
+        t.equal(await countGapNotes(laptop, '@bob'), 0)
+      },
+    )
