@@ -104,3 +104,35 @@ t.test(
     }
   },
 )
+
+t.test(
+  "an unread message counts as read 14 days after it reached the user's first device",
+  async (t) => {
+    for (const [days, expected] of [
+      [14.5, ['vanished']],
+      [15, []],
+    ]) {
+      const { faults, time, device, lifetimes } = await written()
+      const [phone, drawer] = ['carol-2', 'carol-3'].map((id) => ({ ...device, id, name: 'carol' }))
+      lifetimes.recordMessageShown(phone, messageFromRow(row))
+      time.elapsedMs = 14 * dayMs
+      lifetimes.recordMessageShown(drawer, messageFromRow(row))
+      time.elapsedMs = days * dayMs
+      lifetimes.checkRemovalIsNotEarly(drawer, removed)
+      t.strictSame(faults, expected)
+    }
+  },
+)
+
+t.test('the lifetime of a message counts from its writing only for its author', async (t) => {
+  for (const [lifetimeMs, elapsedMs, name, hasEnded] of [
+    [dayMs, dayMs, 'alice', true],
+    [dayMs, dayMs - 1, 'alice', false],
+    [dayMs, dayMs, 'bob', false],
+    [0, dayMs, 'alice', false],
+  ]) {
+    const { time, lifetimes } = await written(lifetimeMs)
+    time.elapsedMs = elapsedMs
+    t.equal(lifetimes.hasEndedForAuthor(name, 'alice 1'), hasEnded)
+  }
+})

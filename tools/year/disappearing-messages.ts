@@ -66,7 +66,7 @@ export class LifetimeChecker {
   readonly #shown = new Map<string, ShownMessage>()
   /** The device and time of each message that a user has sent, by name and conversation. */
   readonly #replies = new Map<string, { readonly device: Device; readonly atMs: number }[]>()
-  /** The time at which each user first read a message on any device, by name and message key. */
+  /** The time at which each user first read a message on any device, or it first counts as read, by name and message key. */
   readonly #firstReadAtMs = new Map<string, number>()
   /** The number of messages that have disappeared, counted once for each device. */
   gone = 0
@@ -168,6 +168,7 @@ export class LifetimeChecker {
     if (kind !== 'text' || this.#shown.has(`${device.id} ${key}`)) return
     const isOwn = message.sender === device.name
     const facts = { head: firstLineOf(message.text), device, key, isOwn, atMs: this.#nowMs }
+    this.#recordRead(device, key, this.#nowMs + expiryUnreadMsMax)
     const answeredAtMs = this.#repliedAtMs(facts, message.conversation)
     this.#shown.set(`${device.id} ${key}`, {
       ...facts,
@@ -220,10 +221,14 @@ export class LifetimeChecker {
       for (const message of unread) {
         const shown = this.#shown.get(`${device.id} ${message.key}`)
         if (shown !== undefined) shown.readAtMs ??= this.#nowMs
-        const read = `${device.name} ${message.key}`
-        if (!this.#firstReadAtMs.has(read)) this.#firstReadAtMs.set(read, this.#nowMs)
+        this.#recordRead(device, message.key, this.#nowMs)
       }
     }
+  }
+
+  #recordRead({ name }: Device, key: string, atMs: number): void {
+    const read = `${name} ${key}`
+    this.#firstReadAtMs.set(read, Math.min(atMs, this.#firstReadAtMs.get(read) ?? atMs))
   }
 
   /** Forgets when a device showed and read the messages of others, because its restored folder does not know that either. */
