@@ -13,7 +13,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Reader } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { listedSinceMs, refreshReaders } from '../streams/readers.js'
-import { streamsRowOf, withoutDevice } from '../streams/streams.js'
+import { streamsRowOf } from '../streams/streams.js'
 import { progressAfter } from '../sync/expected-progress.js'
 import { isDisappearing, selectStreamParts } from '../sync/stream-parts.js'
 
@@ -51,10 +51,8 @@ export async function resendInSuccessor(
         isLasting,
       },
     )
-  // Our other devices resend their own streams to other names.
-  let reported: readonly StreamProgress[] = isOwn
-    ? []
-    : withoutDevice(streamsRowOf(transaction, old.key).streams, deps.engine.deviceKey)
+  // The streams of our other devices are included, because those may be away. A message id counts only once.
+  let reported: readonly StreamProgress[] = []
   let hasMore = true
   for (let pages = 0; hasMore && pages < pagesMax; pages++) {
     const page = await selectStreamParts(

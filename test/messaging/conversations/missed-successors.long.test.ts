@@ -473,3 +473,33 @@ for (const texts of [['Without Carol'], []])
       t.equal(await countGapNotes(carol, current(carol)), texts.length)
     },
   )
+
+for (const isAway of [true, false])
+  t.test(
+    `a replaced group's message comes once if its device is ${isAway ? 'away' : 'online'}`,
+    async (t) => {
+      const { place, clock, office, alice, bob, dave, key, current } = await createMixedGroup(
+        t,
+        6684,
+      )
+      const [phone, laptop] = await openDevices(place, 'erin', 2)
+      t.teardown(() => closeAll([phone, laptop]))
+      await dave.messenger.close()
+      await alice.messenger.invite(key, ['erin', 'dave'])
+      await clock.pass(hourMs)
+      await phone.messenger.acceptRequest(key)
+      alice.kill()
+      await clock.pass(15 * dayMs)
+      await laptop.messenger.sendGroup(key, 'From the laptop')
+      await clock.pass(2 * hourMs)
+      if (isAway) await laptop.messenger.close()
+      office.forget('alice')
+      await bob.messenger.remove(key, 'carol')
+      await clock.pass(hourMs)
+      await dave.open()
+      await clock.pass(hourMs)
+      await dave.messenger.acceptRequest(current(bob))
+      await clock.pass(2 * dayMs)
+      t.strictSame(await dave.texts(current(bob)), ['From the laptop'])
+    },
+  )
