@@ -8,8 +8,8 @@
  * - To a device that is back and sends a rejoin request.
  *
  * A repeat is the same MLS message in a new envelope, which every released client applies or silently ignores. Commits
- * that add or remove devices are repeated only in a replaced group, to which no device can be added again. Elsewhere they would do
- * harm, because receivers date a removal by the arrival of its commit.
+ * that add or remove devices are repeated only if the device cannot be added again instead, because 0.3.0 dates a removal by the
+ * arrival of its commit: in a replaced group, and for a newer client while the sequencer is silent.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
@@ -23,6 +23,7 @@ import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
 import { type KeptUpdate, keptUpdates, resentUpdates } from '../store/group-records.js'
 import type { GroupRow, ResyncRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { findByDevice, streamsRowOf } from '../streams/streams.js'
 
 /** Deletes the kept commits that are too old, and those from `epoch` on, which belong to a branch that this device has left. */
 export function pruneLeafUpdates(transaction: Transaction, group: string, epoch: number): void {
@@ -114,10 +115,13 @@ export async function sendMissedLeafUpdates(
   const { timeMs, timings } = deps
   if (hasUncommittedRemoval(group, name)) return false
   const isReplaced = transaction.find('conversations', group.key)?.continuedIn !== undefined
+  const isSilent = transaction.find('pendingCommits', group.key)?.silentSinceMs !== undefined
+  const reader = findByDevice(streamsRowOf(transaction, group.conversation).readers, deviceKey)
+  const repeatsAll = isReplaced || (isSilent && reader?.isSupported)
   const missed: KeptUpdate[] = []
   for (let epoch = firstEpoch; epoch < group.epoch; epoch++) {
     const update = keptUpdates.find(transaction, group.key, epoch)
-    if (update === undefined || (update.changesDevices && !isReplaced)) break
+    if (update === undefined || (update.changesDevices && !repeatsAll)) break
     // A device cannot apply its own commit once it has lost the state that follows it.
     if (equalBytes(update.committer, deviceKey)) return false
     // Newer commits are still in the device's mailbox.
@@ -133,6 +137,16 @@ export async function sendMissedLeafUpdates(
   for (const update of missed)
     await queueKeptLeafUpdate(deps, transaction, group, update, new Map([[name, [deviceKey]]]))
   return true
+}
+
+/** Whether a commit may be a member's answer to our rejoin request. Its arrival then says nothing about its age. */
+export function mayBeRepeatedCommit(
+  reading: RowReader,
+  { key, upkeep }: GroupRow,
+  arrivedAtMs: number,
+): boolean {
+  const resync = reading.find('resyncs', key)
+  return !upkeep && resync !== undefined && resync.asked.length > 0 && arrivedAtMs >= resync.sinceMs
 }
 
 /** Queues a kept commit. Its envelopes have queues of their own, so that no message waits for them. */

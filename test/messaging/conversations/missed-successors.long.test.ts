@@ -4,6 +4,7 @@ import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/missed-successors.js'
 import { keptUpdatesMax } from '../../../client/messaging/runtime/limits.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { countGapNotes, unreadTextsOf } from './gaps.js'
 import { takeOver } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
@@ -503,3 +504,37 @@ for (const isAway of [true, false])
       t.strictSame(await dave.texts(current(bob)), ['From the laptop'])
     },
   )
+
+t.test(
+  'members repeat a removal for a returning device while the sequencer is silent',
+  async (t) => {
+    const { clock, office, bob, carol, dave, key, current, membersAt } = await createMixedGroup(
+      t,
+      6685,
+    )
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(2 * hourMs)
+    await carol.messenger.close()
+    await bob.messenger.remove(key, 'dave')
+    await clock.pass(hourMs)
+    await bob.messenger.sendGroup(key, 'Missed')
+    await clock.pass(15 * dayMs)
+    await bob.messenger.sendGroup(key, 'Waiting')
+    await clock.pass(hourMs)
+    office.silent.add('alice')
+    await carol.open()
+    await clock.pass(dayMs + 3 * hourMs)
+    t.strictSame((await carol.texts(key)).slice(-2), ['Missed', 'Waiting'])
+    t.strictSame(membersAt(carol), ['alice', 'bob'])
+    t.match(
+      await carol.memory.get('returns', `${key}/removed/${bytesToHex(dave.signer.publicKey)}`),
+      { isUndated: true },
+    )
+    office.silent.clear()
+    await clock.pass(2 * hourMs)
+    await carol.messenger.sendGroup(key, 'Back')
+    await clock.pass(hourMs)
+    t.equal(current(bob), key)
+    t.equal((await bob.texts(key)).at(-1), 'Back')
+  },
+)

@@ -6,6 +6,7 @@
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { describeReason } from '../../../../proto/reasons.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
+import { mayBeRepeatedCommit } from '../../legacy/missed-leaf-updates.js'
 import { plantedDevicesAfter } from '../../membership/device-upkeep.js'
 import {
   dropUnsettledCommitRows,
@@ -121,9 +122,11 @@ export async function applyCommit(
     return
   }
   if (isUndated && !before.roles) recordNewAdmins(transaction, before, after, arrivedAtMs)
+  const isRepeat = mayBeRepeatedCommit(transaction, before, arrivedAtMs)
   postponeResync(deps, transaction, after.key)
   dropObsoleteWelcomes(transaction, before.key, received.added)
-  const isMissed = context.arrivedAtMs === undefined || isExpiredCommit(deps, received.madeAtMs)
+  const isMissed =
+    isRepeat || context.arrivedAtMs === undefined || isExpiredCommit(deps, received.madeAtMs)
   await runStepsAfterCommit(deps, transaction, {
     before,
     after,
@@ -143,13 +146,22 @@ export async function applyCommit(
     const contact = transaction.find('contacts', name)
     if (contact !== undefined) syncGroupsWithRegistration(deps, transaction, contact)
   }
-  await recordRemovalsOfCommit(deps, transaction, after, received, { arrivedAtMs, isFromLog })
+  await recordRemovalsOfCommit(deps, transaction, after, received, {
+    arrivedAtMs,
+    isFromLog: isFromLog || isRepeat,
+  })
   const sinceMs = behindSinceMs(transaction, after.key, arrivedAtMs)
   await resendOutdatedSettings(deps, transaction, after.key, sinceMs)
   await resendOutdatedMessages(deps, transaction, after, sinceMs)
-  await recordMissedMembers(deps, transaction, before, after, isFromLog ? sinceMs : arrivedAtMs)
+  await recordMissedMembers(
+    deps,
+    transaction,
+    before,
+    after,
+    isFromLog || isRepeat ? sinceMs : arrivedAtMs,
+  )
   // The new members' messages may have expired like this commit, and our earlier requests did not go to them.
-  if (isFromLog || deps.timeMs() - arrivedAtMs > deps.timings.awayMs)
+  if (isFromLog || isRepeat || deps.timeMs() - arrivedAtMs > deps.timings.awayMs)
     for (const { name } of received.added)
       scheduleRequest(deps, transaction, after.conversation, name, { isProbe: true })
   await repeatLeaveNote(deps, transaction, after.key, arrivedAtMs)
