@@ -6,9 +6,10 @@
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 
-export function doubtLifetime(transaction: Transaction, { conversation, roles }: GroupRow): void {
-  const row = roles && transaction.find('conversations', conversation)
-  if (row) transaction.put('conversations', { ...row, isLifetimeUnconfirmed: true })
+/** This includes a group without admins, because the commits that we have missed may turn them on. */
+export function doubtLifetime(transaction: Transaction, { conversation }: GroupRow): void {
+  const row = transaction.find('conversations', conversation)
+  if (row?.kind === 'group') transaction.put('conversations', { ...row, isLifetimeUnconfirmed: true })
 }
 
 export function confirmLifetime(transaction: Transaction, key: string): void {

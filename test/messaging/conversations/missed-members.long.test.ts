@@ -4,7 +4,8 @@ import { standbyNodesOf } from '../../../client/messaging/send/log-copies.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { backUp, createSettledGroup, day, hour, minute, whileLosing } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
-import { Device, openUser, register } from './people.js'
+import { createWorld, Device, openUser, register } from './people.js'
+import { createGroupOfThree } from './three-members.js'
 
 /** Opens a device that sends, but does not fetch. */
 async function openWithoutFetching(device: Device): Promise<void> {
@@ -228,3 +229,24 @@ t.test('the log outlasts the node that has replaced the sequencer', async (t) =>
   const { verdict } = await bob.memory.get('returns', `${key}/log-read`)
   t.equal(verdict, 'incomplete', 'a node that has only copies confirms no state')
 })
+
+t.test(
+  "a member's message disappears on a device that has missed both the admins and the timer",
+  async (t) => {
+    const world = createWorld(6686)
+    const { clock, office } = world
+    office.keepCommitLog()
+    const { alice, bob, carol, key } = await createGroupOfThree(world)
+    closeAtEnd(t, bob, carol)
+    await clock.pass(2 * hour)
+    await carol.messenger.close()
+    await alice.messenger.setLifetime(key, day)
+    await alice.messenger.changeRoles(key, { promote: ['alice'], restrict: ['timer'] })
+    await clock.pass(hour)
+    await alice.messenger.close()
+    await returnAfterWeeks(carol, bob, key)
+    t.strictSame(await carol.texts(key), ['hello'])
+    await clock.pass(16 * day)
+    t.strictSame(await carol.texts(key), [])
+  },
+)
