@@ -33,7 +33,6 @@ export interface Arrival {
   /** The MLS group and the epoch for which the message was encrypted. */
   readonly group: string
   readonly epoch: number
-  readonly sender: Device
   /** The time at which the node dropped the envelope, although the device had not fetched it. */
   droppedAtMs: number
   isWaiting: boolean
@@ -63,7 +62,7 @@ export class Facts {
   /** The message in each envelope, and the keys of the devices for which it was encrypted. */
   readonly #envelopes = new Map<
     string,
-    Pick<Arrival, 'group' | 'epoch' | 'sender'> & { readonly head: string; readonly keys: string[] }
+    Pick<Arrival, 'group' | 'epoch'> & { readonly head: string; readonly keys: string[] }
   >()
   /** The senders of Welcomes with the time of their last one, by MLS group and invited device. */
   readonly #inviters = new Map<string, Map<Device, number>>()
@@ -231,15 +230,6 @@ export class Facts {
     return contacts.some(({ name, state }) => state === 'changed' && names.includes(name))
   }
 
-  /** Whether a client of 0.3.0 has put the message into the mailbox of any present or former device of the name. */
-  wasSentByReleasedClient(head: string, name: string): boolean {
-    return [...this.#views.keys()].some(
-      (device) =>
-        device.name === name &&
-        this.arrivalsOf(head, device).some(({ sender }) => sender.isReleased),
-    )
-  }
-
   arrivalsOf(head: string, device: Device): readonly Arrival[] {
     return this.#arrivals.get(`${head} ${keyOf(device)}`) ?? []
   }
@@ -271,7 +261,6 @@ export class Facts {
         head,
         group,
         epoch,
-        sender: device,
         keys: leaves.map((one) => bytesToHex(one.deviceKey)),
       })
       if (!this.firstAudiences.has(head))
@@ -360,12 +349,11 @@ export class Facts {
     const arrivals = this.#arrivals.get(key) ?? []
     this.#arrivals.set(key, arrivals)
     if (change === 'added') {
-      const { group, epoch, sender } = content
+      const { group, epoch } = content
       arrivals.push({
         node,
         group,
         epoch,
-        sender,
         atMs: this.nowMs,
         droppedAtMs: Infinity,
         isWaiting: true,

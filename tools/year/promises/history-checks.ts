@@ -90,8 +90,7 @@ export class HistoryChecks {
       if (view.revived.has(text)) report(2, 'back after its deletion')
       if (!permitted.includes(name) && !this.facts.firstAudiences.get(text)?.includes(name)) {
         // Version 0.3.0 resends its latest messages to a member with a new device, also those from before she joined.
-        if (this.facts.wasSentByReleasedClient(text, name))
-          this.verdicts.excuse('0.3.0', `audience ${text} ${id}`)
+        if (message.writer.isReleased) this.verdicts.excuse('0.3.0', `audience ${text} ${id}`)
         else report(2, 'from a time without membership')
       }
       previous = shown
