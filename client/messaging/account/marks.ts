@@ -86,6 +86,9 @@ export async function mergeMarks(
   const changes = winningMarks(before, content, deps.timeMs())
   if (Object.keys(changes).length === 0) return
   let after = withMarks(before, changes)
+  // A mute affects the archiving, so two changes that have crossed can have different results on the two devices.
+  let mustReply =
+    changes.muted !== undefined && marksOf(before).archived.setAtMs > content.archived.setAtMs
   if (changes.archived) {
     const atMs = Math.min(content.archivedUntilMs, deps.timeMs())
     after = { ...after, archivedUntil: { atMs, isFromOtherDevice: true } }
@@ -101,9 +104,11 @@ export async function mergeMarks(
       after.archived === 'until-text'
     ) {
       after = withMarks(after, { archived: { ...changes.archived, value: 0 } })
-      await sendToOwnDevices(deps, transaction, await marksContentOf(deps, transaction, after))
+      mustReply = true
     }
   }
+  if (mustReply)
+    await sendToOwnDevices(deps, transaction, await marksContentOf(deps, transaction, after))
   if (after.isDeleted) transaction.put('conversations', after)
   else putConversationAndEmit(deps, transaction, after)
 }
