@@ -136,3 +136,14 @@ t.test('the lifetime of a message counts from its writing only for its author', 
     t.equal(lifetimes.hasEndedForAuthor(name, 'alice 1'), hasEnded)
   }
 })
+
+t.test('a device whose clock is ahead may hide a message, but not delete it', async (t) => {
+  for (const isDeleted of [false, true]) {
+    const { faults, device, lifetimes } = await written()
+    device.aheadMs = 60 * dayMs
+    lifetimes.checkRemovalIsNotEarly(device, removed)
+    if (isDeleted) await device.memory.commit([{ table: 'history', remove: row.key }])
+    await lifetimes.reportOverdueMessages()
+    t.strictSame(faults, isDeleted ? ['vanished'] : [])
+  }
+})

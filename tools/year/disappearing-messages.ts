@@ -46,6 +46,8 @@ interface ShownMessage {
    * may know of that, or show the message as unread.
    */
   repliedAtMs: number | undefined
+  /** When the device stopped showing the message with a wrong clock, until its store has been checked. */
+  hiddenAtMs?: number
 }
 
 /**
@@ -185,6 +187,14 @@ export class LifetimeChecker {
   checkRemovalIsNotEarly(device: Device, { key }: MessageRemovedEvent): void {
     const one = this.#shown.get(`${device.id} ${key}`)
     if (one === undefined) return
+    // Without a node, a device cannot tell a clock that is ahead from a long sleep. It may hide the message, but must keep it.
+    if (device.aheadMs > 0 && this.#nowMs + slackMs < this.#earliestEndMs(one))
+      one.hiddenAtMs ??= this.#nowMs
+    else this.#checkRemoval(one, this.#nowMs)
+  }
+
+  #checkRemoval(one: ShownMessage, atMs: number): void {
+    const { device, key } = one
     this.#shown.delete(`${device.id} ${key}`)
     // The user has deleted the message on another device before this one got it.
     if (this.#simulation.ledger.isDeletedBy({ text: one.head }, device.name)) return
@@ -194,9 +204,9 @@ export class LifetimeChecker {
     // The sender's client reports no further delivery states for a message that has disappeared.
     if (one.isOwn) this.#simulation.ledger.delete(one.head)
     const endMs = this.#earliestEndMs(one)
-    if (this.#nowMs + slackMs >= endMs) return
+    if (atMs + slackMs >= endMs) return
     const early = Number.isFinite(endMs)
-      ? `${formatHours(endMs - this.#nowMs)} hours early`
+      ? `${formatHours(endMs - atMs)} hours early`
       : 'for no reason'
     const sentence = `'${one.head}' has disappeared on ${device.id} ${early}`
     this.#simulation.reportFault({ kind: 'vanished', sentence, about: `vanished ${device.id}` })
@@ -240,10 +250,15 @@ export class LifetimeChecker {
       if (one.device === device && !one.isOwn) this.#shown.delete(key)
   }
 
-  /** Reports messages that a device still stores although they should have disappeared. */
+  /** Reports messages that a device still stores although they should have disappeared, and hidden ones that it has deleted. */
   async reportOverdueMessages(): Promise<void> {
     for (const [id, one] of this.#shown) {
-      const { device, head, key } = one
+      const { device, head, key, hiddenAtMs } = one
+      if (hiddenAtMs !== undefined && device.openedAtMs !== undefined) {
+        delete one.hiddenAtMs
+        if ((await device.memory?.get('history', key)) === undefined)
+          this.#checkRemoval(one, hiddenAtMs)
+      }
       const lateMs = this.#nowMs - this.#latestEndMs(one)
       const hasBeenOnline = this.#nowMs - (device.openedAtMs ?? this.#nowMs) > deliveryDeadlineMs
       if (!hasBeenOnline || lateMs <= deliveryDeadlineMs) continue
