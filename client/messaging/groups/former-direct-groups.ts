@@ -2,9 +2,12 @@
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { groupsThatSeemAbandoned, seemsOvertaken } from '../legacy/undated-direct-groups.js'
-import { type DirectWelcome, isLaterGroup } from '../membership/direct-group-order.js'
+import {
+  type DirectWelcome,
+  isLaterGroup,
+  surplusGroupsOf,
+} from '../membership/direct-group-order.js'
 import { mlsGroupRowKeysOf } from '../membership/group-states.js'
-import { pairGroupsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { restartDirectConversation } from '../send/resend.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
@@ -49,5 +52,6 @@ export async function supersedeFormerGroups(
     if (isLaterGroup(deps, transaction, welcome, group) ?? abandoned.includes(group))
       await restartDirectConversation(deps, transaction, group)
   }
-  for (const { key } of groups.slice(0, -pairGroupsMax)) removeMlsGroupRows(transaction, key)
+  const keys = groups.map(({ key }) => key)
+  for (const key of surplusGroupsOf(transaction, keys)) removeMlsGroupRows(transaction, key)
 }

@@ -8,13 +8,13 @@ import { syncNewOwnDevices } from '../account/own-devices.js'
 import { assertKeysTrusted } from '../contacts/contacts.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { resendInNewDirectGroup } from '../legacy/resend-to-new-devices.js'
+import { surplusGroupsOf } from '../membership/direct-group-order.js'
 import {
   activeGroupOf,
   hasKey,
   memberDevicesOf,
   mlsGroupRowKeysOf,
 } from '../membership/group-states.js'
-import { pairGroupsMax } from '../runtime/limits.js'
 import {
   directConversationKey,
   hasOutboxExpired,
@@ -87,7 +87,8 @@ export async function createDirectGroup(
   const before =
     transaction.find('conversations', key) ?? newDirectConversation(deps, transaction, peer)
   const others = before.groups.filter((one) => one !== row.key)
-  const kept = others.slice(-pairGroupsMax)
+  const surplus = surplusGroupsOf(transaction, others)
+  const kept = others.filter((one) => !surplus.includes(one))
   // A resync also recreates a conversation that the user has not accepted.
   const standing = before.standing === 'request' ? 'request' : 'open'
   transaction.put('conversations', { ...before, standing, groups: [...kept, row.key] })
@@ -98,7 +99,7 @@ export async function createDirectGroup(
   if (standing === 'request') await syncNewOwnDevices(deps, transaction, row.key, added)
   if (former !== undefined) probeAllMembers(deps, transaction, row.conversation)
   if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, row)
-  for (const one of others.slice(0, -pairGroupsMax)) removeMlsGroupRows(transaction, one)
+  for (const one of surplus) removeMlsGroupRows(transaction, one)
 }
 
 /** Returns the row for a direct conversation that the user starts, or resumes after deleting it. */

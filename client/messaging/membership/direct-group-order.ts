@@ -4,6 +4,7 @@
  */
 
 import type { GroupDescription, Member } from '../mls/group.js'
+import { pairGroupsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { commitClockSkewMsMax } from '../runtime/timings.js'
 import { creationTimes } from '../store/group-records.js'
@@ -47,4 +48,14 @@ export function isLaterGroup(
   if (!description.upkeep || !isPlausible(deps, createdAtMs) || !isPlausible(deps, knownAtMs))
     return undefined
   return createdAtMs === knownAtMs ? undefined : createdAtMs > knownAtMs
+}
+
+/**
+ * Returns the former groups of a direct conversation that exceed the limit. The last one in which the other name has written
+ * stays, because that name may be away, and know none of the later ones.
+ * @param keys The former groups, oldest first.
+ */
+export function surplusGroupsOf(reading: RowReader, keys: readonly string[]): string[] {
+  const lastUsed = keys.filter((key) => reading.find('groups', key)?.isConfirmed).at(-1)
+  return keys.filter((key) => key !== lastUsed).slice(0, Math.max(0, keys.length - pairGroupsMax))
 }

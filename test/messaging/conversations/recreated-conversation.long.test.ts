@@ -1,5 +1,7 @@
 /** Tests that a recreated direct conversation continues where it left off, on every device. */
 import t from 'tap'
+import { pairGroupsMax } from '../../../client/messaging/runtime/limits.js'
+import { closeAtEnd, takeOver } from './hostile.js'
 import { createWorld, Device, openDevices, openUser, register } from './people.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
@@ -82,3 +84,25 @@ for (const isReversed of [false, true]) {
     },
   )
 }
+
+t.test(
+  'the last group in which an absent contact has written outlasts many new ones',
+  async (t) => {
+    const world = createWorld(6688)
+    const [alice, bob] = [await openUser(world, 'alice'), await openUser(world, 'bob')]
+    closeAtEnd(t, alice)
+    await bob.messenger.send('alice', 'Before')
+    await world.clock.pass(60_000)
+    await alice.messenger.acceptRequest('@bob')
+    const write = await takeOver(bob, '@alice')
+    for (let i = 0; i < pairGroupsMax + 3; i++) await alice.messenger.recreate('@bob', '')
+    await write(alice, {
+      kind: 'text',
+      id: world.random(16),
+      text: 'Back',
+      sentAtMs: world.clock.nowMs(),
+    })
+    t.strictSame(await alice.texts('@bob'), ['Before', 'Back'])
+    t.equal((await alice.memory.all('groups')).length, pairGroupsMax + 1)
+  },
+)
