@@ -9,7 +9,8 @@ import type { Transaction } from '../store/transactions.js'
 /** This includes a group without admins, because the commits that we have missed may turn them on. */
 export function doubtLifetime(transaction: Transaction, { conversation }: GroupRow): void {
   const row = transaction.find('conversations', conversation)
-  if (row?.kind === 'group') transaction.put('conversations', { ...row, isLifetimeUnconfirmed: true })
+  if (row?.kind === 'group')
+    transaction.put('conversations', { ...row, isLifetimeUnconfirmed: true })
 }
 
 export function confirmLifetime(transaction: Transaction, key: string): void {

@@ -526,10 +526,11 @@ t.test(
     await clock.pass(dayMs + 3 * hourMs)
     t.strictSame((await carol.texts(key)).slice(-2), ['Missed', 'Waiting'])
     t.strictSame(membersAt(carol), ['alice', 'bob'])
-    t.match(
-      await carol.memory.get('returns', `${key}/removed/${bytesToHex(dave.signer.publicKey)}`),
-      { isUndated: true },
+    const removal = await carol.memory.get(
+      'returns',
+      `${key}/removed/${bytesToHex(dave.signer.publicKey)}`,
     )
+    t.equal(removal.isUndated, true)
     office.silent.clear()
     await clock.pass(2 * hourMs)
     await carol.messenger.sendGroup(key, 'Back')

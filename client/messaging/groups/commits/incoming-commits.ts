@@ -153,13 +153,7 @@ export async function applyCommit(
   const sinceMs = behindSinceMs(transaction, after.key, arrivedAtMs)
   await resendOutdatedSettings(deps, transaction, after.key, sinceMs)
   await resendOutdatedMessages(deps, transaction, after, sinceMs)
-  await recordMissedMembers(
-    deps,
-    transaction,
-    before,
-    after,
-    isFromLog || isRepeat ? sinceMs : arrivedAtMs,
-  )
+  await recordMissedMembers(deps, transaction, before, after, isFromLog ? sinceMs : arrivedAtMs)
   // The new members' messages may have expired like this commit, and our earlier requests did not go to them.
   if (isFromLog || isRepeat || deps.timeMs() - arrivedAtMs > deps.timings.awayMs)
     for (const { name } of received.added)
