@@ -142,7 +142,7 @@ export class Mailboxes {
    */
   async store(message: SentMessage, options: StoreOptions): Promise<StoreResult> {
     const outcome = readOrFault(() => this.#storage.outcomeIfAlreadyStored(message, options.order))
-    if (outcome !== undefined) return { outcome, arrivals: [] }
+    if (outcome !== undefined && !message.isLasting) return { outcome, arrivals: [] }
     this.#database.assertQueueHasSpace()
     const { length } = message.envelope
     return this.#database.write(() => {

@@ -141,6 +141,8 @@ export class MessageStorage {
     const { recipient, envelope, sentAtMs } = message
     const { order, nowMs, retentionMs } = options
     const keys = order && commitSlotKeysOf(recipient, order)
+    const wantsLonger = message.isLasting && order === undefined && retentionMs < welcomeRetentionMs
+    if (wantsLonger) this.#extendRetention(message)
     const known =
       this.outcomeIfAlreadyStored(message, order) ?? (keys && this.#findCommitSlotConflict(keys))
     if (known !== undefined) return { outcome: known, arrivals: [] }
@@ -156,13 +158,19 @@ export class MessageStorage {
       return { outcome: { outcome: 'stored', untilMs }, arrivals: [] }
     }
     this.#deps.finished.deleteTrace(recipient, message.messageId)
-    const wantsLonger = message.isLasting && order === undefined && retentionMs < welcomeRetentionMs
     const welcome = { recipient, bytes, byStranger: Number(isByStranger) }
     if (wantsLonger && this.#deps.welcomes.reserve(welcome)) untilMs = nowMs + welcomeRetentionMs
     return {
       outcome: { outcome: 'stored', untilMs },
       arrivals: this.#enqueueForEachDevice(message, options, untilMs, keys),
     }
+  }
+
+  /** Makes a stored message lasting. A relay cannot ask for that, so the sender repeats the message itself. */
+  #extendRetention({ recipient, messageId, receiptHash }: RelayedMessage): void {
+    const { notLasting, extend } = this.#statements
+    const row = notLasting.get(recipient, messageId, receiptHash)
+    if (row !== undefined && this.#deps.welcomes.reserve(row)) extend.run(row.message)
   }
 
   /**
@@ -326,6 +334,13 @@ function prepareStatements(sql: Database.Database) {
     byId: sql.prepare<[string, Uint8Array], EarlierRow>(
       `SELECT receipt_hash AS receiptHash, expires_at_ms AS untilMs FROM messages
        WHERE recipient = ? AND message_id = ?`,
+    ),
+    notLasting: sql.prepare<[string, Uint8Array, Uint8Array], MessageRow>(
+      `SELECT ${messageColumns} FROM messages WHERE recipient = ? AND message_id = ? AND receipt_hash = ?
+         AND order_key IS NULL AND expires_at_ms - stored_at_ms < ${welcomeRetentionMs}`,
+    ),
+    extend: sql.prepare<[number]>(
+      `UPDATE messages SET expires_at_ms = stored_at_ms + ${welcomeRetentionMs} WHERE message = ?`,
     ),
     inOrder: sql.prepare<[Uint8Array], WinnerRow>(
       `SELECT message_id AS messageId, envelope FROM messages JOIN envelopes USING (message)

@@ -61,3 +61,20 @@ t.test(
     }
   },
 )
+
+t.test('its sender can make a relayed envelope lasting, within the same limits', async (t) => {
+  const box = openTestMailboxes(t, { settings: { messagesPerName: 16 } })
+  const [first, second, third] = [welcomeTo('ada'), welcomeTo('ada'), welcomeTo('ada')]
+  for (const one of [first, second, third]) await box.store({ ...one, isLasting: false })
+  await t.rejects(box.store({ ...third, receiptHash: first.receiptHash }), { code: 'malformed' })
+  const days = []
+  for (const one of [first, first, second, third]) {
+    const { outcome } = await box.store(one)
+    days.push(Math.round((outcome.untilMs - startMs) / dayMs))
+  }
+  t.strictSame(days, [400, 400, 400, 14])
+  await box.sweepAll(startMs + 399 * dayMs)
+  t.equal(box.fetch('ada').waiting, 2)
+  await box.sweepAll(startMs + 401 * dayMs)
+  t.equal(await daysKept(box, 'ada'), 400, 'the share is free again')
+})

@@ -337,13 +337,14 @@ async function scheduleNextStatusCheck(
   state: 'stored' | 'queued',
   isExtra: boolean,
 ): Promise<void> {
-  const isKept = state === 'stored'
+  // A relay cannot ask for the long retention, so such an envelope is repeated until a home node takes it from us.
+  const lacksRetention =
+    row.wantsLongRetention && row.envelope.length > 0 && !isPastRetention(deps, row)
+  const isKept = state === 'stored' && !lacksRetention
   if (isKept && !isDeliveryTracked(deps, row)) return transaction.remove('outbox', row.key)
   if (!isKept && isPastRetention(deps, row)) return handleExpired(deps, transaction, row)
-  if (!isKept && row.attempts >= outboxQueuedChecksMax && row.envelope.length > 0) {
-    // The relay is not forwarding the envelope.
+  if (!isKept && row.attempts >= outboxQueuedChecksMax && row.envelope.length > 0)
     return requeueSameEnvelope(deps, transaction, row)
-  }
   if (isKept) await recordDelivery(transaction, row, { state: 'stored' })
   const envelope = isKept ? new Uint8Array() : row.envelope
   if (isExtra) return transaction.put('outbox', { ...row, envelope })

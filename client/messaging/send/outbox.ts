@@ -222,7 +222,8 @@ async function handleSendResult(
   if (row.recipient !== deps.name) await startOwnExpiry(deps, transaction, row.text)
   const isStored = outcome === 'stored'
   if (isStored && row.needsSpare) queueRedundantCopy(deps, transaction, row, node)
-  const isSettled = isStored ? !isDeliveryTracked(deps, row) : row.isExpendable
+  const needsHomeNode = !row.isExpendable || (row.wantsLongRetention && !row.alreadyAt)
+  const isSettled = isStored ? !isDeliveryTracked(deps, row) : !needsHomeNode
   // A relay can promise any time, so its promise is capped.
   const keptUntilMs = isStored ? untilMs : Math.min(untilMs, row.madeAtMs + deps.timings.outboxMs)
   if (isSettled) return transaction.remove('outbox', row.key)

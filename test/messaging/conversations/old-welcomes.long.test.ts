@@ -104,3 +104,26 @@ t.test('an old Welcome does not replace a newer group of a direct conversation',
   t.strictSame(await marksOf(bob), await marksOf(alice))
   await closeAll(bob)
 })
+
+t.test('a Welcome that has gone through a relay outlasts an absence', async (t) => {
+  const world = createKeepingWorld(94)
+  const { clock, office } = world
+  const [alice, bob] = [await openUser(world, 'alice'), await openUser(world, 'bob')]
+  await clock.pass(hourMs)
+  await bob.messenger.close()
+  office.relayed.add('bob')
+  const group = await alice.messenger.createGroup('Walks', ['bob'])
+  await clock.pass(60_000)
+  office.relay()
+  await clock.pass(dayMs)
+  office.relayed.clear()
+  await clock.pass(10 * dayMs)
+  await alice.messenger.sendGroup(group, 'Saturday?')
+  await clock.pass(hourMs)
+  await alice.messenger.close()
+  await clock.pass(10 * dayMs)
+  await bob.open()
+  await clock.pass(5 * 60_000)
+  t.strictSame(await bob.texts(group), ['Saturday?'])
+  await closeAll(bob)
+})

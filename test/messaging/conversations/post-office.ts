@@ -42,7 +42,7 @@ export interface Faults {
 export const noFaults: Faults = { loss: 0, repeat: 0, reorder: 0, delayMsMax: 0 }
 
 interface Stored {
-  readonly letter: OutgoingEnvelope
+  letter: OutgoingEnvelope
   readonly storedAtMs: number
   /** The devices that have not fetched the envelope yet. */
   readonly waitingFor: Set<string>
@@ -435,7 +435,7 @@ export class PostOffice {
     }
     const untilMs = this.nowMs + this.#retentionOf(letter)
     if (this.relayed.has(letter.recipient)) {
-      this.#relays.set(letterKey(letter), letter)
+      this.#relays.set(letterKey(letter), { ...letter, isLasting: false })
       return { outcome: 'queued', node, untilMs } as const
     }
     this.#store(letter)
@@ -444,7 +444,9 @@ export class PostOffice {
 
   #store(letter: OutgoingEnvelope): void {
     const key = letterKey(letter)
-    if (this.#known(key) !== undefined) return
+    const known = this.#known(key)
+    if (known && letter.isLasting) known.letter = letter
+    if (known) return
     const isFetched = this.dropped.has(letter.recipient)
     const isLost = isFetched || this.swallowed.has(letter.recipient)
     const devices = isLost ? [] : this.registered(letter.recipient).devices.map(bytesToHex)
