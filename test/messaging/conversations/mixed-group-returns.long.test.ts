@@ -1,0 +1,226 @@
+/** Tests how a returning member gets the missed commits and messages of a group with a released client. */
+
+import t, { type Test } from 'tap'
+import { keptUpdatesMax } from '../../../client/messaging/runtime/limits.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { countGapNotes } from './gaps.js'
+import { takeOver } from './hostile.js'
+import { createMixedGroup } from './mixed-group.js'
+import { openDevices } from './people.js'
+import { closeAll, updateLeaf } from './three-members.js'
+
+const [hourMs, dayMs] = [3_600_000, 86_400_000]
+
+/** Makes many commits and then a message, while Carol is away. */
+async function missedByCarol(t: Test, seed: number, commits: number) {
+  const group = await createMixedGroup(t, seed)
+  const { clock, bob, carol, key } = group
+  await carol.messenger.close()
+  for (let i = 0; i < commits; i++) {
+    await (i % 2 ? bob.messenger.remove(key, 'dave') : bob.messenger.invite(key, ['dave']))
+    await clock.pass(60_000)
+  }
+  await bob.messenger.sendGroup(key, 'Last')
+  await clock.pass(hourMs)
+  return group
+}
+
+t.test(
+  'a returning member gets the expired messages of a replaced group after many commits',
+  async (t) => {
+    const { clock, office, bob, carol, key, current } = await missedByCarol(t, 5034, 20)
+    await clock.pass(15 * dayMs)
+    office.silent.add('alice')
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(2 * dayMs)
+    t.not(current(bob), key)
+    await carol.open()
+    await clock.pass(3 * hourMs)
+    t.equal((await carol.texts(current(bob))).at(-1), 'Last')
+  },
+)
+
+t.test('a member who has missed more commits than are kept sees a note', async (t) => {
+  const { clock, office, bob, carol, key, current } = await missedByCarol(
+    t,
+    5035,
+    keptUpdatesMax + 2,
+  )
+  await clock.pass(15 * dayMs)
+  office.silent.add('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(2 * dayMs)
+  await carol.open()
+  await clock.pass(3 * hourMs)
+  t.not(current(carol), key)
+  t.equal(await countGapNotes(carol, current(bob)), 1)
+})
+
+t.test('a returning member who writes does not wait a day for a silent sequencer', async (t) => {
+  const { clock, office, alice, bob, carol, key } = await createMixedGroup(t, 5074)
+  await clock.pass(dayMs)
+  await carol.messenger.close()
+  await updateLeaf(bob, 7)
+  await alice.messenger.sendGroup(key, 'Expired')
+  await clock.pass(15 * dayMs)
+  await bob.messenger.sendGroup(key, 'Waiting')
+  await clock.pass(hourMs)
+  office.silent.add('alice')
+  await carol.open()
+  await clock.pass(hourMs / 6)
+  await carol.messenger.sendGroup(key, 'I am back')
+  await clock.pass(2 * hourMs)
+  t.equal((await bob.texts(key)).at(-1), 'I am back')
+  t.ok((await carol.texts(key)).includes('Waiting'))
+})
+
+t.test('a returning member follows 40 commits while the sequencer is silent', async (t) => {
+  const { clock, office, carol, key } = await missedByCarol(t, 5071, 40)
+  office.silent.add('alice')
+  await carol.open()
+  await clock.pass(hourMs)
+  t.equal((await carol.texts(key)).at(-1), 'Last')
+})
+
+t.test('a member who has been behind for days finds a new successor within minutes', async (t) => {
+  const { clock, office, bob, carol, key, current } = await missedByCarol(t, 5073, 2)
+  await clock.pass(15 * dayMs)
+  await bob.messenger.sendGroup(key, 'Waiting')
+  await clock.pass(hourMs)
+  office.silent.add('alice')
+  await carol.open()
+  await clock.pass(30 * hourMs)
+  t.equal(current(bob), key)
+  await bob.messenger.invite(key, ['dave'])
+  for (let i = 0; i < 600 && current(bob) === key; i++) await clock.pass(hourMs / 12)
+  await clock.pass(hourMs / 4)
+  t.not(current(bob), key)
+  t.equal(current(carol), current(bob))
+})
+
+t.test("a user's other device supplies the expired messages of a released client", async (t) => {
+  const { place, clock, office, alice, key } = await createMixedGroup(t, 5035)
+  office.keepCommitLog()
+  const [phone, laptop] = await openDevices(place, 'erin', 2)
+  t.teardown(() => closeAll([phone, laptop]))
+  await alice.messenger.invite(key, ['erin'])
+  await clock.pass(hourMs)
+  await phone.messenger.acceptRequest(key)
+  const sent = []
+  for (const text of ['Kept', 'Edited', 'Deleted'])
+    sent.push(await alice.messenger.sendGroup(key, text))
+  await clock.pass(2 * hourMs)
+  await laptop.messenger.close()
+  await alice.messenger.edit(sent[1].key, 'Changed')
+  await alice.messenger.deleteForAll(sent[2].key)
+  await alice.messenger.sendGroup(key, 'Missed')
+  await clock.pass(15 * dayMs)
+  await laptop.open()
+  await clock.pass(hourMs)
+  for (const one of [phone, laptop])
+    t.strictSame(await one.texts(key), ['Kept', 'Changed', 'Missed'])
+})
+
+t.test(
+  'a removed member cannot rename a group with a released client through an absent device',
+  async (t) => {
+    const { clock, office, alice, bob, carol, key } = await createMixedGroup(t, 5060)
+    office.placesKnownMs = 400 * dayMs
+    await bob.messenger.close()
+    const forge = await takeOver(carol, key, { isPosted: true })
+    await alice.messenger.invite(key, ['dave'])
+    await clock.pass(hourMs)
+    await alice.messenger.remove(key, 'carol')
+    await clock.pass(17 * dayMs)
+    await forge(bob, { kind: 'group-note', note: 'renamed', text: 'Forged' })
+    await alice.messenger.setLifetime(key, 28 * dayMs)
+    await alice.messenger.sendGroup(key, 'Later')
+    await clock.pass(hourMs)
+    await bob.open()
+    await clock.pass(5 * 60_000)
+    const { title, lifetimeMs, members } = bob.messenger.conversation(key)
+    t.strictSame(
+      [title, lifetimeMs, members],
+      [alice.messenger.conversation(key).title, 28 * dayMs, ['alice', 'dave']],
+    )
+    t.equal((await bob.texts(key)).at(-1), 'Later')
+  },
+)
+
+t.test('a returning member catches up before she resends a message', async (t) => {
+  const { clock, office, bob, carol, key } = await createMixedGroup(t, 5081)
+  office.keepCommitLog()
+  await bob.messenger.close()
+  await carol.messenger.sendGroup(key, 'Missed')
+  await clock.pass(60_000)
+  await carol.messenger.close()
+  await clock.pass(15 * dayMs)
+  await bob.open()
+  await clock.pass(dayMs)
+  await updateLeaf(bob, 7)
+  await clock.pass(40 * dayMs)
+  const { memory } = carol
+  const epochs = new Set()
+  carol.memory = {
+    ...memory,
+    commit(changes) {
+      for (const { table, put } of changes)
+        if (table === 'outbox' && put?.timesAgain) epochs.add(put.epoch)
+      return memory.commit(changes)
+    },
+  }
+  const { epoch } = await bob.memory.get('groups', key)
+  await carol.open()
+  await clock.pass(5 * 60_000)
+  t.ok(epochs.size > 0 && Math.min(...epochs) >= epoch, `resent in ${[...epochs]} of ${epoch}`)
+  t.ok((await bob.texts(key)).includes('Missed'))
+})
+
+t.test('a returning member finds a successor whose title she has missed', async (t) => {
+  const { clock, office, bob, carol, key, current } = await missedByCarol(t, 5033, 1)
+  await bob.messenger.rename(key, 'Renamed')
+  await clock.pass(15 * dayMs)
+  await bob.messenger.sendGroup(key, 'Behind the commit')
+  office.silent.add('alice')
+  await bob.messenger.remove(key, 'dave')
+  await clock.pass(2 * dayMs)
+  t.not(current(bob), key)
+  await carol.open()
+  await clock.pass(hourMs / 4)
+  t.equal(current(carol), current(bob))
+})
+
+t.test(
+  'members repeat a removal for a returning device while the sequencer is silent',
+  async (t) => {
+    const { clock, office, bob, carol, dave, key, current, membersAt } = await createMixedGroup(
+      t,
+      6685,
+    )
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(2 * hourMs)
+    await carol.messenger.close()
+    await bob.messenger.remove(key, 'dave')
+    await clock.pass(hourMs)
+    await bob.messenger.sendGroup(key, 'Missed')
+    await clock.pass(15 * dayMs)
+    await bob.messenger.sendGroup(key, 'Waiting')
+    await clock.pass(hourMs)
+    office.silent.add('alice')
+    await carol.open()
+    await clock.pass(dayMs + 3 * hourMs)
+    t.strictSame((await carol.texts(key)).slice(-2), ['Missed', 'Waiting'])
+    t.strictSame(membersAt(carol), ['alice', 'bob'])
+    const removal = await carol.memory.get(
+      'returns',
+      `${key}/removed/${bytesToHex(dave.signer.publicKey)}`,
+    )
+    t.equal(removal.isUndated, true)
+    office.silent.clear()
+    await clock.pass(2 * hourMs)
+    await carol.messenger.sendGroup(key, 'Back')
+    await clock.pass(hourMs)
+    t.equal(current(bob), key)
+    t.equal((await bob.texts(key)).at(-1), 'Back')
+  },
+)
