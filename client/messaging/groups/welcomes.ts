@@ -10,6 +10,7 @@ import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { pruneLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { askIfSuccessor } from '../legacy/missed-successors.js'
 import { resendInNewDirectGroup } from '../legacy/resend-to-new-devices.js'
+import { expendableGroupsOf } from '../membership/direct-group-order.js'
 import {
   dropUnsettledCommitRows,
   hasKey,
@@ -217,8 +218,9 @@ async function acceptWelcome(
   if (before && !known && isSuperseded) {
     transaction.put('conversations', { ...before, groups: [key, ...before.groups] })
     saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation: before.key })
-    const oldest = before.groups.find((one) => transaction.find('groups', one)?.isSuperseded)
-    if (before.groups.length > pairGroupsMax) removeMlsGroupRows(transaction, oldest ?? key)
+    const former = before.groups.filter((one) => transaction.find('groups', one)?.isSuperseded)
+    if (before.groups.length > pairGroupsMax)
+      removeMlsGroupRows(transaction, expendableGroupsOf(transaction, former)[0] ?? key)
     return retryWaitingMessages(transaction, key)
   }
   const conversation = {

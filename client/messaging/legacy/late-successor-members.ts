@@ -21,6 +21,7 @@ export async function noteGapsOfLateMembers(
   before: GroupRow,
   added: readonly Pick<Member, 'name' | 'deviceKey'>[],
 ): Promise<void> {
+  if (added.length === 0) return
   const { key } = before
   const { formerMembers = [] } = transaction.find('conversations', key) ?? {}
   const known = [...memberNamesOf(before), ...formerMembers]

@@ -51,11 +51,16 @@ export function isLaterGroup(
 }
 
 /**
- * Returns the former groups of a direct conversation that exceed the limit. The last one in which the other name has written
+ * Returns the former groups of a direct conversation that may be deleted. The last one in which the other name has written
  * stays, because that name may be away, and know none of the later ones.
  * @param keys The former groups, oldest first.
  */
-export function surplusGroupsOf(reading: RowReader, keys: readonly string[]): string[] {
+export function expendableGroupsOf(reading: RowReader, keys: readonly string[]): string[] {
   const lastUsed = keys.filter((key) => reading.find('groups', key)?.isConfirmed).at(-1)
-  return keys.filter((key) => key !== lastUsed).slice(0, Math.max(0, keys.length - pairGroupsMax))
+  return keys.filter((key) => key !== lastUsed)
+}
+
+/** Returns the expendable groups that exceed the limit. */
+export function surplusGroupsOf(reading: RowReader, keys: readonly string[]): string[] {
+  return expendableGroupsOf(reading, keys).slice(0, Math.max(0, keys.length - pairGroupsMax))
 }
