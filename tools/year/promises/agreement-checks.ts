@@ -5,6 +5,7 @@ import { dayMs } from '../simulated-time.js'
 import type { WrittenMessage } from './delivery-checks.js'
 import { type Facts, isDirect } from './facts.js'
 import { running } from './online-times.js'
+import { type AdminSetting, unprovableValueOf } from './released-faults.js'
 import { joinMs, type Postponement, turnMs } from './rules.js'
 import { describeMessage, type Expectation, type Verdicts } from './verdicts.js'
 
@@ -82,16 +83,22 @@ export class AgreementChecks {
       )
       if (honest.length < devices.length) this.verdicts.excuse('forger', subject)
       const isRequestOn = (device: Device): boolean => chatOn(device).standing === 'request'
-      const setting = { subject, devices: honest, sources, authors, isRequestOn }
       const compareSetting = (property: keyof typeof settings): void => {
-        if (this.#isKnownOnlyToReleasedAdmins(key, admins, property))
+        const valueOn = (one: Device): string | number => chatOn(one)[settings[property].field]
+        // The devices that have missed such a value must still agree with each other.
+        const unprovable = unprovableValueOf(this.#adminSettingsOf(key, admins, property))
+        const others = honest.filter((one) => valueOn(one) !== unprovable)
+        if (others.length > 0 && others.length < honest.length)
           this.verdicts.excuse('0.3.0', `${property} ${subject}`)
-        else
-          this.#compare({
-            ...setting,
-            property,
-            valueOn: (one) => chatOn(one)[settings[property].field],
-          })
+        this.#compare({
+          subject,
+          devices: others,
+          sources,
+          authors,
+          isRequestOn,
+          property,
+          valueOn,
+        })
       }
       compareSetting('timer')
       if (devices.some((one) => chatOn(one).kind === 'pair')) continue
@@ -103,25 +110,21 @@ export class AgreementChecks {
     }
   }
 
-  /** Whether an admin on 0.3.0 has made the last change of a restricted setting, and no newer admin has got it. Members cannot prove it. */
-  #isKnownOnlyToReleasedAdmins(
+  #adminSettingsOf(
     key: string,
     admins: readonly string[],
     property: keyof typeof settings,
-  ): boolean {
+  ): AdminSetting[] {
     const { facts } = this
     const { field, note, right } = settings[property]
-    const views = [...new Set(admins)]
+    return [...new Set(admins)]
       .flatMap((name) => facts.devicesOf(name))
       .flatMap((device) => {
         const chat = facts.chatOn(device, facts.originOf(key))
-        if (chat === undefined) return []
+        if (chat === undefined || chat.roles?.rights.includes(right)) return []
         const setAtMs = facts.viewOf(device).ownSettings.get(`${note} ${chat.key}`) ?? 0
-        return { isReleased: device.isReleased, chat, setAtMs }
+        return { isReleased: device.isReleased, value: chat[field], setAtMs }
       })
-    const [last] = views.filter(({ setAtMs }) => setAtMs > 0).sort((a, b) => b.setAtMs - a.setAtMs)
-    if (!last?.isReleased || last.chat.roles?.rights.includes(right)) return false
-    return views.every(({ isReleased, chat }) => isReleased || chat[field] !== last.chat[field])
   }
 
   #takesPart({ name }: Device, { key, standing }: Conversation): boolean {

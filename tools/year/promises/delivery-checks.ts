@@ -5,10 +5,10 @@ import type { TrackedMessage } from '../ledger.js'
 import { dayMs, hourMs } from '../simulated-time.js'
 import { type Arrival, type Facts, isDirect, keyOf } from './facts.js'
 import { awake, running } from './online-times.js'
+import { isResentInOldEpoch } from './released-faults.js'
 import {
   type Excuse,
   joinMs,
-  oldKeysMs,
   type Postponement,
   releasedSuccessorMs,
   repairCharactersMax,
@@ -179,19 +179,18 @@ export class DeliveryChecks {
   #unreadableExcuseOf(
     { writer, readers }: WrittenMessage,
     reader: Device,
-    { group, epoch, atMs }: Arrival,
+    arrival: Arrival,
     dueAtMs: number,
   ): Excuse | undefined {
     const { facts } = this
-    const { firstEpochs, knownDevices } = facts.viewOf(reader)
-    const isBeforeJoin = epoch < (firstEpochs.get(group) ?? Infinity)
+    const { group, epoch, atMs } = arrival
+    const view = facts.viewOf(reader)
+    const isBeforeJoin = epoch < (view.firstEpochOf(group) ?? Infinity)
     // Nodes do not keep the Welcome of a client of 0.3.0 for longer than a message.
     if (isBeforeJoin && readers.some(({ isReleased }) => isReleased)) return '0.3.0'
-    // After months away, 0.3.0 resends in the epoch that it left. Forward secrecy forbids keeping those keys.
-    const isOutdated = facts.viewOf(reader).epochEndedAtMs(group, epoch) < atMs - oldKeysMs
-    if (writer.isReleased && isOutdated) return '0.3.0'
+    if (isResentInOldEpoch(writer, arrival, view)) return '0.3.0'
     if (facts.wasInvitedByFormerDevice(reader, group, dueAtMs)) return 'unverifiable'
-    if (!facts.isOwned(writer) && !knownDevices.has(keyOf(writer))) return 'unverifiable'
+    if (!facts.isOwned(writer) && !view.knownDevices.has(keyOf(writer))) return 'unverifiable'
     const needsLog = facts.hasJustReturned(reader, dueAtMs) || facts.hasJustReturned(writer, atMs)
     return needsLog && facts.isSequencerOff(group) ? 'log off' : undefined
   }

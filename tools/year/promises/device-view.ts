@@ -28,8 +28,6 @@ export class DeviceView {
   /** The keys of the unread messages. */
   readonly unread = new Set<string>()
   readonly streams = new Map<string, readonly Stream[]>()
-  /** The epoch in which the device first joined each MLS group. */
-  readonly firstEpochs = new Map<string, number>()
   readonly groups = new Map<string, GroupRow>()
   /** The first lines of messages that were stored twice, and of those that came back after their deletion. */
   readonly doubled = new Set<string>()
@@ -76,6 +74,11 @@ export class DeviceView {
     return count
   }
 
+  /** Returns the epoch in which the device first joined an MLS group. */
+  firstEpochOf(group: string): number | undefined {
+    return this.#epochs.get(group)?.[0]?.epoch
+  }
+
   /** Returns when the device first reached a later epoch, or Infinity if it has not. */
   epochEndedAtMs(group: string, epoch: number): number {
     return this.#epochs.get(group)?.find((one) => one.epoch > epoch)?.atMs ?? Infinity
@@ -108,7 +111,6 @@ export class DeviceView {
   #putGroup(row: GroupRow, atMs: number): void {
     const { key, epoch } = row
     const before = this.groups.get(key)
-    if (before === undefined) this.firstEpochs.set(key, epoch)
     if (before?.epoch !== epoch)
       this.#epochs.set(key, [...(this.#epochs.get(key) ?? []), { epoch, atMs }])
     this.groups.set(key, row)

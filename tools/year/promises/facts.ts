@@ -166,6 +166,11 @@ export class Facts {
     })
   }
 
+  /** Returns the views of all devices that a name has had, oldest first. */
+  allViewsOf(name: string): DeviceView[] {
+    return [...this.#views].filter(([device]) => device.name === name).map(([, view]) => view)
+  }
+
   viewOf(device: Device): DeviceView {
     const view = this.#views.get(device) ?? new DeviceView(this.nowMs)
     this.#views.set(device, view)

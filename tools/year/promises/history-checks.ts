@@ -6,6 +6,7 @@ import type { WrittenMessage } from './delivery-checks.js'
 import type { DeviceView } from './device-view.js'
 import { type Arrival, type Facts, isDirect } from './facts.js'
 import { running } from './online-times.js'
+import { mayBeResentToNewDevice } from './released-faults.js'
 import { type Excuse, turnMs } from './rules.js'
 import { describeMessage, type Verdicts } from './verdicts.js'
 
@@ -89,8 +90,8 @@ export class HistoryChecks {
         report(1, 'out of order')
       if (view.revived.has(text)) report(2, 'back after its deletion')
       if (!permitted.includes(name) && !this.facts.firstAudiences.get(text)?.includes(name)) {
-        // Version 0.3.0 resends its latest messages to a member with a new device, also those from before she joined.
-        if (message.writer.isReleased) this.verdicts.excuse('0.3.0', `audience ${text} ${id}`)
+        if (mayBeResentToNewDevice(message, this.facts.allViewsOf(name)))
+          this.verdicts.excuse('0.3.0', `audience ${text} ${id}`)
         else report(2, 'from a time without membership')
       }
       previous = shown
@@ -129,9 +130,9 @@ export class HistoryChecks {
       return false
     }
     // An invitation from 0.3.0 expires. Its repeat looks like a first one, so only the writer knows whom the message was for.
-    const { firstEpochs } = facts.viewOf(device)
     const isBeforeJoin = ({ group, epoch }: Arrival): boolean =>
-      epoch < (firstEpochs.get(group) ?? 0) && facts.wasInvitedByReleasedClient(device, group)
+      epoch < (facts.viewOf(device).firstEpochOf(group) ?? 0) &&
+      facts.wasInvitedByReleasedClient(device, group)
     if (!facts.isOwned(writer) && facts.arrivalsOf(message.text, device).some(isBeforeJoin)) {
       this.verdicts.excuse('expired invitation', `note ${message.text} ${device.id}`)
       return false

@@ -1,0 +1,55 @@
+/** Tests that the year simulation excuses a fault of 0.3.0 only where that version can have caused it. */
+import t from 'tap'
+import { DeviceView } from '../../tools/year/promises/device-view.js'
+import {
+  isResentInOldEpoch,
+  mayBeResentToNewDevice,
+  unprovableValueOf,
+} from '../../tools/year/promises/released-faults.js'
+import { findDeliveryFault } from '../../tools/year/released-promises.js'
+import { dayMs } from '../../tools/year/simulated-time.js'
+
+const [released, current] = [{ isReleased: true }, { isReleased: false }]
+
+t.test('a message in an old epoch is excused only after two weeks', async (t) => {
+  const view = new DeviceView(0)
+  view.apply([{ table: 'groups', put: { key: 'ab', epoch: 2 } }], 0)
+  const onDay = (day: number, epoch = 1) => ({ group: 'ab', epoch, atMs: day * dayMs })
+  t.ok(isResentInOldEpoch(released, onDay(15), view))
+  t.notOk(isResentInOldEpoch(released, onDay(14), view))
+  t.notOk(isResentInOldEpoch(released, onDay(15, 2), view))
+  t.notOk(isResentInOldEpoch(current, onDay(15), view))
+})
+
+t.test(
+  'a message from before a join is excused only if the reader has added a device',
+  async (t) => {
+    const message = { writer: released, atMs: 10 * dayMs }
+    const addedOn = (...days: number[]) => days.map((day) => new DeviceView(day * dayMs))
+    t.ok(mayBeResentToNewDevice(message, addedOn(0, 12)))
+    t.notOk(mayBeResentToNewDevice(message, addedOn(0, 5)))
+    t.notOk(mayBeResentToNewDevice(message, addedOn(12)))
+    t.notOk(mayBeResentToNewDevice({ ...message, writer: current }, addedOn(0, 12)))
+  },
+)
+
+t.test('a setting is excused only while no newer admin has it', async (t) => {
+  const old = { ...released, value: 'Walks', setAtMs: 2 }
+  t.equal(unprovableValueOf([old, { ...current, value: 'Hikes', setAtMs: 1 }]), 'Walks')
+  t.equal(unprovableValueOf([old, { ...current, value: 'Walks', setAtMs: 0 }]), undefined)
+  t.equal(unprovableValueOf([old, { ...current, value: 'Hikes', setAtMs: 3 }]), undefined)
+  t.equal(unprovableValueOf([{ ...old, setAtMs: 0 }]), undefined)
+})
+
+t.test('a late receipt excuses a wrong state, but no lost message', async (t) => {
+  const told = { state: 'expired', atMs: 14 * dayMs }
+  const online = { nowMs: 20 * dayMs, togetherMs: 20 * dayMs, wantedMs: Infinity, devices: [] }
+  const late = { ...online, mayLackReceipt: true }
+  const shown = new Map([['bob-1', 1]])
+  t.equal(findDeliveryFault({ shown, told }, late, 0), undefined)
+  t.equal(findDeliveryFault({ shown, told }, online, 0), 'was shown, and is called expired')
+  t.equal(
+    findDeliveryFault({ shown: new Map(), told }, late, 0),
+    'was given up: expired, although both were there before',
+  )
+})

@@ -1,0 +1,40 @@
+/** Recognises the faults of 0.3.0 that show on newer devices, and that those cannot repair. */
+import type { Device } from '../device.js'
+import { dayMs } from '../simulated-time.js'
+import type { WrittenMessage } from './delivery-checks.js'
+import type { DeviceView } from './device-view.js'
+import type { Arrival } from './facts.js'
+import { oldKeysMs } from './rules.js'
+
+/** After months away, 0.3.0 resends in the epoch that it left. Forward secrecy forbids keeping those keys. */
+export function isResentInOldEpoch(writer: Device, arrival: Arrival, reader: DeviceView): boolean {
+  const { group, epoch, atMs } = arrival
+  return writer.isReleased && reader.epochEndedAtMs(group, epoch) < atMs - oldKeysMs
+}
+
+/**
+ * Version 0.3.0 resends its latest messages to a member with a new device, also those from before she joined.
+ * @param views All devices that the reader's name has had, oldest first.
+ */
+export function mayBeResentToNewDevice(
+  { writer, atMs }: WrittenMessage,
+  views: readonly DeviceView[],
+): boolean {
+  // The writer learns of a device up to a day late.
+  return writer.isReleased && views.slice(1).some(({ sinceMs }) => sinceMs > atMs - dayMs)
+}
+
+/** A setting that only admins may change, as one device of an admin shows it. */
+export interface AdminSetting {
+  readonly isReleased: boolean
+  readonly value: string | number
+  /** When the device's user last changed the setting, or 0. */
+  readonly setAtMs: number
+}
+
+/** Returns the last value of a setting if an admin on 0.3.0 has set it, and no newer admin has got it. Members cannot prove it. */
+export function unprovableValueOf(settings: readonly AdminSetting[]): string | number | undefined {
+  const [last] = settings.filter(({ setAtMs }) => setAtMs > 0).sort((a, b) => b.setAtMs - a.setAtMs)
+  const isProvable = settings.some(({ isReleased, value }) => !isReleased && value === last?.value)
+  return isProvable ? undefined : last?.value
+}
