@@ -119,7 +119,8 @@ export function createBackgroundWorkers(
       for (const queue of queues) queue.startDueQueues()
     },
     async caughtUp() {
-      // A read of the log may have waited for the fetch that has just ended.
+      // Deferred messages and a read of the log may have waited for the fetch that has just ended.
+      waiting.startDueQueues()
       log.startDueQueues()
       // A processed commit may need the sequencer's confirmation, and a confirmation may make more messages readable.
       while (!(waiting.isIdle && proofs.isIdle && log.isIdle)) {

@@ -7,9 +7,10 @@ import type { MessageContext } from '../account/message-context.js'
 import type { Content } from '../content/content.js'
 import { putChangedMessage } from '../conversations/history.js'
 import { memberDevicesOf } from '../membership/group-states.js'
-import { removedAtMs } from '../membership/removed-senders.js'
+import { removalDoubtsOf, removedAtMs } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { removalGraceMs } from '../runtime/timings.js'
 import { areEpochKeysDeleted } from '../send/outdated-messages.js'
 import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import { sentLeaveNotes } from '../store/group-records.js'
@@ -119,15 +120,16 @@ export async function tellRequesterOfDeparture(
   })
 }
 
-/** Shows that a member has left and was not removed, if the commit that followed its leave note was read first. */
+/** Shows that a member has left and was not removed, if the commit that followed its leave note has overtaken that. */
 export async function correctRemovalNote(
   transaction: Transaction,
-  { group, sender, arrivedAtMs }: MessageContext,
+  { group, sender, arrivedAtMs }: Omit<MessageContext, 'conversation'>,
 ): Promise<void> {
   const { name } = sender
+  const graceMs = removalDoubtsOf(transaction, group, sender).isUnexplained ? removalGraceMs : 0
   if (
     memberDevicesOf(group, name).length > 0 ||
-    arrivedAtMs >= (removedAtMs(transaction, group, sender) ?? 0)
+    arrivedAtMs >= (removedAtMs(transaction, group, sender) ?? 0) + graceMs
   )
     return
   const rows = await transaction.readNewestHistory(group.conversation)

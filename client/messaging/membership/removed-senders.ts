@@ -60,7 +60,7 @@ export function backdateRemoval(
       removedDevices.put(
         transaction,
         group,
-        { ...record, atMs: Math.min(record.atMs, announcedAtMs) },
+        { ...record, atMs: Math.min(record.atMs, announcedAtMs), isUnexplained: false },
         id,
       )
   }

@@ -23,7 +23,12 @@ import { handleJoinRequest } from '../groups/join-links/incoming-join-requests.j
 import { handleJoinRefusal } from '../groups/join-links/outgoing-join-requests.js'
 import { repeatLeaveNote } from '../groups/leave-notes.js'
 import { handleRemovalNotice } from '../groups/own-removal.js'
-import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
+import {
+  dueAfterFetch,
+  isAboutToBeConfirmed,
+  isAboutToBeRead,
+  mayOvertakeRemoval,
+} from '../groups/resync/fetch-progress.js'
 import { requestWelcomeFromSender } from '../groups/resync/lost-welcomes.js'
 import { isMissingCommits } from '../groups/resync/missed-commits.js'
 import {
@@ -123,9 +128,9 @@ async function handleUnlessSeen(deps: MessengerDeps, incoming: OpenedMessage): P
 function mustWaitInOrder(transaction: Transaction, { facts }: OpenedMessage): boolean {
   if (facts.kind !== 'private') return false
   const group = bytesToHex(facts.groupId)
-  // An announced removal waits for a lookup, and must not be overtaken by the messages of the removed member.
-  const isNext = ({ dueAtMs, why, attempts }: WaitingRow): boolean =>
-    dueAtMs === 0 || (why === 'uncertified' && attempts === 0)
+  // A removal may wait for a lookup or behind a commit, and must not be overtaken by the messages of the removed member.
+  const isNext = (row: WaitingRow): boolean =>
+    isAboutToBeRead(row) || isAboutToBeConfirmed(transaction, row)
   return transaction.list('waiting').some((row) => row.group === group && isNext(row))
 }
 
@@ -303,6 +308,8 @@ export function waitingMessageDueTimes(deps: MessengerDeps): WorkQueue[] {
   return earliestPerQueue(
     rows.map((row) => ({ queue: workQueueNameOf(row), dueAtMs: waitingDueAtMs(deps, row) })),
   ).map(({ queue, dueAtMs }) => {
+    if (mayOvertakeRemoval(deps, queue))
+      return { queue, dueAtMs: Math.max(dueAtMs, deps.clock.nowMs() + deps.timings.repeatFromMs) }
     const isUnknown =
       rows.some(({ group }) => group === queue) && !deps.transactions.find('groups', queue)
     return { queue, dueAtMs: isUnknown ? dueAfterFetch(deps, dueAtMs) : dueAtMs }
@@ -310,8 +317,8 @@ export function waitingMessageDueTimes(deps: MessengerDeps): WorkQueue[] {
 }
 
 /**
- * Retries the due messages of a queue in the order of their epochs, because each commit may make the next messages
- * readable.
+ * Retries the due messages of a queue in the order of their arrival, by which a removed sender is judged. A commit ends the round,
+ * because it may make earlier arrivals readable.
  */
 export async function runWaitingMessages(deps: MessengerDeps, queue: string): Promise<void> {
   const { transactions, clock, signal } = deps
@@ -319,7 +326,7 @@ export async function runWaitingMessages(deps: MessengerDeps, queue: string): Pr
   const rows = transactions
     .list('waiting')
     .filter((row) => workQueueNameOf(row) === queue && waitingDueAtMs(deps, row) <= nowMs)
-    .sort((a, b) => a.epoch - b.epoch || (a.place ?? 0) - (b.place ?? 0))
+    .sort((a, b) => a.arrivedAtMs - b.arrivedAtMs || (a.place ?? 0) - (b.place ?? 0))
   const epoch = transactions.find('groups', queue)?.epoch ?? Number.POSITIVE_INFINITY
   const isEarly = (row: WaitingRow): boolean => row.why === 'future-epoch' && row.epoch > epoch
   // Thousands of messages may wait for one commit, so they are postponed together.
@@ -330,6 +337,11 @@ export async function runWaitingMessages(deps: MessengerDeps, queue: string): Pr
   })
   for (const row of rows.filter((one) => !isEarly(one))) {
     if (signal.aborted) return
+    if (
+      (transactions.find('groups', queue)?.epoch ?? epoch) !== epoch ||
+      mayOvertakeRemoval(deps, queue)
+    )
+      return
     try {
       await stepWithLookups(deps, (transaction) => retryWaitingMessage(deps, transaction, row))
     } catch (error) {

@@ -39,7 +39,7 @@ import { handleUnprovenLeaveNote } from '../groups/departures.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
 import { handleForwardedJoinRequest } from '../groups/join-links/incoming-join-requests.js'
-import { tellRequesterOfDeparture } from '../groups/leave-notes.js'
+import { correctRemovalNote, tellRequesterOfDeparture } from '../groups/leave-notes.js'
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
 import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
 import { isSenderVerified } from '../groups/unchecked-members.js'
@@ -130,8 +130,10 @@ export async function handleApplicationMessage(
     isLeaveNote &&
     outcome !== 'accepted' &&
     !hasRejoinedSince(transaction, group, sender, received.epoch)
-  )
+  ) {
     handleUnprovenLeaveNote(transaction, group, sender, arrivedAtMs)
+    if (outcome === 'refused') await correctRemovalNote(transaction, context)
+  }
   if (outcome === 'accepted' && received.epoch < group.epoch && isSettingChange(content))
     informLaterDevices(deps, transaction, group, received.epoch)
   const { position, report } = content

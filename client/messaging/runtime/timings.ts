@@ -432,3 +432,6 @@ export const forkCheckIntervalMs = 3_600_000
 
 /** The time after its start within which a program logs in, unless it only sends. */
 export const loginAfterOpeningMs = 4_000
+
+/** How long after a start the deferred messages of a group wait for the other mailboxes. A short visit must still show them. */
+export const firstReadsWaitMs = 20_000

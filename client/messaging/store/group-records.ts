@@ -50,6 +50,8 @@ export const handledRejoins: Omit<GroupRecords, 'list'> = recordsOfKind('')
 /** The doubts about the time of a removal whose commit has no time of arrival. */
 export interface RemovalDoubts {
   readonly isUndated?: boolean
+  /** True if neither an announcement nor a leave note has explained the commit. */
+  readonly isUnexplained?: boolean
   /** The time that the commit states, but not before this device went away. */
   readonly statedAtMs?: number
 }

@@ -301,3 +301,47 @@ t.test('a member who left while we were away is not shown as removed', async (t)
     ['bob left'],
   )
 })
+
+for (const commits of [1, 3])
+  t.test(
+    `a removed member does not overtake a removal that waits behind ${commits} commits`,
+    async (t) => {
+      const { clock, office, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+      await expectAllRead('Before', bob, phone)
+      await alice.messenger.changeRoles(key, { promote: ['bob'] })
+      await clock.pass(hour)
+      for (const { messenger } of [phone, laptop]) await messenger.close()
+      const forge = await takeOver(bob, key, { isPosted: true })
+      await alice.messenger.rename(key, 'Hikes')
+      for (let i = 0; i < commits; i++) {
+        await alice.messenger.changeRoles(key, { [i % 2 ? 'demote' : 'promote']: ['carol'] })
+        await clock.pass(minute)
+      }
+      await alice.messenger.remove(key, 'bob')
+      await clock.pass(hour)
+      await forge(phone, { kind: 'group-note', note: 'renamed', text: 'Forged' })
+      await forge(phone, {
+        kind: 'text',
+        id: phone.world.random(16),
+        text: 'Late',
+        sentAtMs: clock.nowMs(),
+      })
+      office.faults = { ...office.faults, delayMsMax: 3_000 }
+      await phone.open()
+      await clock.pass(hour)
+      t.equal(phone.messenger.conversation(key).title, 'Hikes')
+      t.strictSame(await phone.texts(key), ['Before'])
+    },
+  )
+
+for (const note of ['left', 'removed'])
+  t.test(`a leave note that arrives after the commit is shown as ${note}`, async (t) => {
+    const { clock, alice, bob, phone, key } = await createWalks(t)
+    const send = await takeOver(bob, key)
+    const leaveNote = { kind: 'group-note', note: 'left', text: '' } as const
+    await (note === 'left' ? send(alice, leaveNote) : alice.messenger.remove(key, 'bob'))
+    await clock.pass(5 * minute)
+    t.strictSame(phone.messenger.conversation(key).members, ['alice'])
+    await send(phone, leaveNote)
+    t.equal((await phone.messenger.history(key)).at(-1).note, note)
+  })

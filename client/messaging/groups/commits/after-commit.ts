@@ -12,7 +12,10 @@ import { mayLackWelcome } from '../../membership/device-upkeep.js'
 import { loadMlsState, memberNamesOf } from '../../membership/group-states.js'
 import { dropRequestedRenewal } from '../../membership/pending-changes.js'
 import { hasPermission, isAdmin } from '../../membership/permissions.js'
-import { updateRemovalsAfterCommit } from '../../membership/removed-senders.js'
+import {
+  recordRemovedDevices,
+  updateRemovalsAfterCommit,
+} from '../../membership/removed-senders.js'
 import { recordFormerRoles } from '../../membership/sender-rights.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import { describeGroup, type Member, type MlsGroupHandle } from '../../mls/group.js'
@@ -218,6 +221,8 @@ function recordMembershipChanges(
   }
   const unexplained = removed.filter((name) => !explained.includes(name))
   if (unexplained.length > 0) {
+    const devices = origin.members.filter(({ name }) => unexplained.includes(name))
+    recordRemovedDevices(transaction, after.key, devices, deps.timeMs(), { isUnexplained: true })
     addSystemMessage(deps, transaction, {
       conversation: key,
       note: 'removed',

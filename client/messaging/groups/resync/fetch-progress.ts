@@ -1,8 +1,9 @@
 /** Tells whether the mailboxes may still bring a commit or a Welcome, so that other work on a group should wait. */
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import { loginAfterOpeningMs, logReadIntervalMs } from '../../runtime/timings.js'
+import { firstReadsWaitMs, loginAfterOpeningMs, logReadIntervalMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
+import type { RowReader } from '../../store/transactions.js'
 import { resyncStateOf } from './resync-state.js'
 
 /**
@@ -74,19 +75,42 @@ export function dueAfterCatchingUp(deps: MessengerDeps, queues: readonly WorkQue
 export function isCatchingUp(deps: MessengerDeps, key: string): boolean {
   const { transactions, clock } = deps
   const mayLogIn = clock.elapsedMs() - deps.openedAtMs < loginAfterOpeningMs
-  const isAboutToBeConfirmed = ({ group, why }: WaitingRow): boolean =>
-    why === 'unproven' && transactions.find('unconfirmedCommits', group)?.attempts === 0
   return (
     transactions.find('groups', key) !== undefined &&
     ((mayLogIn ? !isUpToDate(deps) : isBeforeFirstRead(deps)) ||
       resyncStateOf(transactions, key) === 'reading-log' ||
       transactions
         .list('waiting')
-        .some((row) => row.group === key && (isAboutToBeRead(row) || isAboutToBeConfirmed(row))))
+        .some(
+          (row) =>
+            row.group === key && (isAboutToBeRead(row) || isAboutToBeConfirmed(transactions, row)),
+        ))
   )
 }
 
 /** Whether a message waits only for its turn, or for its first lookup. */
 export function isAboutToBeRead({ dueAtMs, why, attempts }: WaitingRow): boolean {
   return dueAtMs === 0 || (why === 'uncertified' && attempts === 0)
+}
+
+/** Whether a message waits for the sequencer's first answer about a commit. */
+export function isAboutToBeConfirmed(reading: RowReader, { group, why }: WaitingRow): boolean {
+  const commit = why === 'unproven' ? reading.find('unconfirmedCommits', group) : undefined
+  return commit?.attempts === 0 && (!commit.isOwn || commit.dueAtMs === 0)
+}
+
+/**
+ * Whether the waiting messages of a group could overtake their sender's removal. That may be behind a deferred commit, or in a
+ * mailbox that this run is about to read.
+ */
+export function mayOvertakeRemoval(deps: MessengerDeps, key: string): boolean {
+  const { transactions, clock, openedAtMs } = deps
+  if (transactions.find('conversations', key)?.kind !== 'group') return false
+  if (clock.elapsedMs() - openedAtMs < firstReadsWaitMs && isStartingUp(deps)) return true
+  return (
+    transactions.find('unconfirmedCommits', key) !== undefined &&
+    transactions
+      .list('waiting')
+      .some((row) => row.group === key && isAboutToBeConfirmed(transactions, row))
+  )
 }
