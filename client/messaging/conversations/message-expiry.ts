@@ -249,13 +249,7 @@ export function makeAllExpiryChecksDue(transaction: Transaction): void {
 export async function runDueMessageExpiry(deps: MessengerDeps, key: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
     const { nowMs, isSure } = currentTimeForExpiry(deps)
-    const rows = await transaction.readPage(
-      'expiries',
-      key,
-      Number.MAX_SAFE_INTEGER,
-      historyPageMax,
-    )
-    const over = rows.filter((row) => expiryOf(row) <= nowMs)
+    const over = await dueExpiriesOf(transaction, key, nowMs)
     const expired = await messagesOfExpiryRows(transaction, over)
     if (isSure) await removeExpired(deps, transaction, over, expired)
     for (const message of expired) emitRemoved(transaction, message)
@@ -274,6 +268,19 @@ export async function runDueMessageExpiry(deps: MessengerDeps, key: string): Pro
       transaction.put('conversations', others)
     }
   })
+}
+
+/** Returns up to a page of due expiries. Usually one is due, so the page starts small. */
+async function dueExpiriesOf(
+  transaction: Transaction,
+  key: string,
+  nowMs: number,
+): Promise<ExpiryRow[]> {
+  for (let limit = 2; ; limit = Math.min(10 * limit, historyPageMax)) {
+    const rows = await transaction.readPage('expiries', key, Number.MAX_SAFE_INTEGER, limit)
+    const due = rows.filter((row) => expiryOf(row) <= nowMs)
+    if (due.length < limit || limit === historyPageMax) return due
+  }
 }
 
 /** Returns the messages that these expiry rows belong to, without our own edits and reactions. */
