@@ -8,8 +8,8 @@
  * - To a device that is back and sends a rejoin request.
  *
  * A repeat is the same MLS message in a new envelope, which every released client applies or silently ignores. Commits
- * that add or remove devices are repeated only if the device cannot be added again instead, because 0.3.0 dates a removal by the
- * arrival of its commit: in a replaced group, and for a newer client while the sequencer is silent.
+ * that add or remove devices are repeated only for a newer client or in a replaced group, because 0.3.0 dates a removal by the
+ * arrival of its commit.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
@@ -18,10 +18,11 @@ import { hasUncommittedRemoval, recipientNamesWithOwn } from '../membership/memb
 import type { Member } from '../mls/group.js'
 import { keptUpdatesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { missedLeafUpdateRepeatIntervalMs } from '../runtime/timings.js'
+import { goneForDevicesMs, missedLeafUpdateRepeatIntervalMs } from '../runtime/timings.js'
 import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
 import { type KeptUpdate, keptUpdates, resentUpdates } from '../store/group-records.js'
-import type { GroupRow, ResyncRow } from '../store/rows/group-rows.js'
+import type { GroupRow, LeafRow, ResyncRow } from '../store/rows/group-rows.js'
+import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../streams/streams.js'
 
@@ -115,9 +116,8 @@ export async function sendMissedLeafUpdates(
   const { timeMs, timings } = deps
   if (hasUncommittedRemoval(group, name)) return false
   const isReplaced = transaction.find('conversations', group.key)?.continuedIn !== undefined
-  const isSilent = transaction.find('pendingCommits', group.key)?.silentSinceMs !== undefined
   const reader = findByDevice(streamsRowOf(transaction, group.conversation).readers, deviceKey)
-  const repeatsAll = isReplaced || (isSilent && reader?.isSupported)
+  const repeatsAll = isReplaced || reader?.isSupported
   const missed: KeptUpdate[] = []
   for (let epoch = firstEpoch; epoch < group.epoch; epoch++) {
     const update = keptUpdates.find(transaction, group.key, epoch)
@@ -137,6 +137,41 @@ export async function sendMissedLeafUpdates(
   for (const update of missed)
     await queueKeptLeafUpdate(deps, transaction, group, update, new Map([[name, [deviceKey]]]))
   return true
+}
+
+/**
+ * Whether being added again could lose the waiting messages of older clients. A returning device takes that risk for a message of
+ * the user, which nobody could read.
+ */
+export function shouldAvoidRenewal(
+  reading: RowReader,
+  { key, upkeep, conversation }: GroupRow,
+): boolean {
+  const { sinceMs = Infinity } = reading.find('resyncs', key) ?? {}
+  const isWrittenSinceReturn = ({ group, text, timesAgain, madeAtMs }: OutboxRow): boolean =>
+    group === conversation &&
+    text !== undefined &&
+    !timesAgain &&
+    madeAtMs > sinceMs - goneForDevicesMs
+  return upkeep === undefined && !reading.list('outbox').some(isWrittenSinceReturn)
+}
+
+/** Returns the other devices in a group that answer a rejoin request with all missed commits, and not with a renewal. */
+export function leavesThatRepeatCommits(reading: RowReader, { key, members }: GroupRow): LeafRow[] {
+  const { readers } = streamsRowOf(reading, key)
+  return members.filter(({ deviceKey }) => findByDevice(readers, deviceKey)?.isSupported)
+}
+
+/** Returns the time before which a repeated commit was made: that of the first waiting message that needs it. */
+export function repeatedCommitBeforeMs(
+  reading: RowReader,
+  after: GroupRow,
+  arrivedAtMs: number,
+): number {
+  return reading
+    .list('waiting')
+    .filter(({ group, epoch }) => group === after.key && epoch >= after.epoch)
+    .reduce((atMs, row) => Math.min(atMs, row.arrivedAtMs), arrivedAtMs)
 }
 
 /** Whether a commit may be a member's answer to our rejoin request. Its arrival then says nothing about its age. */

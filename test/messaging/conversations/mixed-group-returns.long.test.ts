@@ -208,7 +208,7 @@ t.test(
     await clock.pass(hourMs)
     office.silent.add('alice')
     await carol.open()
-    await clock.pass(dayMs + 3 * hourMs)
+    await clock.pass(2 * hourMs)
     t.strictSame((await carol.texts(key)).slice(-2), ['Missed', 'Waiting'])
     t.strictSame(membersAt(carol), ['alice', 'bob'])
     const removal = await carol.memory.get(
@@ -224,3 +224,41 @@ t.test(
     t.equal((await bob.texts(key)).at(-1), 'Back')
   },
 )
+
+/** Lets Carol return while the sequencer is silent. Dave's invitation has expired in her mailbox, and a message waits there. */
+async function returnBehindInvitation(t: Test, seed: number) {
+  const group = await createMixedGroup(t, seed)
+  const { clock, office, alice, bob, carol, dave, key } = group
+  office.keepCommitLog()
+  await carol.messenger.close()
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(hourMs)
+  await dave.messenger.acceptRequest(key)
+  await clock.pass(15 * dayMs)
+  await alice.messenger.sendGroup(key, 'Waiting')
+  await clock.pass(hourMs)
+  office.silent.add('alice')
+  await carol.open()
+  return group
+}
+
+t.test('a message reaches the member whom a repeated commit adds', async (t) => {
+  const { clock, carol, dave, key, current } = await returnBehindInvitation(t, 6695)
+  await clock.pass(60_000)
+  await carol.messenger.sendGroup(key, 'Back')
+  await clock.pass(6 * hourMs)
+  t.strictSame(await dave.texts(current(dave)), ['Waiting', 'Back'])
+})
+
+t.test('a returning device does not ask a released client during a short outage', async (t) => {
+  const { clock, office, alice, bob, carol, key } = await returnBehindInvitation(t, 6696)
+  await bob.messenger.close()
+  await clock.pass(6 * hourMs)
+  t.strictSame(
+    (await alice.memory.all('wishes')).filter(({ want }) => want === 'renew'),
+    [],
+  )
+  office.silent.clear()
+  await clock.pass(6 * hourMs)
+  t.equal((await carol.texts(key)).at(-1), 'Waiting')
+})

@@ -6,7 +6,7 @@
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { describeReason } from '../../../../proto/reasons.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
-import { mayBeRepeatedCommit } from '../../legacy/missed-leaf-updates.js'
+import { mayBeRepeatedCommit, repeatedCommitBeforeMs } from '../../legacy/missed-leaf-updates.js'
 import { plantedDevicesAfter } from '../../membership/device-upkeep.js'
 import {
   dropUnsettledCommitRows,
@@ -153,7 +153,10 @@ export async function applyCommit(
   const sinceMs = behindSinceMs(transaction, after.key, arrivedAtMs)
   await resendOutdatedSettings(deps, transaction, after.key, sinceMs)
   await resendOutdatedMessages(deps, transaction, after, sinceMs)
-  await recordMissedMembers(deps, transaction, before, after, isFromLog ? sinceMs : arrivedAtMs)
+  const joinedAtMs = isRepeat
+    ? Math.max(sinceMs, repeatedCommitBeforeMs(transaction, after, arrivedAtMs))
+    : arrivedAtMs
+  await recordMissedMembers(deps, transaction, before, after, isFromLog ? sinceMs : joinedAtMs)
   // The new members' messages may have expired like this commit, and our earlier requests did not go to them.
   if (isFromLog || isRepeat || deps.timeMs() - arrivedAtMs > deps.timings.awayMs)
     for (const { name } of received.added)

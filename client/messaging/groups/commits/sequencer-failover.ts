@@ -8,6 +8,7 @@
 import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
 import { isSuccessorLockedOut } from '../../legacy/locked-out-successor.js'
+import { leavesThatRepeatCommits, shouldAvoidRenewal } from '../../legacy/missed-leaf-updates.js'
 import { sequencerGoneReason } from '../../legacy/recreation-reasons.js'
 import { dayMs } from '../../mail/timings.js'
 import { hasKey } from '../../membership/group-states.js'
@@ -22,7 +23,7 @@ import { lookUpIfRegistered, stepWithLookups } from '../../runtime/step-with-loo
 import { goneForDevicesMs, recreateTurnMs } from '../../runtime/timings.js'
 import { logReads } from '../../store/group-records.js'
 import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
-import type { OutboxRow, WaitingRow } from '../../store/rows/queue-rows.js'
+import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence, needsMemberHelp } from '../resync/resync-state.js'
@@ -159,22 +160,13 @@ function hasWaitedForNode({ earliestTimeMs }: MessengerDeps, sinceMs = Infinity)
   return earliestTimeMs() - sinceMs > goneForDevicesMs
 }
 
-/**
- * Whether this device is back after a long absence, and should not wait for the sequencer. Being added again can lose the waiting
- * messages of older clients, so in their groups it takes that risk only for a message of the user, which nobody could read.
- */
-function isReturning(
-  { transactions }: MessengerDeps,
-  { key, upkeep, conversation }: GroupRow,
-): boolean {
-  if (!isUnconfirmedAfterAbsence(transactions, key)) return false
-  const { sinceMs = Infinity } = transactions.find('resyncs', key) ?? {}
-  const isWrittenSinceReturn = ({ group, text, timesAgain, madeAtMs }: OutboxRow): boolean =>
-    group === conversation &&
-    text !== undefined &&
-    !timesAgain &&
-    madeAtMs > sinceMs - goneForDevicesMs
-  return upkeep !== undefined || transactions.list('outbox').some(isWrittenSinceReturn)
+/** Whether this device is back after a long absence, and should not wait for the sequencer. */
+function isReturning({ transactions }: MessengerDeps, group: GroupRow): boolean {
+  if (!isUnconfirmedAfterAbsence(transactions, group.key)) return false
+  return (
+    !shouldAvoidRenewal(transactions, group) ||
+    leavesThatRepeatCommits(transactions, group).length > 0
+  )
 }
 
 async function mustRecreateDirect(

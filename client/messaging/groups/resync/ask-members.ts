@@ -5,6 +5,7 @@ import { messageIdBytes } from '../../../../proto/limits.js'
 import { trustedDevicesOf } from '../../contacts/contacts.js'
 import { suspensionOf } from '../../contacts/suspended-names.js'
 import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-request.js'
+import { leavesThatRepeatCommits, shouldAvoidRenewal } from '../../legacy/missed-leaf-updates.js'
 import { hasKey, loadMlsState } from '../../membership/group-states.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
@@ -12,6 +13,7 @@ import { membersAskedAtOnceMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import { otherOwnDevices } from '../../send/sync-own-devices.js'
+import { logReads } from '../../store/group-records.js'
 import type { GroupRow, LeafRow, ResyncRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { deviceKeysByName } from '../new-group.js'
@@ -35,7 +37,14 @@ export async function askMembersIfStateIsCurrent(
   row: GroupRow,
   resync: ResyncRow,
 ): Promise<void> {
-  const able = await leavesSupportingRejoin(deps, transaction, row)
+  const mayWaitForLog =
+    logReads.find(transaction, row.key)?.silentSinceMs !== undefined &&
+    deps.timeMs() - resync.sinceMs < deps.timings.goneMs &&
+    resync.isForgotten &&
+    shouldAvoidRenewal(transaction, row)
+  const preferred = mayWaitForLog ? leavesThatRepeatCommits(transaction, row) : []
+  const able =
+    preferred.length > 0 ? preferred : await leavesSupportingRejoin(deps, transaction, row)
   if (able.length > 0 || hasOtherOwnDevices(deps, transaction, row))
     return sendRejoinRequests(deps, transaction, row, resync, able)
   if (!resync.isForgotten || resync.attempts > 1) return
