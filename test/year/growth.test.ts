@@ -23,6 +23,13 @@ t.test('detects unnecessary growth of rows, timers and work', (t) => {
     ],
   )
   t.equal(findWorkGrowth(days.slice(0, 51)).size, 0)
+  const repair = { ...quiet, rows: 5_000 }
+  t.equal(findWorkGrowth([...days.slice(0, 50), repair]).size, 0, 'one costly day is no growth')
+  t.equal(
+    findWorkGrowth(days.with(15, repair)).get('rows for each transaction'),
+    4,
+    'and hides none',
+  )
   t.equal(findWorkGrowth([quiet, busy]).size, 0, 'too short to say')
   t.end()
 })

@@ -132,13 +132,18 @@ export function findWorkGrowth(days: readonly DailyWork[]): ReadonlyMap<string, 
     some.reduce((total, day) => total + day[of], 0)
   const ratios = {
     'timers of a device on a day': sum(late, 'timers') / sum(early, 'timers'),
-    'rows for each transaction':
-      sum(late, 'rows') / sum(late, 'steps') / (sum(early, 'rows') / sum(early, 'steps')),
+    'rows for each transaction': medianRowsPerStep(late) / medianRowsPerStep(early),
   }
   for (const [what, ratio] of Object.entries(ratios)) {
     if (ratio > workGrowthMax) grown.set(what, ratio)
   }
   return grown
+}
+
+/** The repair of one large gap reads many rows. A mean would report that as growth, or hide growth behind it in the baseline. */
+function medianRowsPerStep(days: readonly DailyWork[]): number {
+  const ratios = days.map(({ rows, steps }) => rows / Math.max(1, steps)).sort((a, b) => a - b)
+  return ratios[Math.floor(ratios.length / 2)] ?? 0
 }
 
 export function formatRowCounts(rows: RowCounts): string {
