@@ -36,7 +36,7 @@ import { isReceiptPending } from '../send/receipts.js'
 import { unvouchedJoins } from '../store/group-records.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hastenRequest, hasUnansweredProbe, scheduleRequest } from '../streams/gap-requests.js'
-import { expectNumbersBetween, recordArrival } from '../streams/gaps.js'
+import { expectNumbersBetween, expectStartOfStream, recordArrival } from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
 import { containsRange, withoutRanges } from '../streams/number-ranges.js'
 import { resetStream } from '../streams/orphans.js'
@@ -138,6 +138,7 @@ export async function handleGapAnswer(
       await applyPart(deps, transaction, author, { ...part, isReset: false }, apply)
       if (report && !hasMore) expectNumbersBetween(deps, transaction, key, part)
     }
+    if (!isByAuthor) expectStartOfStream(deps, transaction, before, part)
   }
   const isWelcome =
     transaction.find('conversations', key)?.standing === 'open' &&

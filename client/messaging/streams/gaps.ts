@@ -9,6 +9,7 @@ import type { Member } from '../mls/group.js'
 import { storedRangesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs } from '../runtime/timings.js'
+import type { StreamsRow } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { scheduleRequest } from './gap-requests.js'
 import { putJournalRow } from './journal.js'
@@ -93,9 +94,6 @@ export function recordHead(
   const row = streamsRowOf(transaction, key)
   const stream = streamOf(row, author)
   if (number <= stream.highest && stream.expectedFrom !== undefined) return
-  // A device that has not joined before us has written everything for us.
-  const hasSeenJoin =
-    stream.highest === 0 && findByDevice(row.readers, author.deviceKey)?.joinedEpoch !== undefined
   // `first` moves with each member who joins, so it may hide what the author has written to us during our absence.
   const mayBeMoved =
     hasJustReturned(deps, row) &&
@@ -104,11 +102,35 @@ export function recordHead(
   putStream(deps, transaction, key, {
     ...stream,
     highest,
-    expectedFrom: stream.expectedFrom ?? (hasSeenJoin || mayBeMoved ? 1 : first),
+    expectedFrom: stream.expectedFrom ?? (isNewAndAllForUs(row, author) || mayBeMoved ? 1 : first),
   })
   if (number <= stream.highest + (isArriving ? 1 : 0)) return
   for (const name of new Set([deps.name, author.name]))
     scheduleRequest(deps, transaction, key, name)
+}
+
+/** Whether we have nothing from a device yet, and it has not joined before us. All that it has written is then for us. */
+function isNewAndAllForUs(row: StreamsRow, author: Author): boolean {
+  return (
+    streamOf(row, author).highest === 0 &&
+    findByDevice(row.readers, author.deviceKey)?.joinedEpoch !== undefined
+  )
+}
+
+/**
+ * Expects the start of a stream that we first see in another device's answer. That device may have joined later than we have.
+ * @param before The streams before that answer.
+ */
+export function expectStartOfStream(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  before: StreamsRow,
+  { name, device: deviceKey }: StreamPart,
+): void {
+  const stream = streamOf(streamsRowOf(transaction, before.key), { name, deviceKey })
+  if (stream.highest === 0 || !isNewAndAllForUs(before, { name, deviceKey })) return
+  putStream(deps, transaction, before.key, { ...stream, expectedFrom: 1 })
+  if (hasGap(stream)) scheduleRequest(deps, transaction, before.key, name)
 }
 
 /** Expects the numbers between the contents that another device than their author has passed on. That device lacks them too. */

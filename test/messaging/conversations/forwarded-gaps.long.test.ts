@@ -3,6 +3,7 @@ import t from 'tap'
 import { countGapNotes, day, hour, whileLosing } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
 import { createWorld, openDevices, openUser } from './people.js'
+import { createWalks } from './walks.js'
 
 for (const isAccepted of [false, true])
   for (const isLost of [true, false])
@@ -38,3 +39,32 @@ for (const isAccepted of [false, true])
         t.equal(await countGapNotes(laptop, '@bob'), 0)
       },
     )
+
+for (const name of ['alice', 'bob'])
+  t.test(
+    `a newer device of ${name} supplies only the end of a stream, which gets a note`,
+    async (t) => {
+      const { clock, alice, bob, key, addDevice } = await createWalks(t)
+      await alice.messenger.close()
+      await bob.messenger.sendGroup(key, 'First')
+      await clock.pass(day)
+      const tablet = await addDevice(name, name === 'bob' ? bob : alice)
+      await bob.messenger.send('alice', 'This looks her devices up')
+      await clock.pass(2 * day)
+      if (tablet.messenger.conversation(key).standing === 'request')
+        await tablet.messenger.acceptRequest(key)
+      await bob.messenger.sendGroup(key, 'Second')
+      await clock.pass(hour)
+      await bob.messenger.close()
+      await clock.pass(20 * day)
+      await alice.open()
+      await clock.pass(day)
+      t.strictSame([await alice.texts(key), await countGapNotes(alice, key)], [['Second'], 1])
+      await bob.open()
+      await clock.pass(day)
+      t.strictSame(
+        [await alice.texts(key), await countGapNotes(alice, key)],
+        [['First', 'Second'], 0],
+      )
+    },
+  )
