@@ -4,6 +4,7 @@ import type { RowChange } from '../../client/messaging/store/message-store.js'
 import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import { DeliveryLedger, isValidTransition, type TrackedMessage } from '../../tools/year/ledger.js'
 import { DeviceView } from '../../tools/year/promises/device-view.js'
+import { Facts } from '../../tools/year/promises/facts.js'
 import { awake, OnlineTimes, running } from '../../tools/year/promises/online-times.js'
 import { Verdicts } from '../../tools/year/promises/verdicts.js'
 import { formatFindings } from '../../tools/year/report.js'
@@ -142,3 +143,33 @@ t.test('findings are grouped by promise', async (t) => {
     'Promise 3: All devices agree\n  day 2: differs (4 times)\n\nOther checks\n  day 2: forged\n',
   )
 })
+
+t.test(
+  'an answer at a node that is off is an excuse only until its reader has had a turn',
+  async (t) => {
+    const time = { elapsedMs: 0, beforeAdvance() {} }
+    const node = { directory: 'node', isOn: true, stoppedAtMs: 0 }
+    const mailboxes = {}
+    const facts = new Facts({ town: { time, nodes: [node] } }, mailboxes)
+    const id = Uint8Array.of(1)
+    const [alice, bob] = [{ id: 'alice' }, { id: 'bob', signer: { publicKey: id } }]
+    facts.recordSaved(alice, [
+      {
+        table: 'groups',
+        put: { key: 'ab', conversation: 'ab', sequencer: id, members: [{ deviceKey: id }] },
+      },
+      {
+        table: 'outbox',
+        put: { group: 'ab', lane: 'ab>bob>aside', messageId: id, wantsLongRetention: true },
+      },
+    ])
+    mailboxes.onQueueChange({ node: 'node', envelope: '01', deviceKey: '01', change: 'added' })
+    t.notOk(facts.isRepairCutOff(alice, 'ab', bob))
+    node.isOn = false
+    t.ok(facts.isRepairCutOff(alice, 'ab', bob))
+    t.notOk(facts.isRepairCutOff(alice, 'cd', bob))
+    facts.online.record('bob', 0, { isOnline: true })
+    time.elapsedMs = 45 * minuteMs
+    t.notOk(facts.isRepairCutOff(alice, 'ab', bob))
+  },
+)

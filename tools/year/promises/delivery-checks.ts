@@ -324,6 +324,7 @@ export class DeliveryChecks {
     const nodesOff = facts.simulation.town.nodes.filter(({ isOn, isGone }) => !isOn && !isGone)
     if (nodesOff.some(({ directory }) => waiting.some(({ node }) => node === directory)))
       return 'node off'
+    if (facts.isRepairCutOff(writer, conversation, reader)) return 'node off'
     const needsLog = facts.hasJustReturned(reader, facts.nowMs)
     if (needsLog && facts.arrivalsOf(text, reader).some(({ group }) => facts.isSequencerOff(group)))
       return 'log off'

@@ -17,7 +17,7 @@ import { dayMs, minuteMs } from '../simulated-time.js'
 import { DeviceView } from './device-view.js'
 import type { MailboxWatch, QueueChange } from './mailbox-watch.js'
 import { OnlineTimes } from './online-times.js'
-import type { Excuse } from './rules.js'
+import { type Excuse, turnMs } from './rules.js'
 
 export interface JudgedSimulation extends SimulationContext {
   readonly decisions: ContactDecisions
@@ -43,6 +43,11 @@ export interface Arrival {
 export const isDirect = (conversation: string): boolean => conversation.startsWith('@')
 export const keyOf = ({ signer }: Device): string =>
   bytesToHex(signer?.publicKey ?? new Uint8Array())
+
+const repairPrefix = 'repair by '
+/** Stands for a message's first line in the arrivals of a device's lasting gap requests and answers. */
+const repairHeadOf = ({ id }: Device, conversation: string): string =>
+  `${repairPrefix}${id} ${conversation}`
 
 export class Facts {
   readonly online = new OnlineTimes()
@@ -239,6 +244,17 @@ export class Facts {
     return this.#arrivals.get(`${head} ${keyOf(device)}`) ?? []
   }
 
+  /** Returns whether a repair from `sender` waits at a node that is off, and its reader has not had a turn to notice that. */
+  isRepairCutOff(sender: Device, conversation: string, reader: Device): boolean {
+    const arrivals = this.arrivalsOf(repairHeadOf(sender, conversation), reader)
+    return this.simulation.town.nodes.some(
+      ({ isOn, directory, stoppedAtMs }) =>
+        !isOn &&
+        arrivals.some(({ node, isWaiting }) => isWaiting && node === directory) &&
+        this.online.afterTurns([reader.id], stoppedAtMs, turnMs) > this.nowMs,
+    )
+  }
+
   recordSaved(device: Device, changes: readonly RowChange[]): void {
     const view = this.viewOf(device)
     view.apply(changes, this.nowMs)
@@ -258,7 +274,10 @@ export class Facts {
           key,
           (this.#inviters.get(key) ?? new Map<Device, number>()).set(device, madeAtMs),
         )
-      const head = view.heads.get(text)
+      const isRepair = change.put.wantsLongRetention && change.put.lane.endsWith('>aside')
+      const head = isRepair
+        ? repairHeadOf(device, view.groups.get(group)?.conversation ?? '')
+        : view.heads.get(text)
       const envelope = bytesToHex(messageId)
       if (head === undefined || this.#envelopes.has(envelope)) continue
       const leaves = view.groups.get(group)?.members ?? []
@@ -363,7 +382,7 @@ export class Facts {
         droppedAtMs: Infinity,
         isWaiting: true,
       })
-      this.arrivalCount += 1
+      if (!content.head.startsWith(repairPrefix)) this.arrivalCount += 1
       return
     }
     const arrival = arrivals.find((one) => one.node === node && one.isWaiting)
