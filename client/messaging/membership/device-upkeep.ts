@@ -9,6 +9,7 @@ import type { ReceivedCommit } from '../mls/messages.js'
 import type { Device } from '../mls/roles.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { ConfirmationNeeded, LookupNeeded } from '../runtime/name-cache.js'
+import { goneForDevicesMs } from '../runtime/timings.js'
 import type { GroupChangeRow, GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
@@ -82,6 +83,7 @@ export function isUpkeepAllowed(
  * @param changes All changes of the same commit.
  */
 export function isOwnUpkeepJustified(
+  { timeMs }: MessengerDeps,
   reading: RowReader,
   group: GroupRow,
   { want, name, deviceKey }: GroupChangeRow,
@@ -94,8 +96,9 @@ export function isOwnUpkeepJustified(
   if (leaves.length === 0) return want === 'add' && mayReaddAutomatically(group, contact)
   if (want === 'renew') return isUpkeepAllowed(group, group.members, { name, deviceKey })
   const hasListedLeaf = leaves.some((leaf) => hasKey(contact.devices, leaf.deviceKey))
-  // An admin who still has a device in the group needs no help.
-  if (hasListedLeaf && group.roles?.admins.includes(name)) return false
+  // An admin's own device goes first, because late readers can check its commit more easily. But it may stay closed for good.
+  if (hasListedLeaf && group.roles?.admins.includes(name))
+    return want === 'add' && timeMs() - (contact.devicesSinceMs ?? 0) > goneForDevicesMs
   // A name that was claimed again, or that we know only from devices which it never listed, may be a different person.
   const provesMembership = (leaf: Device): boolean =>
     !hasKey(group.unchecked ?? [], leaf.deviceKey) || hasKey(group.planted ?? [], leaf.deviceKey)

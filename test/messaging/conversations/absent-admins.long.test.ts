@@ -176,3 +176,16 @@ t.test('a new device does not write to a name that has declined its invitation',
   const { deliveries = {} } = await tablet.messenger.sendGroup(key, 'Hello')
   t.strictSame(Object.keys(deliveries), ['alice', 'carol'])
 })
+
+t.test("members add an admin's new device while her old one stays closed", async (t) => {
+  const { clock, alice, bob, phone, laptop, addDevice, expectAllRead } = await createWalks(t)
+  await expectAllRead('Hello', bob, alice)
+  for (const { messenger } of [alice, laptop]) await messenger.close()
+  const tablet = await addDevice('alice', alice)
+  await clock.pass(13 * hour)
+  await expectAllRead('On the tablet', bob, tablet)
+  await clock.pass(20 * day)
+  for (const device of [alice, laptop]) await device.open()
+  await clock.pass(hour)
+  await expectAllRead('All are back', tablet, alice, bob, phone, laptop)
+})

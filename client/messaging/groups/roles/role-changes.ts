@@ -198,7 +198,7 @@ export function filterAllowedChanges(
   const allowed = changes.filter(
     (change) =>
       isOwnChangePermitted(deps, transaction, group, change) ||
-      isOwnUpkeepJustified(transaction, group, change, changes),
+      isOwnUpkeepJustified(deps, transaction, group, change, changes),
   )
   for (const change of changes.filter((one) => !allowed.includes(one))) {
     if (promotesPlantedDevice(group, change)) {
