@@ -173,3 +173,15 @@ t.test(
     t.notOk(facts.isRepairCutOff(alice, 'ab', bob))
   },
 )
+
+t.test('a removal from a recreated group also counts in the old one', async (t) => {
+  const ledger = new DeliveryLedger(() => {})
+  const facts = new Facts({ town: { time: { beforeAdvance() {} } }, ledger }, {})
+  ledger.write({ text: 'one', from: 'alice', device: 'alice-1', conversation: 'ab', atMs: 0 }, [])
+  const message = { ...ledger.find('one'), writer: {} }
+  facts.viewOf(message.writer).chats = [{ key: 'ab', successor: 'cd' }]
+  ledger.remove('ef', 'alice', 0)
+  t.notOk(facts.hasWriterLeft(message))
+  ledger.remove('cd', 'alice', 0)
+  t.ok(facts.hasWriterLeft(message))
+})

@@ -138,7 +138,7 @@ export class AgreementChecks {
     const { ledger, updates } = facts.simulation
     const { text, from, conversation } = message
     if (!updates.isComparable(text)) return
-    const hasWriterLeft = ledger.hasLeftSince(message, from)
+    const hasWriterLeft = facts.hasWriterLeft(message)
     this.#compare({
       property: 'edits and deletions',
       subject: describeMessage(message),

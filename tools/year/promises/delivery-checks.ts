@@ -226,17 +226,13 @@ export class DeliveryChecks {
   #suppliersOf({ message, reader }: ExpectedMessage): Device[] {
     const { facts } = this
     if (message.writer.isReleased) return []
-    const names = this.#hasWriterLeft(message) ? [reader.name] : [reader.name, message.from]
+    const names = facts.hasWriterLeft(message) ? [reader.name] : [reader.name, message.from]
     return names
       .flatMap((name) => facts.devicesOf(name))
       .filter((device) => {
         const copy = facts.viewOf(device).shown(message.text)
         return copy !== undefined && !copy.isAfterRemoval
       })
-  }
-
-  #hasWriterLeft(message: WrittenMessage): boolean {
-    return this.facts.simulation.ledger.hasLeftSince(message, message.from)
   }
 
   #waiverOf(expected: ExpectedMessage): Waiver | undefined {
@@ -260,7 +256,7 @@ export class DeliveryChecks {
     if (facts.hasDisappearedFor(reader.name, message.text)) return 'deleted'
     if (this.#suppliersOf(expected).length > 0) return undefined
     if (message.writer.isReleased) return '0.3.0'
-    return this.#hasWriterLeft(message) ? 'writer left' : 'no copy'
+    return facts.hasWriterLeft(message) ? 'writer left' : 'no copy'
   }
 
   #needsAbsentAdmin({ message, reader }: ExpectedMessage, chat: string): boolean {

@@ -229,6 +229,18 @@ export class Facts {
     )
   }
 
+  /** Returns whether an author has left the group since a message, or a group that a user has created to replace it. */
+  hasWriterLeft(message: TrackedMessage & { readonly writer: Device }): boolean {
+    const { chats } = this.viewOf(message.writer)
+    const chain = new Set([message.conversation])
+    for (const conversation of chain) {
+      if (this.simulation.ledger.hasLeftSince({ ...message, conversation }, message.from))
+        return true
+      chain.add(chats.find(({ key }) => key === conversation)?.successor ?? conversation)
+    }
+    return false
+  }
+
   isEitherBlocked(one: string, other: string): boolean {
     const { decisions } = this.simulation
     return decisions.isBlocked(one, other) || decisions.isBlocked(other, one)
