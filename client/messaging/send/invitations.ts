@@ -23,6 +23,7 @@ import { addedDevices, removedDevices } from '../store/group-records.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { findByDevice, streamsRowOf } from '../streams/streams.js'
 import { failAsUnreadable } from './resend.js'
 
 /**
@@ -98,10 +99,13 @@ export async function reinviteSilentMember(
   if (await hasHeardFrom(transaction, row.conversation, name, sinceMs)) return
   const group = await loadMlsState(deps, transaction, key)
   const delayMs = ownTurnIndex(row, '', memberDevicesOf(row, name)) * deps.timings.turnMs
+  const { readers } = streamsRowOf(transaction, row.conversation)
   for (const leaf of row.members) {
     // Older clients are skipped, because they cannot report that they were in the group all along.
     if (leaf.name !== name || !supportsMessageStates(group, leaf.leafIndex)) continue
     const { deviceKey } = leaf
+    // The messages that this device has confirmed may have disappeared from the history.
+    if (findByDevice(readers, deviceKey)?.reportedEpoch === row.epoch) continue
     queueGroupChange(deps, transaction, key, { want: 'renew', name, deviceKey, delayMs })
   }
 }

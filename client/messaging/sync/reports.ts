@@ -68,8 +68,11 @@ export async function handleReport(
       await acknowledge(deps, transaction, key, sender, stream, progress)
       if (sender.name !== deps.name)
         updatePendingAnswer(transaction, key, sender.deviceKey, progress, arrivedAtMs)
-      // The ranges beyond a gap would be read again with every receipt, so only an answer confirms them.
-      const later = isAnswer ? progress.received.filter(({ first }) => first > 1) : []
+      // The ranges beyond a gap would be read again with every receipt, so usually only an answer confirms them.
+      const later =
+        isAnswer || isReceiptMissing(transaction, key)
+          ? progress.received.filter(({ first }) => first > 1)
+          : []
       await confirmRanges(
         deps,
         transaction,
@@ -88,6 +91,16 @@ export async function handleReport(
           scheduleSnapshot(deps, transaction, group, { name, deviceKey: device })
     }
   }
+}
+
+/** Whether a direct message was fetched and not confirmed. A user who has not accepted the chat sends receipts, but no answers. */
+function isReceiptMissing(transaction: Transaction, key: string): boolean {
+  return (
+    key.startsWith('@') &&
+    transaction
+      .list('outbox')
+      .some(({ stage, text }) => stage === 'fetched' && text?.startsWith(`${key}/`))
+  )
 }
 
 /** Returns the first reported range that does not stand for the same contents as on this device, if any. */
