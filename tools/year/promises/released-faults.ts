@@ -1,7 +1,6 @@
 /** Recognises the faults of 0.3.0 that show on newer devices, and that those cannot repair. */
 import type { Device } from '../device.js'
 import { dayMs } from '../simulated-time.js'
-import type { WrittenMessage } from './delivery-checks.js'
 import type { DeviceView } from './device-view.js'
 import type { Arrival } from './facts.js'
 import { oldKeysMs } from './rules.js'
@@ -17,7 +16,7 @@ export function isResentInOldEpoch(writer: Device, arrival: Arrival, reader: Dev
  * @param views All devices that the reader's name has had, oldest first.
  */
 export function mayBeResentToNewDevice(
-  { writer, atMs }: WrittenMessage,
+  { writer, atMs }: { readonly writer: Device; readonly atMs: number },
   views: readonly DeviceView[],
 ): boolean {
   // The writer learns of a device up to a day late.
