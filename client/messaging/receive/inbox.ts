@@ -25,8 +25,7 @@ import { repeatLeaveNote } from '../groups/leave-notes.js'
 import { handleRemovalNotice } from '../groups/own-removal.js'
 import {
   dueAfterFetch,
-  isAboutToBeConfirmed,
-  isAboutToBeRead,
+  hasMessagesAboutToBeRead,
   mayOvertakeRemoval,
 } from '../groups/resync/fetch-progress.js'
 import { requestWelcomeFromSender } from '../groups/resync/lost-welcomes.js'
@@ -127,11 +126,8 @@ async function handleUnlessSeen(deps: MessengerDeps, incoming: OpenedMessage): P
 /** Whether earlier messages of the same group are about to be decrypted, so that this one must queue behind them. */
 function mustWaitInOrder(transaction: Transaction, { facts }: OpenedMessage): boolean {
   if (facts.kind !== 'private') return false
-  const group = bytesToHex(facts.groupId)
   // A removal may wait for a lookup or behind a commit, and must not be overtaken by the messages of the removed member.
-  const isNext = (row: WaitingRow): boolean =>
-    isAboutToBeRead(row) || isAboutToBeConfirmed(transaction, row)
-  return transaction.list('waiting').some((row) => row.group === group && isNext(row))
+  return hasMessagesAboutToBeRead(transaction, bytesToHex(facts.groupId))
 }
 
 /**

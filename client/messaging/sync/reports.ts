@@ -69,10 +69,8 @@ export async function handleReport(
       if (sender.name !== deps.name)
         updatePendingAnswer(transaction, key, sender.deviceKey, progress, arrivedAtMs)
       // The ranges beyond a gap would be read again with every receipt, so usually only an answer confirms them.
-      const later =
-        isAnswer || isReceiptMissing(transaction, key)
-          ? progress.received.filter(({ first }) => first > 1)
-          : []
+      const later = progress.received.filter(({ first }) => first > 1)
+      if (later.length === 0 || !(isAnswer || isReceiptMissing(transaction, key))) continue
       await confirmRanges(
         deps,
         transaction,

@@ -79,13 +79,17 @@ export function isCatchingUp(deps: MessengerDeps, key: string): boolean {
     transactions.find('groups', key) !== undefined &&
     ((mayLogIn ? !isUpToDate(deps) : isBeforeFirstRead(deps)) ||
       resyncStateOf(transactions, key) === 'reading-log' ||
-      transactions
-        .list('waiting')
-        .some(
-          (row) =>
-            row.group === key && (isAboutToBeRead(row) || isAboutToBeConfirmed(transactions, row)),
-        ))
+      hasMessagesAboutToBeRead(transactions, key))
   )
+}
+
+/** Whether a message of a group waits only for its turn, its first lookup, or the sequencer's first answer. */
+export function hasMessagesAboutToBeRead(reading: RowReader, key: string): boolean {
+  return reading
+    .list('waiting')
+    .some(
+      (row) => row.group === key && (isAboutToBeRead(row) || isAboutToBeConfirmed(reading, row)),
+    )
 }
 
 /** Whether a message waits only for its turn, or for its first lookup. */
@@ -94,7 +98,7 @@ export function isAboutToBeRead({ dueAtMs, why, attempts }: WaitingRow): boolean
 }
 
 /** Whether a message waits for the sequencer's first answer about a commit. */
-export function isAboutToBeConfirmed(reading: RowReader, { group, why }: WaitingRow): boolean {
+function isAboutToBeConfirmed(reading: RowReader, { group, why }: WaitingRow): boolean {
   const commit = why === 'unproven' ? reading.find('unconfirmedCommits', group) : undefined
   return commit?.attempts === 0 && (!commit.isOwn || commit.dueAtMs === 0)
 }
