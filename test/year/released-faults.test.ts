@@ -38,6 +38,7 @@ t.test('a setting is excused only while no newer admin has it', async (t) => {
   t.equal(unprovableValueOf([old, { ...current, value: 'Hikes', setAtMs: 1 }]), 'Walks')
   t.equal(unprovableValueOf([old, { ...current, value: 'Walks', setAtMs: 0 }]), undefined)
   t.equal(unprovableValueOf([old, { ...current, value: 'Hikes', setAtMs: 3 }]), undefined)
+  t.equal(unprovableValueOf([{ ...old, isOpenToMembers: true }]), undefined)
   t.equal(unprovableValueOf([{ ...old, setAtMs: 0 }]), undefined)
 })
 

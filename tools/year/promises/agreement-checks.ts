@@ -121,9 +121,10 @@ export class AgreementChecks {
       .flatMap((name) => facts.devicesOf(name))
       .flatMap((device) => {
         const chat = facts.chatOn(device, facts.originOf(key))
-        if (chat === undefined || chat.roles?.rights.includes(right)) return []
+        if (chat === undefined) return []
         const setAtMs = facts.viewOf(device).ownSettings.get(`${note} ${chat.key}`) ?? 0
-        return { isReleased: device.isReleased, value: chat[field], setAtMs }
+        const isOpenToMembers = chat.roles?.rights.includes(right) === true
+        return { isReleased: device.isReleased, isOpenToMembers, value: chat[field], setAtMs }
       })
   }
 

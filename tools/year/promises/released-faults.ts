@@ -23,17 +23,18 @@ export function mayBeResentToNewDevice(
   return writer.isReleased && views.slice(1).some(({ sinceMs }) => sinceMs > atMs - dayMs)
 }
 
-/** A setting that only admins may change, as one device of an admin shows it. */
+/** A setting as one device of an admin shows it. */
 export interface AdminSetting {
   readonly isReleased: boolean
+  readonly isOpenToMembers: boolean
   readonly value: string | number
   /** When the device's user last changed the setting, or 0. */
   readonly setAtMs: number
 }
 
-/** Returns the last value of a setting if an admin on 0.3.0 has set it, and no newer admin has got it. Members cannot prove it. */
+/** Returns the last value of a restricted setting if an admin on 0.3.0 has set it, and no newer admin has got it. Members cannot prove it. */
 export function unprovableValueOf(settings: readonly AdminSetting[]): string | number | undefined {
   const [last] = settings.filter(({ setAtMs }) => setAtMs > 0).sort((a, b) => b.setAtMs - a.setAtMs)
   const isProvable = settings.some(({ isReleased, value }) => !isReleased && value === last?.value)
-  return isProvable ? undefined : last?.value
+  return isProvable || last?.isOpenToMembers ? undefined : last?.value
 }
