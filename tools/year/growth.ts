@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import type { Table } from '../../client/messaging/store/message-store.js'
 import { openSqlite } from '../../client/platform/sqlite/sqlite.js'
+import { quantile } from '../bench/measure.js'
 import type { Device } from './device.js'
 import type { SimulatedNode } from './town.js'
 
@@ -142,8 +143,8 @@ export function findWorkGrowth(days: readonly DailyWork[]): ReadonlyMap<string, 
 
 /** The repair of one large gap reads many rows. A mean would report that as growth, or hide growth behind it in the baseline. */
 function medianRowsPerStep(days: readonly DailyWork[]): number {
-  const ratios = days.map(({ rows, steps }) => rows / Math.max(1, steps)).sort((a, b) => a - b)
-  return ratios[Math.floor(ratios.length / 2)] ?? 0
+  const ratios = days.map(({ rows, steps }) => rows / Math.max(1, steps))
+  return quantile(ratios, 0.5)
 }
 
 export function formatRowCounts(rows: RowCounts): string {
