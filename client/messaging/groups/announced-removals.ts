@@ -8,6 +8,7 @@
 import { describeReason } from '../../../proto/reasons.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { loadMlsState, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
+import { commitEndOfMembership } from '../membership/kept-names.js'
 import {
   hasUncommittedRemoval,
   latestSuccessorKeyOf,
@@ -16,7 +17,6 @@ import {
   stopAwaiting,
 } from '../membership/membership.js'
 import {
-  commitEndOfMembership,
   dropPendingAdditions,
   giveUpChange,
   isRemovalQueued,
@@ -83,7 +83,7 @@ export async function recordAnnouncedRemoval(
       .find('pendingCommits', key)
       ?.added.some((one) => one.name === name)
     if (isBeingAdded) queueGroupChange(deps, transaction, key, { want: 'remove', name })
-    commitEndOfMembership(deps, transaction, key, name)
+    commitEndOfMembership(deps, transaction, key, name, { isAuthor: by === deps.name })
   } else if (memberDevicesOf(group, name).length === 0) {
     return backdateRemoval(deps, transaction, key, name, atMs)
   } else {

@@ -11,9 +11,13 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
-import { possibleMembersWithoutDevice, stopAwaiting } from '../membership/membership.js'
 import {
   commitEndOfMembership,
+  isKeptByCommits,
+  updateKeptNames,
+} from '../membership/kept-names.js'
+import { possibleMembersWithoutDevice, stopAwaiting } from '../membership/membership.js'
+import {
   dropPendingChanges,
   isRemovalQueued,
   joinedUnreplacedGroups,
@@ -40,6 +44,10 @@ import { isUnconfirmedAfterAbsence } from './resync/resync-state.js'
 export interface DeviceRemovalReason {
   /** Indices of the removed leaves that their names no longer list. */
   readonly unlisted: readonly number[]
+  /** Indices of the leaves that the committer has marked as unlisted, whether or not we agree. */
+  readonly marked: readonly number[]
+  /** The names that had no device, and whose membership the commit ends. */
+  readonly ended: readonly string[]
   /** Whether their names remain members. False after a commit of an older client, which gives no reason. */
   readonly mayReturn: boolean
 }
@@ -79,7 +87,13 @@ export function deviceRemovalReasonOf(
   reading: RowReader,
   before: GroupRow,
   after: GroupRow,
-  { group, committer, removed, unlistedLeaves }: Extract<ReceiveResult, { kind: 'commit' }>,
+  {
+    group,
+    committer,
+    removed,
+    unlistedLeaves,
+    ended = [],
+  }: Extract<ReceiveResult, { kind: 'commit' }>,
 ): DeviceRemovalReason {
   const isMarking = supportsAnnouncedRemovals(group, committer.leafIndex)
   const unlisted = removed
@@ -93,7 +107,12 @@ export function deviceRemovalReasonOf(
   // While our own leaf lacks support for announced removals, we would not be told if a member removed the name
   // afterwards.
   const mayReturn = isMarking && supportsAnnouncedRemovals(group, after.ownLeaf)
-  return { unlisted: unlisted.map(({ leafIndex }) => leafIndex), mayReturn }
+  return {
+    unlisted: unlisted.map(({ leafIndex }) => leafIndex),
+    marked: unlistedLeaves,
+    ended,
+    mayReturn,
+  }
 }
 
 /**
@@ -105,9 +124,11 @@ export function handleNamesWithoutDevices(
   transaction: Transaction,
   before: GroupRow,
   after: GroupRow,
-  { unlisted, mayReturn }: DeviceRemovalReason,
+  reason: DeviceRemovalReason,
   { isOwn }: { readonly isOwn: boolean },
 ): string[] {
+  const { unlisted, mayReturn } = reason
+  updateKeptNames(deps, transaction, before, reason)
   const explained: string[] = []
   for (const name of memberNamesOf(before).filter(
     (one) => memberDevicesOf(after, one).length === 0,
@@ -131,8 +152,9 @@ export function handleNamesWithoutDevices(
     if (conversation.startsWith('@')) continue
     const note = { conversation, note: 'left', sender: name, text: 'no-device' } as const
     addSystemMessage(deps, transaction, { ...note, names: [name] })
-    // Any member can add a leaf under another name, so an unchecked leaf proves no membership.
-    const wasMember = leaves.some(({ deviceKey }) => !hasKey(before.unchecked ?? [], deviceKey))
+    // A leaf that we never saw listed may be forged. But without admins, its forger could as well have invited the name.
+    const wasMember =
+      !before.roles || leaves.some(({ deviceKey }) => !hasKey(before.unchecked ?? [], deviceKey))
     // Another member's commit may be weeks old, and the announcement of a later removal may have expired in our mailbox.
     if (!isOwn && isUnconfirmedAfterAbsence(transaction, after.key)) {
       dropDeviceAdditions(transaction, after.key, name)
@@ -258,9 +280,11 @@ export function confirmDoubtedMembers(
   key: string,
   names?: readonly string[],
 ): void {
-  const { doubted = [], roles } = transaction.find('groups', key) ?? {}
-  for (const name of names ?? roles?.seniority ?? []) {
-    if (!doubted.includes(name) || (roles && !roles.seniority.includes(name))) continue
+  const group = transaction.find('groups', key)
+  if (group?.doubted === undefined) return
+  for (const name of group.doubted) {
+    if (names && !names.includes(name)) continue
+    if ((group.roles || !names) && !isKeptByCommits(group, name)) continue
     stopAwaiting(transaction, key, name)
     keepAsMemberWithoutDevice(deps, transaction, key, name)
   }

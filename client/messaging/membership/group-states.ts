@@ -121,6 +121,7 @@ function putEncodedStateAndRow(
   const removals = before?.removals?.filter(({ name }) => hasLeaf(name)) ?? []
   const awaited = before?.awaited?.filter((name) => !hasLeaf(name)) ?? []
   const doubted = before?.doubted?.filter((name) => !hasLeaf(name)) ?? []
+  const kept = before?.kept?.filter((name) => upkeep && !hasLeaf(name)) ?? []
   const row: GroupRow = {
     key,
     conversation,
@@ -139,6 +140,7 @@ function putEncodedStateAndRow(
     ...(removals.length > 0 && { removals }),
     ...(awaited.length > 0 && { awaited }),
     ...(doubted.length > 0 && { doubted }),
+    ...(kept.length > 0 && { kept }),
     ...(!isConfirmed && marks.inviter !== undefined && { inviter: marks.inviter }),
     ...(marks.leafUpdate && { leafUpdate: marks.leafUpdate }),
   }

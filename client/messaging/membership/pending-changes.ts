@@ -13,11 +13,7 @@ import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupChangeRow, GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
-import {
-  hasUncommittedRemoval,
-  mayReaddAutomatically,
-  possibleMembersWithoutDevice,
-} from './membership.js'
+import { hasUncommittedRemoval, mayReaddAutomatically } from './membership.js'
 
 export interface GroupChange {
   readonly want: GroupChangeRow['want']
@@ -229,22 +225,6 @@ export function dropPendingChanges(
 ): void {
   for (const { key } of pendingChangesOf(transaction, group).filter(matches))
     transaction.remove('pendingChanges', key)
-}
-
-/** Lets an admin commit that a name without a device is no member any more. Until then, other members could add it again. */
-export function commitEndOfMembership(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  key: string,
-  name: string,
-): void {
-  const group = transaction.find('groups', key)
-  if (!group?.roles?.admins.includes(deps.name) || !group.roles.seniority.includes(name)) return
-  if (
-    memberDevicesOf(group, name).length === 0 &&
-    !possibleMembersWithoutDevice(group).includes(name)
-  )
-    queueGroupChange(deps, transaction, key, { want: 'refresh', name: deps.name })
 }
 
 /** Drops the renewal that a device has asked for, because it has written or committed in our epoch. */

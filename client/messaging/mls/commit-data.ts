@@ -13,6 +13,7 @@ export interface CommitData {
   readonly sequencer?: Uint8Array | undefined
   readonly madeAtMs?: number
   readonly awaited?: readonly string[]
+  readonly ended?: readonly string[]
 }
 
 export function encodeCommitData({
@@ -21,12 +22,14 @@ export function encodeCommitData({
   sequencer,
   madeAtMs,
   awaited = [],
+  ended = [],
 }: {
   readonly claim?: RoleClaim | undefined
   readonly unlisted?: readonly number[]
   readonly sequencer?: Uint8Array
   readonly madeAtMs?: number
   readonly awaited?: readonly string[]
+  readonly ended?: readonly string[]
 }): Uint8Array {
   return encode(wire.CommitData, {
     ...(unlisted.length > 0 && { unlisted: Uint8Array.from(unlisted) }),
@@ -34,23 +37,24 @@ export function encodeCommitData({
     ...(sequencer && { sequencerNodeKey: sequencer }),
     ...(madeAtMs && { madeAtMs }),
     awaited: [...awaited],
+    ended: [...ended],
   })
 }
 
-/** @param options Unless allowed, a move, a time and awaited names are malformed, as they are for older clients. */
+/** @param options Unless allowed, a move, a time and names are malformed, as they are for older clients. */
 export function decodeCommitData(
   bytes: Uint8Array,
   { mayMove = false, mayHaveTime = false } = {},
 ): CommitData {
   try {
-    const { unlisted, roles, sequencerNodeKey, madeAtMs, awaited } = decodeCanonical(
+    const { unlisted, roles, sequencerNodeKey, madeAtMs, awaited, ended } = decodeCanonical(
       wire.CommitData,
       bytes,
       rolesBytesMax,
       'Commit data',
     )
     const claim = roles?.length ? decodeRoleClaim(roles) : undefined
-    if ((madeAtMs || awaited?.length) && !mayHaveTime)
+    if ((madeAtMs || awaited?.length || ended?.length) && !mayHaveTime)
       throw new RefusedError('malformed', 'This commit cannot state a time or names.')
     const time = madeAtMs && { madeAtMs: expectTimestampMs(madeAtMs, 'Commit time') }
     const data = {
@@ -58,6 +62,7 @@ export function decodeCommitData(
       unlistedLeaves: [...(unlisted ?? [])],
       ...time,
       ...(awaited?.length && { awaited }),
+      ...(ended?.length && { ended }),
     }
     if (!sequencerNodeKey?.length) return data
     if (!mayMove) throw new RefusedError('malformed', 'This commit cannot move its group.')

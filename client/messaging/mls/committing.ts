@@ -47,6 +47,8 @@ export interface MembershipChange {
   readonly unlisted?: readonly number[]
   /** The members that have no device in the group. The commit states them only if the group is movable. */
   readonly awaited?: readonly string[]
+  /** The names without a device that are no members any more. The same condition applies. */
+  readonly ended?: readonly string[]
   /** Our home node that orders the commits from now on. The group must be movable, and the commit otherwise empty. */
   readonly sequencer?: Uint8Array
   /** The name that has created the group. The Welcome states it if the group has moved. */
@@ -97,7 +99,7 @@ async function createCommitFromState(
   expectNewKeys(state, change)
   const context = { state: withCurrentCapabilities(state, change), cipherSuite: engine.suite }
   const extraProposals = proposalsOf(change)
-  const stated = isMovable(state) ? change : { ...change, madeAtMs: 0, awaited: [] }
+  const stated = isMovable(state) ? change : { ...change, madeAtMs: 0, awaited: [], ended: [] }
   const roles = rolesAfterCommit(
     state,
     commitSummaryOf(state, change),

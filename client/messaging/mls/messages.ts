@@ -73,6 +73,8 @@ export type ReceiveResult =
       readonly unlistedLeaves: readonly number[]
       /** The time that the committer states, if any. */
       readonly madeAtMs?: number
+      /** The names without a device that the committer says are no members any more. */
+      readonly ended?: readonly string[]
       readonly isSelfRemoved: boolean
       /** Whether the commit removed this device and added it again. A Welcome then brings it back. */
       readonly isSelfRenewed: boolean
@@ -373,7 +375,7 @@ async function receiveCommit(
     proposal.proposalType === 'add' ? [memberFromLeaf(0, proposal.add.keyPackage.leafNode)] : [],
   )
   const isGroupMovable = isMovable(state)
-  const { claim, unlistedLeaves, sequencer, madeAtMs, awaited } = decodeCommitData(
+  const { claim, unlistedLeaves, sequencer, madeAtMs, awaited, ended } = decodeCommitData(
     message.authenticatedData,
     {
       mayMove: isGroupMovable && proposals.length === 0,
@@ -426,6 +428,7 @@ async function receiveCommit(
     removed,
     unlistedLeaves,
     ...(madeAtMs && { madeAtMs }),
+    ...(ended && { ended }),
     isSelfRemoved,
     isSelfRenewed: false,
   }

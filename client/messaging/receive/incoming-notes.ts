@@ -7,9 +7,9 @@ import { conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { correctRemovalNote } from '../groups/leave-notes.js'
 import { memberDevicesOf } from '../membership/group-states.js'
+import { commitEndOfMembership } from '../membership/kept-names.js'
 import { stopAwaiting } from '../membership/membership.js'
 import {
-  commitEndOfMembership,
   dropPendingAdditions,
   ownTurnIndex,
   queueGroupChange,

@@ -1,26 +1,17 @@
 /** Tests that a name that has replaced all its devices and its key returns to its groups, unless it was removed. */
+
 import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import type { RecipientInfo } from '../../../client/messaging/mail/mail.js'
 import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
 import { shouldWaitForUser } from '../../../client/messaging/send/unreachable-names.js'
 import type { DeliveryState } from '../../../client/messaging/store/rows/history-rows.js'
-import { takeOver } from './hostile.js'
-import { createWorld, Device, openUser, register, type World } from './people.js'
+import { createWorld, Device, openUser, register } from './people.js'
+import { recover } from './recover.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { closeAll, createGroupOfThree, notesOf } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
-
-/** Does what `recover` does: a new device with a new owner key replaces the old one. */
-async function recover(t: Test, place: World, lost: Device): Promise<Device> {
-  lost.kill()
-  const fresh = new Device(place, lost.name)
-  register(place, lost.name, [fresh], 2)
-  await fresh.open()
-  t.teardown(() => closeAll([fresh]))
-  return fresh
-}
 
 /** Returns a group of three in which all members have received a message from carol. */
 async function walks(t: Test, seed: number) {
@@ -122,85 +113,6 @@ for (const source of ['a Welcome', 'the sequencer'] as const) {
     t.equal(fresh.messenger.conversation(key), undefined)
   })
 }
-
-/** Returns a group in which carol has been without a device for weeks, which bob has missed. */
-async function recoveredDuringAbsence(t: Test, hasAdmins: boolean) {
-  const place = createWorld(5035)
-  const { clock } = place
-  place.office.keepCommitLog()
-  const alice = await openUser(place, 'alice')
-  const bob = await openUser(place, 'bob')
-  const carol = await openUser(place, 'carol')
-  t.teardown(() => closeAll([alice, bob]))
-  const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins })
-  await clock.pass(hourMs)
-  for (const { messenger } of [bob, carol]) await messenger.acceptRequest(key)
-  await carol.messenger.sendGroup(key, 'Hello')
-  await clock.pass(hourMs)
-  await bob.messenger.close()
-  const fresh = await recover(t, place, carol)
-  await alice.messenger.checkContact('carol')
-  await clock.pass(dayMs)
-  // The admin makes a further commit.
-  const dave = await openUser(place, 'dave')
-  await dave.messenger.close()
-  await alice.messenger.invite(key, ['dave'])
-  await clock.pass(dayMs)
-  const isBackOnceBobAccepts = async () => {
-    await bob.messenger.checkContact('carol')
-    await bob.messenger.accept('carol')
-    await clock.pass(3 * dayMs)
-    return fresh.messenger.conversation(key) !== undefined
-  }
-  return { clock, alice, bob, key, isBackOnceBobAccepts }
-}
-
-for (const hasAdmins of [true, false]) {
-  const kind = hasAdmins ? 'with admins' : 'without admins'
-  t.test(`a member who was away adds a recovered name to a group ${kind}`, async (t) => {
-    const { clock, alice, bob, isBackOnceBobAccepts } = await recoveredDuringAbsence(t, hasAdmins)
-    await clock.pass(15 * dayMs)
-    await bob.open()
-    await clock.pass(3 * hourMs)
-    await alice.messenger.close()
-    t.ok(await isBackOnceBobAccepts())
-  })
-
-  t.test(`a member who was away adds no removed name to a group ${kind}`, async (t) => {
-    const { clock, alice, bob, key, isBackOnceBobAccepts } = await recoveredDuringAbsence(
-      t,
-      hasAdmins,
-    )
-    await alice.messenger.remove(key, 'carol')
-    await clock.pass(15 * dayMs)
-    await bob.open()
-    t.notOk(await isBackOnceBobAccepts())
-  })
-}
-
-t.test('an old answer does not bring back a name that was removed since', async (t) => {
-  const { clock, alice, bob, key, isBackOnceBobAccepts } = await recoveredDuringAbsence(t, false)
-  const answeredAtMs = clock.nowMs()
-  await alice.messenger.remove(key, 'carol')
-  await clock.pass(15 * dayMs)
-  const send = await takeOver(alice, key)
-  await bob.open()
-  await clock.pass(60_000)
-  await send(
-    bob,
-    { kind: 'gap-answer', parts: [], snapshot: [], hasMore: false, awaited: ['carol'] },
-    answeredAtMs,
-  )
-  t.notOk(await isBackOnceBobAccepts())
-})
-
-t.test('the log alone tells a member who was away that a recovered name has stayed', async (t) => {
-  const { clock, alice, bob, isBackOnceBobAccepts } = await recoveredDuringAbsence(t, true)
-  await alice.messenger.close()
-  await clock.pass(15 * dayMs)
-  await bob.open()
-  t.ok(await isBackOnceBobAccepts())
-})
 
 t.test('a name that is removed after it has recovered stays out', async (t) => {
   const { place, clock, alice, bob, carol, key } = await walks(t, 5015)

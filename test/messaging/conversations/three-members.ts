@@ -18,7 +18,7 @@ export async function createGroupOfThree(place: World, creator?: Device) {
 }
 
 export async function closeAll(devices: readonly Device[]): Promise<void> {
-  for (const device of devices) await device.messenger.close()
+  for (const device of devices) if (device.isAlive) await device.messenger.close()
 }
 
 /** Returns the system messages of a conversation, such as "alice removed carol". */

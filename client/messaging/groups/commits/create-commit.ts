@@ -109,11 +109,15 @@ export async function createPendingCommit(
   const unlisted = remove
     .filter((leaf) => isOnlyUnlisted(transaction, row, leaf))
     .map(({ leafIndex }) => leafIndex)
+  const ended = changes
+    .filter(({ want, name }) => want === 'refresh' && name !== deps.name)
+    .map(({ name }) => name)
   const contents: MembershipChange = {
     ...(added.length > 0 && { add: added.map((one) => one.package) }),
     ...(remove.length > 0 && { remove: removed, unlisted }),
     claim,
     awaited: possibleMembersWithoutDevice(row),
+    ended,
     founder: founderOf(transaction, row),
     createdAtMs: creationTimes.find(transaction, key)?.atMs,
     madeAtMs: Math.floor(deps.timeMs()),
@@ -132,6 +136,7 @@ export async function createPendingCommit(
     ...(await sealForSequencer(deps, transaction, row, made.current, made.commit)),
     added: added.map(({ name, deviceKey }) => ({ name, deviceKey })),
     ...(unlisted.length > 0 && { unlisted }),
+    ...(ended.length > 0 && { ended }),
     ...(hasUnconfirmedCommit(transaction, key) && { isUnordered: true }),
     attempts: 0,
     dueAtMs: deps.clock.nowMs(),

@@ -6,12 +6,9 @@
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { loadMlsState, memberDevicesOf, saveMlsStateAndRow } from '../../membership/group-states.js'
+import { commitEndOfMembership } from '../../membership/kept-names.js'
 import { founderOf } from '../../membership/membership.js'
-import {
-  commitEndOfMembership,
-  isOnlyLeafUpdatePending,
-  pendingChangesOf,
-} from '../../membership/pending-changes.js'
+import { isOnlyLeafUpdatePending, pendingChangesOf } from '../../membership/pending-changes.js'
 import { decodeGroup, describeGroup, wipeGroupSecrets } from '../../mls/group.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { commitTriesMax } from '../../runtime/limits.js'
@@ -167,6 +164,7 @@ async function applyOwnCommit(
     if (memberDevicesOf(before, name).length === 0)
       commitEndOfMembership(deps, transaction, after.key, name)
   await queueCommitAndWelcome(deps, transaction, before, pending)
+  const { unlisted = [], ended = [] } = pending
   await runStepsAfterCommit(deps, transaction, {
     before,
     after,
@@ -175,7 +173,7 @@ async function applyOwnCommit(
     arrivedAtMs: deps.timeMs(),
     effectiveAtMs: deps.timeMs(),
     added,
-    departure: { unlisted: pending.unlisted ?? [], mayReturn: true },
+    departure: { unlisted, marked: unlisted, ended, mayReturn: true },
     message: pending.commit,
     isLeafUpdate,
   })
@@ -186,7 +184,8 @@ function isChangeFulfilled(
   { members }: GroupRow,
   added: PendingCommitRow['added'],
 ): boolean {
-  if (want === 'refresh') return true
+  // `updateKeptNames` handles a refresh for a name without a device.
+  if (want === 'refresh') return members.some((leaf) => leaf.name === name)
   if (want === 'renew') return added.some((one) => matchesDevice(one, name, deviceKey))
   const isIn = members.some((leaf) => matchesDevice(leaf, name, deviceKey))
   return want === 'add' ? isIn : !isIn

@@ -56,6 +56,7 @@ export async function dropOutdatedChanges(
   transaction.put('groups', {
     ...(transaction.find('groups', key) ?? known),
     removals: removals.filter(isStillToBeMade),
+    kept: [],
   })
   clearRemovalsOfMembers(transaction, {
     key,

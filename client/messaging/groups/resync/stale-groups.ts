@@ -16,6 +16,7 @@ import { awaitsLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { seemsReplaced } from '../../legacy/missed-successors.js'
 import { probeWithEmptyCommit } from '../../legacy/probes.js'
 import { loadMlsState } from '../../membership/group-states.js'
+import { isKeptByCommits } from '../../membership/kept-names.js'
 import {
   dropPendingAdditions,
   dropPendingChanges,
@@ -123,7 +124,7 @@ export function markStateStale(
   transaction.remove('pendingCommits', key)
   // Another read of the log would not help.
   if (read !== undefined) logReads.put(transaction, key, read)
-  dropPendingChanges(transaction, key, ({ want }) => want === 'refresh')
+  dropPendingChanges(transaction, key, ({ want, name }) => want === 'refresh' && name === deps.name)
   const resync = transaction.find('resyncs', key)
   if (resync === undefined) return
   const dueAtMs = deps.clock.nowMs()
@@ -344,9 +345,10 @@ async function awaitMemberAnswer(
   // re-adds this device.
   if (attempts <= decryptTriesMax && transaction.list('waiting').some((row) => row.group === key))
     return transaction.put('resyncs', { ...resync, dueAtMs: retryAtMs(deps, attempts) })
-  const isDeviceWaiting = pendingChangesOf(transaction, key).some(
-    (one) => one.want === 'add' && one.deviceKey,
-  )
+  // The new device of a recovered name is queued only once its membership is confirmed.
+  const isDeviceWaiting =
+    group.doubted?.some((name) => isKeptByCommits(group, name)) ||
+    pendingChangesOf(transaction, key).some((one) => one.want === 'add' && one.deviceKey)
   const timeoutMs =
     isDeviceWaiting && canMove(group)
       ? Math.min(waitingDeviceDoubtMs, deps.timings.doubtMs)

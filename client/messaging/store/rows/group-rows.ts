@@ -53,6 +53,8 @@ export interface GroupRow extends Row {
   readonly awaited?: readonly string[]
   /** The names that would be `awaited`, except that this device may have missed their removal. */
   readonly doubted?: readonly string[]
+  /** Without admins, the names without a device that the commits show to be members (`../../membership/kept-names.ts`). */
+  readonly kept?: readonly string[]
   /** Whether another member has sent a message in the group. */
   readonly isConfirmed: boolean
   /**
@@ -97,6 +99,8 @@ export interface PendingCommitRow extends Row, StoredCommitEnvelope {
   readonly added: readonly { readonly name: string; readonly deviceKey: Uint8Array }[]
   /** The indices of the leaves that the commit removes only because their names no longer list them. */
   readonly unlisted?: readonly number[]
+  /** The names without a device whose membership the commit ends. */
+  readonly ended?: readonly string[]
   /** Since when the sequencer has not answered while other nodes did, by the nodes' clocks. */
   readonly silentSinceMs?: number | undefined
   readonly attempts: number
@@ -139,8 +143,9 @@ export interface UnprovenCommitRow extends Row, StoredCommitEnvelope {
 export interface GroupChangeRow extends Row {
   readonly group: string
   /**
-   * The kind of change. `refresh` renews our keys. `renew` removes a device that has fallen behind and adds it again,
-   * in one commit. The last five change roles (`../../groups/roles/role-changes.ts`); with `allow` and `restrict`, `name`
+   * The kind of change. `refresh` renews our keys; with another name than ours, it also states that this name is no member
+   * any more. `renew` removes a device that has fallen behind and adds it again, in one commit.
+   * The last five change roles (`../../groups/roles/role-changes.ts`); with `allow` and `restrict`, `name`
    * is a right.
    */
   readonly want:
