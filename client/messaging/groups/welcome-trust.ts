@@ -23,6 +23,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { directConversationKey } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
+import { hasHeldCommit } from './commits/commit-order.js'
 
 /**
  * How far a Welcome is trusted. With `renewal`, it is accepted only because it keeps the roles, and its sender may not
@@ -54,10 +55,12 @@ export function trustInWelcome(
   if (hasPermission(known, sender, 'manage') || sender === deps.name) return 'full'
   // Any member can trigger a resync. Only a real absence shows that the roles may have changed without us.
   if (resync?.isAfterAbsence || known.inviter === sender) return 'full'
-  // If the member who removed our leaf withholds the Welcome, another member sends one.
+  // If the member who removed our leaf withholds the Welcome, another member sends one. Its commit stays held for as long
+  // as the sequencer is silent.
   const isExpected =
     resync?.renewedBy !== undefined ||
-    (resync?.isForgotten && isResyncUnanswered(deps, reading, known.key))
+    (resync?.isForgotten &&
+      (hasHeldCommit(reading, known.key) || isResyncUnanswered(deps, reading, known.key)))
   return isExpected && keepsRolesAndAdminDevice(known, welcome) ? 'renewal' : 'none'
 }
 

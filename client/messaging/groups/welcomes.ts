@@ -35,6 +35,7 @@ import type { Transaction } from '../store/transactions.js'
 import { probeAllMembers } from '../streams/gap-requests.js'
 import { refreshReaders } from '../streams/readers.js'
 import { retryWaitingMessages } from './commits/after-commit.js'
+import { hasHeldCommit } from './commits/commit-order.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
 import { repeatChangesOfLostBranch } from './commits/sequencer-moves.js'
 import { isWelcomeReplaced, supersedeFormerGroups } from './former-direct-groups.js'
@@ -122,7 +123,7 @@ function waitForRemoval(
   const known = transaction.find('groups', key)
   if (known === undefined || description.epoch <= known.epoch) return false
   if (trustInWelcome(deps, transaction, known, description, inviter.name) !== 'none') return false
-  if (transaction.find('unconfirmedCommits', key)?.isHeld) return true
+  if (hasHeldCommit(transaction, key)) return true
   if (!hasWaited && !transaction.find('resyncs', key))
     startResync(deps, transaction, key, deps.timeMs())
   return !hasWaited || resyncStateOf(transaction, key) === 'reading-log'

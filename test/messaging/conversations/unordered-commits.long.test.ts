@@ -1,5 +1,7 @@
 /** Tests that members add devices while the sequencer and the admins are away. */
+
 import t from 'tap'
+import { pendingChangeRowKey } from '../../../client/messaging/membership/pending-changes.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { day, hour, minute } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
@@ -164,3 +166,40 @@ t.test('a device that is often offline still notices that the sequencer is gone'
   }
   t.equal(tablet.messenger.conversation(key)?.standing, 'open')
 })
+
+t.test(
+  'a device that is renewed without a slot and without asking stays in the group',
+  async (t) => {
+    const { clock, office, alice, bob, phone, laptop, key, addDevice, expectAllRead } =
+      await createWalks(t)
+    const desktop = await addDevice('carol', phone, laptop)
+    await desktop.messenger.close()
+    await phone.messenger.checkContact('carol')
+    await clock.pass(hour)
+    office.silent.add('alice')
+    await desktop.open()
+    await expectAllRead('One', bob, desktop)
+    for (const { messenger } of [alice, bob, phone, laptop]) await messenger.close()
+    const tablet = await addDevice('bob', bob)
+    // Bob wrongly believes that the Welcome of the desktop has expired.
+    const changes = [
+      { want: 'renew', name: 'carol', deviceKey: desktop.signer.publicKey },
+      { want: 'add', name: 'bob', deviceKey: tablet.signer.publicKey },
+    ] as const
+    await bob.memory.commit(
+      changes.map((change) => ({
+        table: 'wishes',
+        put: {
+          ...change,
+          key: pendingChangeRowKey(key, change),
+          group: key,
+          attempts: 0,
+          dueAtMs: clock.nowMs(),
+        },
+      })),
+    )
+    await bob.open()
+    await clock.pass(12 * hour)
+    await expectAllRead('Two', bob, tablet, desktop)
+  },
+)

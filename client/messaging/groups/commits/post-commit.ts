@@ -152,7 +152,8 @@ async function applyOwnCommit(
   const after = saveMlsStateAndRow(transaction, next, { ...before, encrypted: 0, ...schedule })
   unansweredAbsences.remove(transaction, before.key)
   wipeGroupSecrets(current)
-  for (const change of pendingChangesOf(transaction, after.key)) {
+  const changes = pendingChangesOf(transaction, after.key)
+  for (const change of changes) {
     const isDone = isRoleChange(change)
       ? (after.roles === undefined && founderOf(transaction, after) !== deps.name) ||
         isRoleChangeDone(after, deps.name, change)
@@ -163,7 +164,7 @@ async function applyOwnCommit(
   for (const name of after.roles?.seniority ?? [])
     if (memberDevicesOf(before, name).length === 0)
       commitEndOfMembership(deps, transaction, after.key, name)
-  await queueCommitAndWelcome(deps, transaction, before, pending)
+  await queueCommitAndWelcome(deps, transaction, before, pending, changes)
   const { unlisted = [], ended = [] } = pending
   await runStepsAfterCommit(deps, transaction, {
     before,
@@ -201,14 +202,20 @@ async function queueCommitAndWelcome(
   transaction: Transaction,
   before: GroupRow,
   pending: PendingCommitRow,
+  changes: readonly GroupChangeRow[],
 ): Promise<void> {
   const { commit: message, welcome, added } = pending
   const { conversation, key: group, creator } = before
   const invitedAtMs = dropObsoleteWelcomes(transaction, group, added)
-  // A re-added device cannot apply this commit and does not need to, because it gets the Welcome.
-  const isRenewed = ({ deviceKey }: LeafRow) =>
-    added.some((one) => equalBytes(one.deviceKey, deviceKey))
-  const recipients = deviceKeysByName(before.members.filter((leaf) => !isRenewed(leaf)))
+  // A re-added device gets the Welcome instead. If it has not asked for that, it looks for the commit, which only a slot puts
+  // into the log.
+  const needsCommit = (leaf: LeafRow): boolean =>
+    !added.some((one) => equalBytes(one.deviceKey, leaf.deviceKey)) ||
+    (pending.isUnordered === true &&
+      !changes.some(
+        ({ request, name, deviceKey }) => request && matchesDevice(leaf, name, deviceKey),
+      ))
+  const recipients = deviceKeysByName(before.members.filter(needsCommit))
   const isForCreator = recipients
     .get(creator)
     ?.some((key) => !equalBytes(key, deps.engine.deviceKey))
