@@ -1,8 +1,8 @@
 /** Tests that on every device a reply is shown after the message it answers, however wrong the clocks are. */
 import t from 'tap'
 import { createSeededRandom } from '../../../client/mixnet/seeded-random.js'
+import { noFaults } from './office-settings.js'
 import { createWorld, type Device, openUser, type World } from './people.js'
-import { noFaults } from './post-office.js'
 
 const second = 1_000
 const hour = 3_600 * second

@@ -4,8 +4,8 @@ import { ClientError } from '../../../client/core/errors.js'
 import type { Mail } from '../../../client/messaging/mail/mail.js'
 import { unprovenCommitsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
+import { noFaults } from './office-settings.js'
 import { createWorld, type Device, openUser, type World } from './people.js'
-import { noFaults } from './post-office.js'
 import { notesOf } from './three-members.js'
 
 const hourMs = 3_600_000

@@ -5,8 +5,8 @@ import { positionFromTimestamps } from '../../../client/messaging/conversations/
 import { NothingSavedError } from '../../../client/messaging/store/message-store.js'
 import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 import { matches } from '../../support/matches.js'
+import { noFaults } from './office-settings.js'
 import { createWorld, Device, openDevices, openUser, register } from './people.js'
-import { noFaults } from './post-office.js'
 
 async function last(device: Device, conversation: string) {
   const message = (await device.messenger.history(conversation))

@@ -5,8 +5,8 @@ import { decodeGroup } from '../../../client/messaging/mls/group.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import { matches } from '../../support/matches.js'
 import { encryptionKeyOf, withCopiedKey } from '../copied-key.js'
+import { noFaults } from './office-settings.js'
 import { createWorld, Device, openDevices, openUser, register } from './people.js'
-import { noFaults } from './post-office.js'
 import { closeAll, createGroupOfThree, joined } from './three-members.js'
 
 t.test('tracks the delivery of a group message per member', async (t) => {

@@ -6,8 +6,8 @@ import { encodeInner } from '../../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
 import { foreignWaitingBytesMax } from '../../../client/messaging/runtime/limits.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
+import { noFaults } from './office-settings.js'
 import { createWorld, Device, federationId, openUser, register, type World } from './people.js'
-import { noFaults } from './post-office.js'
 
 async function last(device: Device, conversation: string) {
   const all = await device.messenger.history(conversation)

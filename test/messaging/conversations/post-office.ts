@@ -27,19 +27,9 @@ import {
 } from '../../../proto/requests/contact-tokens.js'
 import { welcomeRetentionMs } from '../../../proto/requests/kept-welcomes.js'
 import type { CommitOrder } from '../../../proto/requests/messages.js'
+import { FakeKeyPackages } from './fake-key-packages.js'
+import { dayMs, OfficeSettings, retentionMs } from './office-settings.js'
 import type { VirtualClock } from './virtual-clock.js'
-
-export interface Faults {
-  /** The probability, from 0 to 1, that a request is lost. It applies separately to the response. */
-  readonly loss: number
-  /** The probability that an envelope is delivered twice. */
-  readonly repeat: number
-  /** The probability that an envelope is overtaken by later ones. */
-  readonly reorder: number
-  readonly delayMsMax: number
-}
-
-export const noFaults: Faults = { loss: 0, repeat: 0, reorder: 0, delayMsMax: 0 }
 
 interface Stored {
   letter: OutgoingEnvelope
@@ -51,11 +41,6 @@ interface Stored {
   isDropped?: boolean
 }
 
-interface Published {
-  readonly bytes: Uint8Array
-  readonly untilMs: number
-}
-
 interface Line {
   readonly take: EnvelopeHandler
   isOpen: boolean
@@ -65,63 +50,25 @@ interface Line {
   readAtMs?: number
 }
 
-const dayMs = 86_400_000
-const retentionMs = 14 * dayMs
 /** How long nodes remember that an envelope has expired. */
 const expiredKnownMs = 7 * dayMs
-/** The number of one-time key packages that a device publishes. */
-const packagesFull = 3
 
-export class PostOffice {
-  faults: Faults = noFaults
+export class PostOffice extends OfficeSettings {
   /** The envelopes that home nodes have stored, in order. */
   readonly accepted: OutgoingEnvelope[] = []
   /** How often clients have fetched their mailboxes. */
   fetches = 0
   readonly direct = new Map<string, EnvelopeHandler>()
-  /** Names whose envelopes wait at a relay, which answers `queued`. */
-  readonly relayed = new Set<string>()
-  /** Names whose envelopes are lost although their home node reports them as stored. */
-  readonly swallowed = new Set<string>()
-  /** Names whose home node answers neither requests for a commit slot nor status queries. */
-  readonly silent = new Set<string>()
-  /** The keys (hex) of single nodes that answer no request for a commit slot. */
-  readonly silentNodes = new Set<string>()
-  /** Names whose mailboxes refuse envelopes because they are full. */
-  readonly full = new Set<string>()
-  /** How far the home nodes' clock is ahead when they report that a mailbox has been read. */
-  aheadMs = 0
-  /**
-   * How long a commit slot is remembered after its commit was stored. Nodes of `2cf1d87` forget it with the envelope.
-   */
-  placesKnownMs = retentionMs
-  /** If true, nodes do not report the commit slots of names that have left them, like nodes of `2cf1d87`. */
-  areMovesForgotten = false
-  /** If false, nodes refuse to read a commit slot, like those of 0.3.0. */
-  servesCommitLog = true
-  /** If true, nodes grant the longer retention of Welcomes. */
-  keepsWelcomes = false
-  /** If true, nodes keep a commit as long as its slot, also if the creator has not fetched it. */
-  keepsUnfetchedCommits = false
   /** How often clients have read a commit slot. */
   slotReads = 0
   /** How often clients have asked for the state of an envelope. */
   statusChecks = 0
-  /** Names whose clients fetch envelopes and then discard them. */
-  readonly dropped = new Set<string>()
-  /** How far the nodes' clock is ahead when key packages are published. */
-  publishingAheadMs = 0
   /** The contact tokens of each name. */
   readonly words = new Map<string, readonly ContactToken[]>()
-  /** Names that are flooded with envelopes that match their contact token. */
-  readonly flooded = new Set<string>()
-  /** An outdated registration that lookups return as unconfirmed, by the name of the user who asks. */
-  readonly unconfirmed = new Map<string, RecipientInfo>()
   readonly #names = new Map<string, RecipientInfo>()
   readonly #retired = new Map<string, { sequence: number; sinceMs: number }>()
   readonly #lookups = new Map<string, number>()
-  readonly #packages = new Map<string, Published[]>()
-  readonly #lastResorts = new Map<string, Uint8Array>()
+  readonly #packages = new FakeKeyPackages(this)
   readonly #stored = new Map<string, Stored>()
   readonly #queues = new Map<string, string[]>()
   readonly #places = new Map<string, string>()
@@ -135,6 +82,7 @@ export class PostOffice {
     readonly clock: VirtualClock,
     seed: number,
   ) {
+    super()
     const source = createSeededRandom(seed)
     this.#random = () => {
       const [a = 0, b = 0] = source.bytes(2)
@@ -254,13 +202,8 @@ export class PostOffice {
         asked(() =>
           this.registered(name).devices.flatMap((device) => {
             if (wanted !== undefined && !equalBytes(wanted, device)) return []
-            const key = queueOf(name, device)
-            const shelf = this.#packages.get(key) ?? []
-            const live = shelf.filter(({ untilMs }) => untilMs > this.nowMs)
-            const one = live.shift()
-            this.#packages.set(key, live)
-            const bytes = one?.bytes ?? this.#lastResorts.get(key)
-            return bytes ? [{ device, package: bytes, isLastResort: one === undefined }] : []
+            const taken = this.#packages.take(queueOf(name, device))
+            return taken ? [{ device, ...taken }] : []
           }),
         ),
       sendDirect: async (to, letter) => {
@@ -274,7 +217,7 @@ export class PostOffice {
   async openMailbox(options: MailboxOptions): Promise<Mailbox> {
     const { name, device, take, keyPackages } = options
     const key = queueOf(name, device.publicKey)
-    await this.#supply(key, keyPackages)
+    await this.#packages.supply(key, keyPackages)
     const left = new PublishedContactTokens(options.words, new Uint8Array(32), 0)
     await left.syncWithNode(0, (given) => this.#storeContactTokens(name, given))
     const line: Line = { take, isOpen: true, wake: () => undefined, onRead: options.onRead }
@@ -283,7 +226,7 @@ export class PostOffice {
       this.clock.startTimer(dayMs, () => {
         if (!line.isOpen) return
         line.wake()
-        const supplied = this.#supply(key, keyPackages)
+        const supplied = this.#packages.supply(key, keyPackages)
         void supplied
           .then(() => left.syncWithNode(0, (given) => this.#storeContactTokens(name, given)))
           .then(supplyDaily, () => undefined)
@@ -334,19 +277,6 @@ export class PostOffice {
     )
   }
 
-  /** Tops up the device's key packages, as a real mailbox does. */
-  async #supply(key: string, keyPackages: MailboxOptions['keyPackages']): Promise<void> {
-    const live = (this.#packages.get(key) ?? []).filter(({ untilMs }) => untilMs > this.nowMs)
-    const untilMs = this.nowMs + this.publishingAheadMs + keyPackages.lifetimeSeconds * 1_000
-    const { packages, lastResort } = await keyPackages.make(packagesFull - live.length, {
-      withLastResort: true,
-    })
-    this.#packages.set(key, [...live, ...packages.map((bytes) => ({ bytes, untilMs }))])
-    if (lastResort === undefined) return
-    this.#lastResorts.set(key, lastResort)
-    await keyPackages.notePublished?.(new Uint8Array(32), lastResort)
-  }
-
   /** The nodes' time, which a client's wrong clock does not affect. */
   get nowMs(): number {
     return this.clock.elapsedMs()
@@ -382,15 +312,7 @@ export class PostOffice {
 
   /** Discards the one-time key packages of a name, so that a device which has lost its store publishes new ones. */
   loseKeyPackages(name: string): void {
-    for (const queue of [...this.#packages.keys()]) {
-      if (queue.startsWith(`${name}/`)) this.#packages.delete(queue)
-    }
-  }
-
-  /** Keeps commits as long as current nodes do. */
-  keepCommitLog(): void {
-    this.placesKnownMs = 400 * dayMs
-    this.keepsUnfetchedCommits = true
+    this.#packages.lose(name)
   }
 
   /** Copies the commit slots, and returns a function that puts the copy back. */
