@@ -42,9 +42,14 @@ export async function answerInSuccessor(
   const next = transaction.find('groups', latestSuccessorKeyOf(transaction, old.key))
   if (next === undefined) return
   // Without a notice, a removed member would take the old group for the current one, and add new devices to it.
-  if (wasRemovedInSuccessor(transaction, next, name))
+  const isOut = memberDevicesOf(old, name).length === 0
+  if (
+    isOut
+      ? wasRemovedBeforeSuccessor(transaction, old, next, request)
+      : wasRemovedInSuccessor(transaction, next, name)
+  )
     return queueRemovalNotice(deps, transaction, old, request)
-  if (!hasKey(memberDevicesOf(next, name), deviceKey)) return
+  if (isOut || !hasKey(memberDevicesOf(next, name), deviceKey)) return
   const { readers, nextIndex } = streamsRowOf(transaction, old.key)
   const reader = findByDevice(readers, deviceKey)
   if (request.epoch === 0 && reader && reader.fromIndex < nextIndex) {
@@ -56,6 +61,20 @@ export async function answerInSuccessor(
   const id = groupReplacedReceiptIdOf(request.id)
   const { conversation } = next
   scheduleReceipt(deps, transaction, { conversation, sender: name, id, isUrgent: true })
+}
+
+/** Whether a name that our state of `old` lacks was removed there. We may instead have missed the commit that has added it. */
+function wasRemovedBeforeSuccessor(
+  reading: RowReader,
+  old: GroupRow,
+  next: GroupRow,
+  { name, epoch }: RejoinClaim,
+): boolean {
+  const devices = streamsRowOf(reading, next.conversation).readers.filter(
+    (one) => one.name === name,
+  )
+  // A name with which the successor began was a member until the end.
+  return epoch < old.epoch && devices.every(({ joinedEpoch = 0 }) => joinedEpoch > 1)
 }
 
 function wasRemovedInSuccessor(transaction: Transaction, next: GroupRow, name: string): boolean {

@@ -69,6 +69,27 @@ t.test('a member who missed the successor and the removal from it is told so', a
   t.strictSame(alice.messenger.conversation(current(alice))?.members, ['bob', 'dave'])
 })
 
+for (const isBack of [false, true])
+  t.test(
+    `a removed member is told so after the group was replaced${isBack ? ', and she was invited again' : ''}`,
+    async (t) => {
+      const { clock, office, alice, bob, carol, key, current } = await createMixedGroup(t, 5384)
+      await carol.messenger.close()
+      await bob.messenger.remove(key, 'carol')
+      await clock.pass(15 * dayMs)
+      alice.kill()
+      office.silent.add('alice')
+      await bob.messenger.invite(key, ['dave'])
+      await clock.pass(26 * hourMs)
+      t.not(current(bob), key)
+      if (isBack) await bob.messenger.invite(current(bob), ['carol'])
+      await carol.open()
+      await clock.pass(dayMs)
+      t.equal(carol.messenger.conversation(key)?.standing, 'removed')
+      t.equal(carol.messenger.conversation(current(bob)) !== undefined, isBack)
+    },
+  )
+
 for (const days of [0, 4]) {
   t.test(`any member names the successor, ${days} days after a device has returned`, async (t) => {
     const { clock, office, alice, bob, carol, dave, key, current } = await createMixedGroup(t, 5391)

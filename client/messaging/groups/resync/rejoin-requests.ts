@@ -83,7 +83,6 @@ async function answerRejoinRequest(
   // The request of a device that is not in the group is ignored. If its name lists it, it is added without a request.
   if (!isOut && !hasKey(memberDevicesOf(row, name), deviceKey)) return
   if (isReplaced) {
-    if (isOut) return
     handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
     return answerInSuccessor(deps, transaction, row, request)
   }
