@@ -48,7 +48,7 @@ export interface DeviceRemovalReason {
   readonly marked: readonly number[]
   /** The names that had no device, and whose membership the commit ends. */
   readonly ended: readonly string[]
-  /** Whether their names remain members. False after a commit of an older client, which gives no reason. */
+  /** Whether the names of `unlisted` remain members. False after a commit of an older client, which gives no reason. */
   readonly mayReturn: boolean
 }
 

@@ -23,7 +23,7 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { directConversationKey } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
-import { hasHeldCommit } from './commits/commit-order.js'
+import { heldCommitOf } from './commits/commit-order.js'
 
 /**
  * How far a Welcome is trusted. With `renewal`, it is accepted only because it keeps the roles, and its sender may not
@@ -55,12 +55,12 @@ export function trustInWelcome(
   if (hasPermission(known, sender, 'manage') || sender === deps.name) return 'full'
   // Any member can trigger a resync. Only a real absence shows that the roles may have changed without us.
   if (resync?.isAfterAbsence || known.inviter === sender) return 'full'
-  // If the member who removed our leaf withholds the Welcome, another member sends one. Its commit stays held for as long
+  // If the member who removed our leaf withholds the Welcome, another member sends one. The commit stays held for as long
   // as the sequencer is silent.
   const isExpected =
     resync?.renewedBy !== undefined ||
     (resync?.isForgotten &&
-      (hasHeldCommit(reading, known.key) || isResyncUnanswered(deps, reading, known.key)))
+      (heldCommitOf(reading, known.key)?.isRenewal || isResyncUnanswered(deps, reading, known.key)))
   return isExpected && keepsRolesAndAdminDevice(known, welcome) ? 'renewal' : 'none'
 }
 

@@ -89,7 +89,7 @@ export async function unconfirmedCommitOf(
   transaction: Transaction,
   row: GroupRow,
   message: Uint8Array,
-  { isSelfRemoved: isHeld, summary }: ReceivedCommit,
+  { isSelfRemoved: isHeld, isSelfRenewed, summary }: ReceivedCommit,
 ): Promise<UnprovenCommitRow> {
   const { key, epoch } = row
   const before = await readGroupState(transaction, key)
@@ -108,6 +108,7 @@ export async function unconfirmedCommitOf(
     commit: message,
     before,
     isHeld,
+    ...(isSelfRenewed && { isRenewal: true }),
     isOwn: false,
     isLeafUpdate: summary.added.length + summary.removed.length === 0,
     ...(summary.isMove && { movedFrom: { creator: row.creator, sequencer: row.sequencer } }),
@@ -207,8 +208,15 @@ export function isChainFull({ later = [] }: UnprovenCommitRow): boolean {
 
 /** Whether a commit that removes this device waits for its confirmation. */
 export function hasHeldCommit(reading: Pick<Transaction, 'find'>, key: string): boolean {
+  return heldCommitOf(reading, key) !== undefined
+}
+
+export function heldCommitOf(
+  reading: Pick<Transaction, 'find'>,
+  key: string,
+): UnprovenCommitRow | undefined {
   const row = reading.find('unconfirmedCommits', key)
-  return [row, ...(row?.later ?? [])].some((one) => one?.isHeld)
+  return [row, ...(row?.later ?? [])].find((one) => one?.isHeld)
 }
 
 /**

@@ -116,6 +116,8 @@ export interface UnprovenCommitRow extends Row, StoredCommitEnvelope {
   readonly before: Uint8Array
   /** Whether the commit is not applied yet, because it removes this device. */
   readonly isHeld: boolean
+  /** True if the held commit also adds this device again. */
+  readonly isRenewal?: boolean
   /** Whether the commit is ours and has got its slot, so that the sequencer's answer is only checked again. */
   readonly isOwn: boolean
   /** The devices that the commit adds, if it is ours and was applied without a slot. */
@@ -144,9 +146,8 @@ export interface GroupChangeRow extends Row {
   readonly group: string
   /**
    * The kind of change. `refresh` renews our keys; with another name than ours, it also states that this name is no member
-   * any more. `renew` removes a device that has fallen behind and adds it again, in one commit.
-   * The last five change roles (`../../groups/roles/role-changes.ts`); with `allow` and `restrict`, `name`
-   * is a right.
+   * any more. `renew` removes a device that has fallen behind and adds it again, in one commit. The last five change roles
+   * (`../../groups/roles/role-changes.ts`); with `allow` and `restrict`, `name` is a right.
    */
   readonly want:
     | 'add'
