@@ -3,6 +3,7 @@ import t from 'tap'
 import { DeviceView } from '../../tools/year/promises/device-view.js'
 import {
   isResentInOldEpoch,
+  lacksCommitOfReleased,
   mayBeResentToNewDevice,
   unprovableValueOf,
 } from '../../tools/year/promises/released-faults.js'
@@ -54,3 +55,19 @@ t.test('a late receipt excuses a wrong state, but no lost message', async (t) =>
     'was given up: expired, although both were there before',
   )
 })
+
+t.test(
+  'a missing commit excuses only a direct message of 0.3.0, until it has arrived',
+  async (t) => {
+    const view = new DeviceView(0)
+    view.apply([{ table: 'groups', put: { key: 'ab', epoch: 2 } }], 0)
+    view.apply([{ table: 'groups', put: { key: 'ab', epoch: 3 } }], dayMs)
+    const message = { writer: released, conversation: '@bob' }
+    const arrival = { group: 'ab', epoch: 3 }
+    t.ok(lacksCommitOfReleased(message, arrival, view, 1))
+    t.notOk(lacksCommitOfReleased(message, arrival, view, dayMs))
+    t.notOk(lacksCommitOfReleased(message, { ...arrival, epoch: 2 }, view, 1))
+    t.notOk(lacksCommitOfReleased({ ...message, writer: current }, arrival, view, 1))
+    t.notOk(lacksCommitOfReleased({ ...message, conversation: 'ab' }, arrival, view, 1))
+  },
+)

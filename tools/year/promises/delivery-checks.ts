@@ -5,7 +5,7 @@ import type { TrackedMessage } from '../ledger.js'
 import { dayMs, hourMs } from '../simulated-time.js'
 import { type Arrival, type Facts, isDirect, keyOf } from './facts.js'
 import { awake, running } from './online-times.js'
-import { isResentInOldEpoch } from './released-faults.js'
+import { isResentInOldEpoch, lacksCommitOfReleased } from './released-faults.js'
 import {
   type Excuse,
   joinMs,
@@ -177,18 +177,21 @@ export class DeliveryChecks {
 
   /** Returns why a device cannot use an envelope without help. The message then has the deadline of a missed one. */
   #unreadableExcuseOf(
-    { writer, readers }: WrittenMessage,
+    message: WrittenMessage,
     reader: Device,
     arrival: Arrival,
     dueAtMs: number,
   ): Excuse | undefined {
     const { facts } = this
+    const { writer, readers } = message
     const { group, epoch, atMs } = arrival
     const view = facts.viewOf(reader)
     const isBeforeJoin = epoch < (view.firstEpochOf(group) ?? Infinity)
     // Nodes do not keep the Welcome of a client of 0.3.0 for longer than a message.
     if (isBeforeJoin && readers.some(({ isReleased }) => isReleased)) return '0.3.0'
     if (isResentInOldEpoch(writer, arrival, view)) return '0.3.0'
+    if (facts.isSequencerOff(group) && lacksCommitOfReleased(message, arrival, view, dueAtMs))
+      return '0.3.0'
     if (facts.wasInvitedByFormerDevice(reader, group, dueAtMs)) return 'unverifiable'
     if (!facts.isOwned(writer) && !view.knownDevices.has(keyOf(writer))) return 'unverifiable'
     const needsLog = facts.hasJustReturned(reader, dueAtMs) || facts.hasJustReturned(writer, atMs)

@@ -2,13 +2,28 @@
 import type { Device } from '../device.js'
 import { dayMs } from '../simulated-time.js'
 import type { DeviceView } from './device-view.js'
-import type { Arrival } from './facts.js'
+import { type Arrival, isDirect } from './facts.js'
 import { oldKeysMs } from './rules.js'
 
 /** After months away, 0.3.0 resends in the epoch that it left. Forward secrecy forbids keeping those keys. */
 export function isResentInOldEpoch(writer: Device, arrival: Arrival, reader: DeviceView): boolean {
   const { group, epoch, atMs } = arrival
   return writer.isReleased && reader.epochEndedAtMs(group, epoch) < atMs - oldKeysMs
+}
+
+/**
+ * Whether a reader lacks a commit that a direct message of 0.3.0 needs. That version sends such a commit to one mailbox only.
+ * If that one is off, the reader depends on the sequencer.
+ */
+export function lacksCommitOfReleased(
+  { writer, conversation }: { readonly writer: Device; readonly conversation: string },
+  { group, epoch }: Arrival,
+  reader: DeviceView,
+  atMs: number,
+): boolean {
+  return (
+    writer.isReleased && isDirect(conversation) && reader.epochEndedAtMs(group, epoch - 1) > atMs
+  )
 }
 
 /**
