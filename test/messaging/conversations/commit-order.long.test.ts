@@ -6,7 +6,7 @@ import { unprovenCommitsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
 import { noFaults } from './office-settings.js'
 import { createWorld, type Device, openUser, type World } from './people.js'
-import { notesOf } from './three-members.js'
+import { closeAll, notesOf } from './three-members.js'
 
 const hourMs = 3_600_000
 
@@ -282,3 +282,31 @@ t.test('a member whom only the winning branch has removed learns of that', async
   t.equal(carol.messenger.conversation(key)?.standing, 'removed')
   for (const each of [alice, bob, carol, dave, mallory]) await each.messenger.close()
 })
+
+t.test(
+  'a commit that lost its slot is retried soon if a lookup for the winner fails',
+  async (t) => {
+    const place = createWorld(6601)
+    const { alice, bob, carol, mallory, key } = await four(place)
+    const guests = [await openUser(place, 'dave'), await openUser(place, 'erin')]
+    t.teardown(() => closeAll([alice, bob, carol, mallory, ...guests]))
+    let failures = 0
+    await openedWith(bob, (mail) => ({
+      addressee(name, ...others) {
+        if (name !== 'dave' || failures > 0) return mail.addressee(name, ...others)
+        failures++
+        return Promise.reject(new ClientError('timeout', 'No answer came.'))
+      },
+    }))
+    await place.clock.pass(hourMs)
+    // Bob learns of this commit only from the sequencer.
+    place.office.swallowed.add('bob')
+    await alice.messenger.invite(key, ['dave'])
+    await place.clock.pass(60_000)
+    await bob.messenger.invite(key, ['erin'])
+    await place.clock.pass(2 * 60_000)
+    t.equal(failures, 1)
+    t.strictSame(bob.warnings(), [])
+    t.equal(seen(bob, key), 'alice,carol,dave,erin,mallory')
+  },
+)

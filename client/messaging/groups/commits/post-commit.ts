@@ -104,9 +104,15 @@ export async function postPendingCommit(
     })
   } else {
     const { envelope } = ordered
-    await stepWithLookups(deps, (transaction) =>
-      handleCommitConflict(deps, transaction, pending, envelope),
-    )
+    try {
+      await stepWithLookups(deps, (transaction) =>
+        handleCommitConflict(deps, transaction, pending, envelope),
+      )
+    } catch (error) {
+      if (deps.signal.aborted) return
+      const answered = { ...pending, silentSinceMs: undefined }
+      await postponePendingCommit(deps, answered, isRetryable(error), errorMessageOf(error))
+    }
   }
 }
 
