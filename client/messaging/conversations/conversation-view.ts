@@ -9,6 +9,7 @@ import {
   namesWithOlderClients,
 } from '../membership/group-states.js'
 import { latestSuccessorKeyOf } from '../membership/membership.js'
+import { isLeafUpdateChange } from '../membership/pending-changes.js'
 import { groupPictures } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -52,7 +53,7 @@ export function conversationOf(
     ownDevices: group === undefined ? 0 : memberDevicesOf(group, ownName).length,
     ...(successor !== undefined && { successor }),
     ...(continuedIn !== key && { continuedIn }),
-    changesWaiting: changes.filter(({ want }) => want !== 'refresh').length,
+    changesWaiting: changes.filter((change) => !isLeafUpdateChange(change)).length,
     isArchived: archived !== undefined,
     ...(row.isMuted && { isMuted: true }),
     ...(row.isPinned && { isPinned: true }),

@@ -128,7 +128,7 @@ export function handleNamesWithoutDevices(
   { isOwn }: { readonly isOwn: boolean },
 ): string[] {
   const { unlisted, mayReturn } = reason
-  updateKeptNames(deps, transaction, before, reason)
+  updateKeptNames(transaction, before, reason)
   const explained: string[] = []
   for (const name of memberNamesOf(before).filter(
     (one) => memberDevicesOf(after, one).length === 0,

@@ -8,12 +8,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { memberDevicesOf } from './group-states.js'
 import { possibleMembersWithoutDevice } from './membership.js'
-import {
-  dropPendingChanges,
-  hasRoomForChange,
-  ownTurnIndex,
-  queueGroupChange,
-} from './pending-changes.js'
+import { dropPendingChanges, ownTurnIndex, queueGroupChange } from './pending-changes.js'
 
 /** Whether the commits up to our epoch show that a name without a device is a member. */
 export function isKeptByCommits({ roles, kept = [] }: GroupRow, name: string): boolean {
@@ -25,7 +20,6 @@ export function isKeptByCommits({ roles, kept = [] }: GroupRow, name: string): b
  * @param marked The indices of the leaves that the commit has removed as unlisted.
  */
 export function updateKeptNames(
-  { name: ownName }: MessengerDeps,
   transaction: Transaction,
   before: GroupRow,
   { marked, ended }: { readonly marked: readonly number[]; readonly ended: readonly string[] },
@@ -37,7 +31,7 @@ export function updateKeptNames(
   dropPendingChanges(
     transaction,
     group.key,
-    ({ want, name }) => want === 'refresh' && name !== ownName && isSettled(name),
+    ({ want, name }) => want === 'end-membership' && isSettled(name),
   )
   if (group.roles || !group.upkeep || marked.length + ended.length === 0) return
   const names = before.members
@@ -60,14 +54,13 @@ export function commitEndOfMembership(
 ): void {
   const group = transaction.find('groups', key)
   if (group === undefined || memberDevicesOf(group, name).length > 0) return
-  if (possibleMembersWithoutDevice(group).includes(name) || !hasRoomForChange(transaction, key))
-    return
+  if (possibleMembersWithoutDevice(group).includes(name)) return
   const isKept = isKeptByCommits(group, name)
   if (group.roles) {
     if (isKept && group.roles.admins.includes(deps.name))
       queueGroupChange(deps, transaction, key, { want: 'refresh', name: deps.name })
   } else if (group.upkeep && (isKept || isAuthor)) {
     const delayMs = isAuthor ? 0 : (ownTurnIndex(group, '', []) + 1) * deps.timings.turnMs
-    queueGroupChange(deps, transaction, key, { want: 'refresh', name, delayMs })
+    queueGroupChange(deps, transaction, key, { want: 'end-membership', name, delayMs })
   }
 }

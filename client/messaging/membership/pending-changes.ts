@@ -34,11 +34,17 @@ export function pendingChangeRowKey(group: string, { want, name, deviceKey }: Gr
   return `${group}/${want}/${name}/${deviceKey ? bytesToHex(deviceKey) : ''}`
 }
 
+/** Whether a commit without proposals makes this change. The user does not wait for such a commit. */
+export function isLeafUpdateChange({ want }: Pick<GroupChange, 'want'>): boolean {
+  return want === 'refresh' || want === 'end-membership'
+}
+
 /**
- * Whether a change counts towards the group's limit. The registrations of the members bound the changes of single devices already.
- * If those counted, a few members who list unused devices could block every invitation and removal.
+ * Whether a change counts towards the group's limit. The members and their registrations bound the leaf updates and the changes of
+ * single devices already. If those counted, a few members who list unused devices could block every invitation and removal.
  */
 function isLimited({ want, deviceKey, request }: GroupChange): boolean {
+  if (isLeafUpdateChange({ want })) return false
   return deviceKey === undefined || request !== undefined || (want !== 'add' && want !== 'remove')
 }
 
@@ -60,8 +66,7 @@ export function queueGroupChange(
       transaction.put('pendingChanges', { ...queued, queuedAtMs: deps.timeMs() })
     return
   }
-  const waiting = pendingChangesOf(transaction, group).filter((change) => isLimited(change))
-  if (isLimited(requested) && waiting.length >= changesPerGroupMax) {
+  if (isLimited(requested) && !hasRoomForChange(transaction, group)) {
     throw new ClientError('refused', { code: 'too-many-group-changes' })
   }
   transaction.put('pendingChanges', {
@@ -93,7 +98,7 @@ export function isRemovalQueued(reading: RowReader, group: string, name: string)
 export function isOnlyLeafUpdatePending(reading: RowReader, key: string): boolean {
   return reading
     .list('pendingChanges')
-    .every(({ group, want }) => group !== key || want === 'refresh')
+    .every((change) => change.group !== key || isLeafUpdateChange(change))
 }
 
 /**
@@ -116,6 +121,7 @@ export function giveUpChange(
   const what: Partial<Record<typeof want, string>> = {
     add: `'${name}' could not be added`,
     remove: `'${name}' could not be removed`,
+    'end-membership': `The removal of '${name}' could not be recorded for absent members`,
     refresh: 'The keys of this device could not be renewed',
   }
   transaction.emitAfterCommit({
@@ -215,7 +221,7 @@ export function pendingChangesOf(reading: RowReader, group: string): GroupChange
 }
 
 export function hasRoomForChange(reading: RowReader, group: string): boolean {
-  return pendingChangesOf(reading, group).length < changesPerGroupMax
+  return pendingChangesOf(reading, group).filter(isLimited).length < changesPerGroupMax
 }
 
 export function dropPendingChanges(

@@ -1,5 +1,7 @@
 /** Tests that a member who was away adds a recovered name to a group again, unless it was removed meanwhile. */
+
 import t, { type Test } from 'tap'
+import { changesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
 import { takeOver } from './hostile.js'
 import { createWorld, openUser } from './people.js'
 import { recover } from './recover.js'
@@ -77,6 +79,34 @@ for (const hasAdmins of [true, false]) {
       hasAdmins,
     )
     await alice.messenger.remove(key, 'carol')
+    await clock.pass(15 * dayMs)
+    await bob.open()
+    t.notOk(await isBackOnceBobAccepts())
+  })
+
+  t.test(`a full queue of changes does not keep a removed name in a group ${kind}`, async (t) => {
+    const { clock, alice, bob, key, isBackOnceBobAccepts } = await recoveredDuringAbsence(
+      t,
+      hasAdmins,
+    )
+    await alice.messenger.close()
+    const invitation = {
+      shelf: key,
+      group: key,
+      want: 'add',
+      attempts: 0,
+      dueAtMs: clock.nowMs() + 60_000,
+    } as const
+    await alice.memory.commit(
+      Array.from({ length: changesPerGroupMax }, (_, i) => ({
+        table: 'wishes',
+        put: { ...invitation, key: `${key}/add/nobody${i}/`, name: `nobody${i}` },
+      })),
+    )
+    await alice.open()
+    await alice.messenger.remove(key, 'carol')
+    await clock.pass(hourMs)
+    await alice.messenger.close()
     await clock.pass(15 * dayMs)
     await bob.open()
     t.notOk(await isBackOnceBobAccepts())

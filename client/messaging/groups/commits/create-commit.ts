@@ -6,7 +6,7 @@ import { ClientError } from '../../../core/errors.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
 import { hasKey, loadMlsState, saveMlsStateAndRow } from '../../membership/group-states.js'
 import { founderOf, possibleMembersWithoutDevice } from '../../membership/membership.js'
-import { giveUpChange } from '../../membership/pending-changes.js'
+import { giveUpChange, isLeafUpdateChange } from '../../membership/pending-changes.js'
 import { isCommitAllowed } from '../../membership/permissions.js'
 import {
   createPendingMlsCommit,
@@ -109,9 +109,7 @@ export async function createPendingCommit(
   const unlisted = remove
     .filter((leaf) => isOnlyUnlisted(transaction, row, leaf))
     .map(({ leafIndex }) => leafIndex)
-  const ended = changes
-    .filter(({ want, name }) => want === 'refresh' && name !== deps.name)
-    .map(({ name }) => name)
+  const ended = changes.filter(({ want }) => want === 'end-membership').map(({ name }) => name)
   const contents: MembershipChange = {
     ...(added.length > 0 && { add: added.map((one) => one.package) }),
     ...(remove.length > 0 && { remove: removed, unlisted }),
@@ -170,7 +168,7 @@ function needsNoCommit(
   added: readonly AddableDevice[],
   removed: GroupRow['members'],
 ): boolean {
-  if (change.want === 'refresh') return false
+  if (isLeafUpdateChange(change)) return false
   const leaves = change.want === 'remove' ? removed : added
   return !leaves.some((leaf) => matchesDevice(leaf, change.name, change.deviceKey))
 }

@@ -191,8 +191,9 @@ function isChangeFulfilled(
   { members }: GroupRow,
   added: PendingCommitRow['added'],
 ): boolean {
-  // `updateKeptNames` handles a refresh for a name without a device.
-  if (want === 'refresh') return members.some((leaf) => leaf.name === name)
+  if (want === 'refresh') return true
+  // `updateKeptNames` drops this change, whoever has committed it.
+  if (want === 'end-membership') return false
   if (want === 'renew') return added.some((one) => matchesDevice(one, name, deviceKey))
   const isIn = members.some((leaf) => matchesDevice(leaf, name, deviceKey))
   return want === 'add' ? isIn : !isIn

@@ -12,7 +12,11 @@ import { leavesThatRepeatCommits, shouldAvoidRenewal } from '../../legacy/missed
 import { sequencerGoneReason } from '../../legacy/recreation-reasons.js'
 import { dayMs } from '../../mail/timings.js'
 import { hasKey } from '../../membership/group-states.js'
-import { ownTurnIndex, pendingChangesOf } from '../../membership/pending-changes.js'
+import {
+  isLeafUpdateChange,
+  ownTurnIndex,
+  pendingChangesOf,
+} from '../../membership/pending-changes.js'
 import {
   isAnyHomeNodeOnline,
   isKnownUnregistered,
@@ -243,7 +247,9 @@ function sequencerTimeoutMs(
       timings.goneMs,
       goneForDevicesMs + ownTurnIndex(group, name, []) * timings.catchUpMs,
     )
-  return want === 'refresh' || want === 'renew' ? timings.goneForRenewalsMs : timings.goneMs
+  return isLeafUpdateChange({ want }) || want === 'renew'
+    ? timings.goneForRenewalsMs
+    : timings.goneMs
 }
 
 export function isUnknownName(error: unknown): boolean {

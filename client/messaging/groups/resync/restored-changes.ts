@@ -1,6 +1,6 @@
 /** Keeps a device that was restored from a copy from repeating the changes that waited in it. They may have been undone since. */
 
-import { pendingChangesOf } from '../../membership/pending-changes.js'
+import { isLeafUpdateChange, pendingChangesOf } from '../../membership/pending-changes.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
@@ -13,7 +13,7 @@ export function changesOfEarlierRuns(
 ): GroupChangeRow[] {
   const runStartMs = timeMs() - (clock.elapsedMs() - openedAtMs)
   return pendingChangesOf(reading, key).filter(({ want, name, deviceKey, queuedAtMs = 0 }) => {
-    if (deviceKey !== undefined || want === 'refresh' || want === 'succeed') return false
+    if (deviceKey !== undefined || isLeafUpdateChange({ want }) || want === 'succeed') return false
     // A removal is dated by its announcement, because an overdue one is queued anew.
     const announcedAtMs = removals.findLast((one) => one.name === name)?.atMs ?? Infinity
     return (want === 'remove' ? announcedAtMs : queuedAtMs) < runStartMs

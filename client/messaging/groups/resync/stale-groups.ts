@@ -124,7 +124,7 @@ export function markStateStale(
   transaction.remove('pendingCommits', key)
   // Another read of the log would not help.
   if (read !== undefined) logReads.put(transaction, key, read)
-  dropPendingChanges(transaction, key, ({ want, name }) => want === 'refresh' && name === deps.name)
+  dropPendingChanges(transaction, key, ({ want }) => want === 'refresh')
   const resync = transaction.find('resyncs', key)
   if (resync === undefined) return
   const dueAtMs = deps.clock.nowMs()

@@ -145,7 +145,7 @@ export interface UnprovenCommitRow extends Row, StoredCommitEnvelope {
 export interface GroupChangeRow extends Row {
   readonly group: string
   /**
-   * The kind of change. `refresh` renews our keys; with another name than ours, it also states that this name is no member
+   * The kind of change. `refresh` renews our keys. `end-membership` also states that a name without a device is no member
    * any more. `renew` removes a device that has fallen behind and adds it again, in one commit. The last five change roles
    * (`../../groups/roles/role-changes.ts`); with `allow` and `restrict`, `name` is a right.
    */
@@ -153,6 +153,7 @@ export interface GroupChangeRow extends Row {
     | 'add'
     | 'remove'
     | 'refresh'
+    | 'end-membership'
     | 'renew'
     | 'promote'
     | 'demote'
