@@ -5,7 +5,7 @@
  * They accept any other new device, because a late reader cannot tell whether it was listed then. Such a device has no
  * role to abuse. If it is not listed, members show nothing from it, and remove it.
  */
-import type { ReceivedCommit } from '../mls/messages.js'
+import type { ReceivedCommit } from '../mls/receive-commit.js'
 import type { Device } from '../mls/roles.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { ConfirmationNeeded, LookupNeeded } from '../runtime/name-cache.js'

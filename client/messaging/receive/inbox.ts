@@ -42,7 +42,8 @@ import { handleRefusedCommit } from '../groups/roles/role-effects.js'
 import { handleWelcome } from '../groups/welcomes.js'
 import type { ReceivedEnvelope as Arrived } from '../mail/mail.js'
 import { isCommitAllowed } from '../membership/permissions.js'
-import { type ReceivedCommit, readMessageHeader } from '../mls/messages.js'
+import { readMessageHeader } from '../mls/messages.js'
+import type { ReceivedCommit } from '../mls/receive-commit.js'
 import { waitingTriesMin } from '../runtime/limits.js'
 import {
   clampDueTime,

@@ -13,7 +13,8 @@ import {
   queueGroupChange,
 } from '../../membership/pending-changes.js'
 import { decodeGroup, describeGroup } from '../../mls/group.js'
-import { decryptAndVerifyMessage, type ReceivedCommit } from '../../mls/messages.js'
+import { decryptAndVerifyMessage } from '../../mls/messages.js'
+import type { ReceivedCommit } from '../../mls/receive-commit.js'
 import { commitTriesMax } from '../../runtime/limits.js'
 import {
   clampDueTime,

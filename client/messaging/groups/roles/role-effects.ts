@@ -13,7 +13,7 @@ import {
 import { isAdmin, isConditionalCommit } from '../../membership/permissions.js'
 import { removedAtMs } from '../../membership/removed-senders.js'
 import type { Member } from '../../mls/group.js'
-import type { ReceivedCommit } from '../../mls/messages.js'
+import type { ReceivedCommit } from '../../mls/receive-commit.js'
 import { memberRights } from '../../mls/roles.js'
 import { changesPerGroupMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
