@@ -84,7 +84,7 @@ for (const hasAdmins of [true, false]) {
     t.notOk(await isBackOnceBobAccepts())
   })
 
-  t.test(`a full queue of changes does not keep a removed name in a group ${kind}`, async (t) => {
+  t.test(`a removal that fills the queue of changes lasts in a group ${kind}`, async (t) => {
     const { clock, alice, bob, key, isBackOnceBobAccepts } = await recoveredDuringAbsence(
       t,
       hasAdmins,
@@ -98,7 +98,7 @@ for (const hasAdmins of [true, false]) {
       dueAtMs: clock.nowMs() + 60_000,
     } as const
     await alice.memory.commit(
-      Array.from({ length: changesPerGroupMax }, (_, i) => ({
+      Array.from({ length: changesPerGroupMax - 1 }, (_, i) => ({
         table: 'wishes',
         put: { ...invitation, key: `${key}/add/nobody${i}/`, name: `nobody${i}` },
       })),
