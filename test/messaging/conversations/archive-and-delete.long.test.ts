@@ -1,7 +1,9 @@
 /** Tests archived and deleted conversations. A new message brings them back, but deleted messages stay deleted. */
+
 import t from 'tap'
 import { matches } from '../../support/matches.js'
-import { createWorld, type Device, openDevices, openUser, type World } from './people.js'
+import { createWorld, type Device, openDevices, openUser } from './people.js'
+import { closeWithoutWarnings } from './three-members.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -26,12 +28,6 @@ async function remembered({ memory }: Device): Promise<string> {
   const tables = ['history', 'news', 'drafts', 'outbox', 'seen', 'files'] as const
   const rows = await Promise.all(tables.map((table) => memory.all(table)))
   return JSON.stringify(rows)
-}
-
-async function closeAll({ clock }: World, ...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) t.strictSame(each.warnings(), [], each.address)
-  for (const each of devices) await each.messenger.close()
-  await clock.settle()
 }
 
 t.test(
@@ -66,7 +62,7 @@ t.test(
     matches(t, phone.messenger.conversation('@carol'), marked, 'a muted one stays away')
     matches(t, laptop.messenger.conversation('@carol'), marked, 'on the other device too')
     await t.rejects(phone.messenger.archive('@dave', 'always'), { code: 'unknown-name' })
-    await closeAll(place, phone, laptop, carol)
+    await closeWithoutWarnings(t, [phone, laptop, carol])
   },
 )
 
@@ -106,7 +102,7 @@ t.test('a deleted conversation is gone on all devices, and can be started again'
   await place.clock.pass(2 * hourMs)
   t.strictSame([keys(phone), keys(laptop)], [[], []], 'also when it has been quiet for long')
   await t.rejects(phone.messenger.deleteConversation('@dave'), { code: 'unknown-name' })
-  await closeAll(place, phone, laptop, carol)
+  await closeWithoutWarnings(t, [phone, laptop, carol])
 })
 
 t.test(
@@ -131,7 +127,7 @@ t.test(
     const texts = [await phone.texts('@carol'), await laptop.texts('@carol')]
     t.strictSame(texts[0], texts[1], 'the same on both')
     t.notOk(texts[0]?.includes('heard'))
-    await closeAll(place, phone, laptop, carol)
+    await closeWithoutWarnings(t, [phone, laptop, carol])
   },
 )
 
@@ -147,7 +143,7 @@ t.test('an edit does not bring back a deleted message, however old', async (t) =
     t.strictSame(keys(each), [], each.address)
     t.notMatch(await remembered(each), /secret/, each.address)
   }
-  await closeAll(place, phone, laptop, carol)
+  await closeWithoutWarnings(t, [phone, laptop, carol])
 })
 
 t.test(
@@ -176,6 +172,6 @@ t.test(
     }
     t.strictSame(carol.messenger.conversation(key)?.members, [])
     t.ok((await carol.messenger.history(key)).some(({ note }) => note === 'left'))
-    await closeAll(place, phone, laptop, carol)
+    await closeWithoutWarnings(t, [phone, laptop, carol])
   },
 )

@@ -1,6 +1,8 @@
 /** Tests deleting conversations when clocks differ, devices were offline, or a history transfer is running. */
+
 import t from 'tap'
-import { createWorld, type Device, openDevices, openUser, type World } from './people.js'
+import { createWorld, type Device, openDevices, openUser } from './people.js'
+import { closeWithoutWarnings } from './three-members.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -24,12 +26,6 @@ async function reopen(device: Device, options: Device['options']): Promise<void>
   await device.open()
 }
 
-async function closeAll({ clock }: World, ...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) t.strictSame(each.warnings(), [], each.address)
-  for (const each of devices) await each.messenger.close()
-  await clock.settle()
-}
-
 const noMailbox: NonNullable<Device['options']['openMailbox']> = async () => ({
   homes: [],
   onChange: () => () => {},
@@ -40,14 +36,14 @@ const noMailbox: NonNullable<Device['options']['openMailbox']> = async () => ({
 })
 
 t.test('deletes on both devices although one clock is slightly behind', async (t) => {
-  const { place, clock, phone, laptop, carol } = await friends(436)
+  const { clock, phone, laptop, carol } = await friends(436)
   await reopen(phone, { timeMs: () => clock.elapsedMs() - 1_500 })
   await carol.messenger.send('bob', 'are you there?')
   await clock.pass(30_000)
   await phone.messenger.deleteConversation('@carol')
   await clock.pass(2 * hourMs)
   t.strictSame([await phone.texts('@carol'), await laptop.texts('@carol')], [[], []])
-  await closeAll(place, phone, laptop, carol)
+  await closeWithoutWarnings(t, [phone, laptop, carol])
 })
 
 t.test('also deletes a message that has already expired on the deleting device', async (t) => {
@@ -67,13 +63,13 @@ t.test('also deletes a message that has already expired on the deleting device',
   await phone.messenger.deleteConversation('@carol')
   await clock.pass(2 * hourMs)
   t.strictSame(await laptop.texts('@carol'), [])
-  await closeAll(place, phone, laptop, carol)
+  await closeWithoutWarnings(t, [phone, laptop, carol])
 })
 
 t.test(
   'a message sent after the deletion reaches the other device despite clock skew',
   async (t) => {
-    const { place, clock, phone, laptop, carol } = await friends(438)
+    const { clock, phone, laptop, carol } = await friends(438)
     await reopen(carol, { timeMs: () => clock.elapsedMs() + 10 * hourMs })
     await carol.messenger.send('bob', 'good evening')
     await clock.pass(hourMs)
@@ -83,12 +79,12 @@ t.test(
     await phone.messenger.send('carol', 'once more')
     await clock.pass(2 * hourMs)
     for (const device of [phone, laptop]) t.strictSame(await device.texts('@carol'), ['once more'])
-    await closeAll(place, phone, laptop, carol)
+    await closeWithoutWarnings(t, [phone, laptop, carol])
   },
 )
 
 t.test('deleted messages do not count as unread', async (t) => {
-  const { place, clock, phone, laptop, carol } = await friends(439)
+  const { clock, phone, laptop, carol } = await friends(439)
   await clock.pass(40 * dayMs)
   await carol.messenger.send('bob', 'long ago')
   await clock.pass(hourMs)
@@ -104,11 +100,11 @@ t.test('deleted messages do not count as unread', async (t) => {
     news.map(({ key }) => key),
     (await laptop.messenger.history('@carol')).map(({ key }) => key),
   )
-  await closeAll(place, phone, laptop, carol)
+  await closeWithoutWarnings(t, [phone, laptop, carol])
 })
 
 t.test('a running history transfer does not bring deleted messages back', async (t) => {
-  const { place, clock, phone, laptop, carol } = await friends(440)
+  const { clock, phone, laptop, carol } = await friends(440)
   await clock.pass(40 * dayMs)
   const messages = await phone.memory.all('history')
   await laptop.messenger.deleteConversation('@carol')
@@ -117,5 +113,5 @@ t.test('a running history transfer does not bring deleted messages back', async 
   await carol.messenger.send('bob', 'once more')
   await clock.pass(2 * hourMs)
   for (const device of [phone, laptop]) t.strictSame(await device.texts('@carol'), ['once more'])
-  await closeAll(place, phone, laptop, carol)
+  await closeWithoutWarnings(t, [phone, laptop, carol])
 })

@@ -1,9 +1,11 @@
 /** Tests that edited and deleted messages end up the same on all devices, in whatever order the updates arrive. */
+
 import t from 'tap'
 import { messageVersionsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
 import { createWorld, type Device, openDevices, openUser } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
+import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000
 const earlier = await loadReleasedMessenger()
@@ -24,10 +26,6 @@ async function lastOf(device: Device, conversation: string) {
   const message = (await device.messenger.history(conversation)).at(-1)
   if (message === undefined) throw new Error('Nothing is there.')
   return message
-}
-
-async function closeAll(...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) await each.messenger.close()
 }
 
 /** Sets up a conversation between bob and alice, who has two devices. */
@@ -65,7 +63,7 @@ t.test(
     t.strictSame(await laptop.memory.all('outbox'), [])
     await t.rejects(bob.messenger.edit((await lastOf(bob, '@alice')).key, 'x'), { code: 'refused' })
     await t.rejects(laptop.messenger.edit(key, ''), { code: 'invalid-input' })
-    await closeAll(bob, laptop, phone)
+    await closeAll([bob, laptop, phone])
   },
 )
 
@@ -102,7 +100,7 @@ t.test(
     t.strictSame(await seen(bob, '@alice'), ['one', 'three (two)', 'five (four)', 'seven'])
     matches(t, await lastOf(laptop, '@bob'), { state: 'delivered', edited: { state: 'delivered' } })
     for (const device of [bob, laptop, phone]) t.strictSame(await device.memory.all('owed'), [])
-    await closeAll(bob, laptop, phone)
+    await closeAll([bob, laptop, phone])
   },
 )
 
@@ -145,7 +143,7 @@ t.test('a deleted message becomes a system message and does not reappear', async
   const carol = await openUser(laptop.world, 'carol')
   await clock.pass(2 * hourMs)
   t.strictSame(carol.messenger.conversations(), [])
-  await closeAll(bob, laptop, phone, carol)
+  await closeAll([bob, laptop, phone, carol])
 })
 
 for (const ending of ['deleted', 'deleted on another device', 'expired'] as const) {
@@ -174,7 +172,7 @@ for (const ending of ['deleted', 'deleted on another device', 'expired'] as cons
     }
     const own = await laptop.memory.all('history')
     t.equal(own.filter(({ text }) => text === 'kept').length, 2, 'other edits stay')
-    await closeAll(bob, laptop, phone)
+    await closeAll([bob, laptop, phone])
   })
 }
 
@@ -202,5 +200,5 @@ t.test('an older client gets an edit as a new message, and no deletion', async (
   t.strictSame(await carol.texts(group), ['at five', 'Edited: at six'])
   t.strictSame(carol.warnings(), [])
   t.strictSame(await alice.memory.all('outbox'), [])
-  await closeAll(alice, bob, carol)
+  await closeAll([alice, bob, carol])
 })

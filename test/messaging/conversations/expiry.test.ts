@@ -2,8 +2,10 @@
  * Tests when disappearing messages expire if responses are late, clocks are wrong, or an attacker tries to make them
  * expire.
  */
+
 import t from 'tap'
-import { createWorld, type Device, openUser, register, type World } from './people.js'
+import { createWorld, type Device, openUser, register } from './people.js'
+import { closeWithoutWarnings } from './three-members.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -26,12 +28,6 @@ async function reopen(device: Device, options: Device['options']): Promise<void>
   await device.open()
 }
 
-async function closeAll({ clock }: World, ...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) t.strictSame(each.warnings(), [], each.address)
-  for (const each of devices) await each.messenger.close()
-  await clock.settle()
-}
-
 t.test('the lifetime starts when a receipt arrives before the node has answered', async (t) => {
   const { place, clock, alice, bob } = await friends(431)
   const mail = place.office.mail(alice.address, () => true)
@@ -52,11 +48,11 @@ t.test('the lifetime starts when a receipt arrives before the node has answered'
   await clock.pass(3 * hourMs)
   t.strictSame(await alice.texts('@bob'), ['one'])
   await clock.pass(3 * hourMs)
-  await closeAll(place, alice, bob)
+  await closeWithoutWarnings(t, [alice, bob])
 })
 
 t.test('the lifetime starts only when the file has been uploaded', async (t) => {
-  const { place, clock, alice, bob } = await friends(432)
+  const { clock, alice, bob } = await friends(432)
   const filled = (byte: number) => new Uint8Array(32).fill(byte)
   const facts = { id: filled(1), key: filled(2), node: filled(3), size: 90_000, pieces: 2 }
   const { key } = await alice.messenger.send('bob', 'Our tea', {
@@ -70,11 +66,11 @@ t.test('the lifetime starts only when the file has been uploaded', async (t) => 
   t.strictSame(await alice.texts('@bob'), ['one', 'Our tea'])
   await clock.pass(2 * 60_000)
   t.strictSame(await alice.texts('@bob'), ['one'])
-  await closeAll(place, alice, bob)
+  await closeWithoutWarnings(t, [alice, bob])
 })
 
 t.test('a lifetime set with a timestamp far in the future can still be changed', async (t) => {
-  const { place, clock, alice, bob } = await friends(434)
+  const { clock, alice, bob } = await friends(434)
   let aheadMs = 0
   await reopen(bob, { timeMs: () => clock.elapsedMs() + aheadMs })
   // Use one minute less than the latest possible Date, because the clock keeps running.
@@ -93,7 +89,7 @@ t.test('a lifetime set with a timestamp far in the future can still be changed',
   await bob.messenger.setLifetime('@alice', hourMs)
   await clock.pass(hourMs)
   t.strictSame(lifetimes(), [hourMs, hourMs])
-  await closeAll(place, alice, bob)
+  await closeWithoutWarnings(t, [alice, bob])
 })
 
 t.test('ignores a lifetime set by a contact whose changed key is not accepted', async (t) => {
@@ -107,5 +103,5 @@ t.test('ignores a lifetime set by a contact whose changed key is not accepted', 
   await clock.pass(hourMs)
   t.strictSame(await alice.texts('@bob'), ['one', 'it is me'])
   t.equal(alice.messenger.conversation('@bob')?.lifetimeMs, 0)
-  await closeAll(place, alice, bob)
+  await closeWithoutWarnings(t, [alice, bob])
 })

@@ -2,9 +2,11 @@
  * Tests that invitations which expire unfetched are repeated, so that the invited user is in the group after coming
  * back online.
  */
+
 import t from 'tap'
 import { matches } from '../../support/matches.js'
 import { createWorld, type Device, openDevices, openUser } from './people.js'
+import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -16,10 +18,6 @@ async function toldBy(writer: Device, conversation: string, name: string) {
     const state = deliveries?.[name]?.state
     return direction === 'out' && kind === 'text' && state ? [{ text, state }] : []
   })
-}
-
-async function closeAll(...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) if (each.isAlive) await each.messenger.close()
 }
 
 for (const [what, isInvitedLater] of [
@@ -70,7 +68,7 @@ for (const [what, isInvitedLater] of [
       [alice, bob, dave].flatMap((each) => each.warnings()),
       [],
     )
-    await closeAll(alice, bob, dave)
+    await closeAll([alice, bob, dave])
   })
 }
 
@@ -90,7 +88,7 @@ t.test('repeats an invitation whose home node is unresponsive when it expires', 
   await bob.open()
   await clock.pass(hourMs)
   t.strictSame(await bob.texts(group), ['Are you back?'])
-  await closeAll(alice, bob)
+  await closeAll([alice, bob])
 })
 
 t.test('repeats an invitation for both devices of a name', async (t) => {
@@ -99,7 +97,7 @@ t.test('repeats an invitation for both devices of a name', async (t) => {
   const alice = await openUser(place, 'alice')
   const bobs = await openDevices(place, 'bob', 2)
   await clock.pass(hourMs)
-  await closeAll(...bobs)
+  await closeAll(bobs)
   const group = await alice.messenger.createGroup('Walks', ['bob'])
   await clock.pass(16 * dayMs)
   await alice.messenger.sendGroup(group, 'Are you back?')
@@ -108,7 +106,7 @@ t.test('repeats an invitation for both devices of a name', async (t) => {
   for (const each of bobs) {
     t.strictSame(await each.texts(group).catch(() => 'no such group'), ['Are you back?'])
   }
-  await closeAll(alice, ...bobs)
+  await closeAll([alice, ...bobs])
 })
 
 t.test(
@@ -142,7 +140,7 @@ t.test(
     const told = [{ text: 'I am off', state: 'delivered' }]
     t.strictSame(await toldBy(alice, group, 'carol'), told)
     t.strictSame(await carol.texts(group), ['I am off'], 'once')
-    await closeAll(alice, bob, carol)
+    await closeAll([alice, bob, carol])
   },
 )
 
@@ -166,7 +164,7 @@ t.test(
     await alice.messenger.sendGroup(group, 'There you are')
     await clock.pass(hourMs)
     t.strictSame(await bob.texts(group), ['There you are'])
-    await closeAll(alice, bob)
+    await closeAll([alice, bob])
   },
 )
 
@@ -197,7 +195,7 @@ t.test(
     await alice.messenger.sendGroup(group, 'Welcome back')
     await clock.pass(hourMs)
     t.strictSame(await dave.texts(group), ['Welcome back'])
-    await closeAll(alice, dave)
+    await closeAll([alice, dave])
   },
 )
 
@@ -233,7 +231,7 @@ t.test('a node that wrongly reports an invitation as expired locks no member out
     t.strictSame((await each.texts(group)).slice(1), ['Who is there?', 'I am'], each.name)
     t.strictSame(each.warnings(), [])
   }
-  await closeAll(alice, bob, dave)
+  await closeAll([alice, bob, dave])
 })
 
 t.test('a long-unused tablet joins the conversations that began without it', async (t) => {
@@ -279,7 +277,7 @@ t.test('a long-unused tablet joins the conversations that began without it', asy
     [phone, tablet, bob, carol].flatMap((each) => each.warnings()),
     [],
   )
-  await closeAll(phone, tablet, bob, carol)
+  await closeAll([phone, tablet, bob, carol])
 })
 
 t.test('another member repeats the invitation after the inviter has left', async (t) => {
@@ -307,7 +305,7 @@ t.test('another member repeats the invitation after the inviter has left', async
   t.strictSame(await alice.texts(group), ['Bye'], 'whoever has left reads no more')
   for (const each of [alice, bob, dave])
     t.strictSame(await each.memory.all('outbox'), [], each.name)
-  await closeAll(alice, bob, dave)
+  await closeAll([alice, bob, dave])
 })
 
 t.test(
@@ -333,7 +331,7 @@ t.test(
     const [told] = await toldBy(alice, group, 'bob')
     t.ok(['stored', 'delivered'].includes(told?.state ?? ''), `it is ${told?.state}`)
     t.strictSame(await alice.memory.all('outbox'), [])
-    await closeAll(alice, bob)
+    await closeAll([alice, bob])
   },
 )
 
@@ -350,5 +348,5 @@ t.test('a second invitation names its own inviter', async (t) => {
   await bob.messenger.invite(group, ['dave'])
   await clock.pass(hourMs)
   matches(t, dave.messenger.conversation(group), { standing: 'request', inviter: 'bob' })
-  await closeAll(alice, bob, dave)
+  await closeAll([alice, bob, dave])
 })

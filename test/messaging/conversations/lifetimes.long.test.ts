@@ -1,10 +1,12 @@
 /**
  * Tests that disappearing messages expire on all devices, neither early nor much too late, and leave nothing behind.
  */
+
 import t from 'tap'
 import { expiryUnreadMsMax } from '../../../client/messaging/runtime/timings.js'
-import { createWorld, type Device, openDevices, openUser, type World } from './people.js'
+import { createWorld, type Device, openDevices, openUser } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
+import { closeWithoutWarnings } from './three-members.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -37,16 +39,10 @@ const notesOf = async ({ messenger }: Device, key: string) =>
     note === 'lifetime' ? [[names?.[0], text]] : [],
   )
 
-async function closeAll({ clock }: World, ...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) t.strictSame(each.warnings(), [], each.address)
-  for (const each of devices) await each.messenger.close()
-  await clock.settle()
-}
-
 t.test(
   'a message expires with its edits and reactions, counted from sending or reading',
   async (t) => {
-    const { place, clock, bob, laptop, phone } = await friends(421)
+    const { clock, bob, laptop, phone } = await friends(421)
     await bob.messenger.setLifetime('@alice', dayMs)
     await clock.pass(hourMs)
     for (const [device, key] of [
@@ -95,14 +91,14 @@ t.test(
     t.strictSame(await bob.texts('@alice'), ['one', 'this stays'])
     await t.rejects(laptop.messenger.setLifetime('@bob', 1_500), { code: 'invalid-input' })
     await t.rejects(laptop.messenger.setLifetime('@bob', 29 * dayMs), { code: 'invalid-input' })
-    await closeAll(place, bob, laptop, phone)
+    await closeWithoutWarnings(t, [bob, laptop, phone])
   },
 )
 
 t.test(
   'an offline device still gets the message, and an unread message expires eventually',
   async (t) => {
-    const { place, clock, bob, laptop, phone } = await friends(422)
+    const { clock, bob, laptop, phone } = await friends(422)
     await laptop.messenger.setLifetime('@bob', hourMs)
     await clock.pass(hourMs)
     await bob.messenger.close()
@@ -119,14 +115,14 @@ t.test(
     t.strictSame(await bob.texts('@alice'), ['one', 'two'], 'bob has not looked yet')
     await clock.pass(expiryUnreadMsMax)
     t.strictSame(await bob.texts('@alice'), ['one'])
-    await closeAll(place, bob, laptop, phone)
+    await closeWithoutWarnings(t, [bob, laptop, phone])
   },
 )
 
 t.test(
   'a reply makes no unread message disappear, and reading does so on a device that was offline',
   async (t) => {
-    const { place, clock, bob, laptop, phone } = await friends(428)
+    const { clock, bob, laptop, phone } = await friends(428)
     await laptop.messenger.setLifetime('@bob', hourMs)
     await clock.pass(hourMs)
     await phone.messenger.close()
@@ -146,7 +142,7 @@ t.test(
     await phone.open()
     await clock.pass(minuteMs)
     for (const one of [laptop, phone]) t.strictSame(await one.texts('@bob'), ['one'])
-    await closeAll(place, bob, laptop, phone)
+    await closeWithoutWarnings(t, [bob, laptop, phone])
   },
 )
 
@@ -171,12 +167,12 @@ t.test(
     for (const device of [laptop, phone]) {
       t.strictSame(await device.texts('@bob'), ['one', 'before'], device.address)
     }
-    await closeAll(place, bob, laptop, phone)
+    await closeWithoutWarnings(t, [bob, laptop, phone])
   },
 )
 
 t.test('concurrent lifetime changes converge on one value', async (t) => {
-  const { place, clock, bob, laptop, phone } = await friends(423)
+  const { clock, bob, laptop, phone } = await friends(423)
   await Promise.all([
     laptop.messenger.setLifetime('@bob', dayMs),
     phone.messenger.setLifetime('@bob', 7 * dayMs),
@@ -185,11 +181,11 @@ t.test('concurrent lifetime changes converge on one value', async (t) => {
   await clock.pass(2 * hourMs)
   const all = [lifetimeOf(bob, '@alice'), lifetimeOf(laptop, '@bob'), lifetimeOf(phone, '@bob')]
   t.strictSame(all, [hourMs, hourMs, hourMs], 'of the same moment the shortest')
-  await closeAll(place, bob, laptop, phone)
+  await closeWithoutWarnings(t, [bob, laptop, phone])
 })
 
 t.test('a message written just before the lifetime was set stays on all devices', async (t) => {
-  const { place, clock, bob, laptop, phone } = await friends(430)
+  const { clock, bob, laptop, phone } = await friends(430)
   await laptop.messenger.send('bob', 'two')
   await laptop.messenger.setLifetime('@bob', hourMs)
   await laptop.messenger.send('bob', 'three')
@@ -204,11 +200,11 @@ t.test('a message written just before the lifetime was set stays on all devices'
   ] as const) {
     t.strictSame(await device.texts(conversation), ['one', 'two'])
   }
-  await closeAll(place, bob, laptop, phone)
+  await closeWithoutWarnings(t, [bob, laptop, phone])
 })
 
 t.test('a wrong clock neither keeps a message nor removes it early', async (t) => {
-  const { place, clock, bob, laptop, phone } = await friends(424)
+  const { clock, bob, laptop, phone } = await friends(424)
   // The time according to the nodes, which does not depend on this computer's clock.
   const timeMs = () => clock.elapsedMs()
   for (const device of [bob, laptop]) {
@@ -241,7 +237,7 @@ t.test('a wrong clock neither keeps a message nor removes it early', async (t) =
   await clock.pass(dayMs)
   t.strictSame(await bob.texts('@alice'), ['one'])
   t.strictSame(await laptop.texts('@bob'), ['one'])
-  await closeAll(place, bob, laptop, phone)
+  await closeWithoutWarnings(t, [bob, laptop, phone])
 })
 
 t.test(
@@ -273,12 +269,12 @@ t.test(
     await clock.pass(7 * dayMs)
     t.strictSame(await bob.texts('@alice'), ['one'])
     t.strictSame(await bob.memory.all('endings'), [])
-    await closeAll(place, bob, laptop, phone)
+    await closeWithoutWarnings(t, [bob, laptop, phone])
   },
 )
 
 t.test('a message that arrives while the clock is weeks ahead disappears in time', async (t) => {
-  const { place, clock, bob, laptop, phone } = await friends(4271)
+  const { clock, bob, laptop, phone } = await friends(4271)
   let aheadMs = 0
   await bob.messenger.close()
   bob.options = {
@@ -300,7 +296,7 @@ t.test('a message that arrives while the clock is weeks ahead disappears in time
   t.strictSame(await bob.texts('@alice'), ['one', 'unread'])
   await clock.pass(14 * dayMs)
   t.strictSame(await bob.texts('@alice'), ['one'])
-  await closeAll(place, bob, laptop, phone)
+  await closeWithoutWarnings(t, [bob, laptop, phone])
 })
 
 const noMailbox: NonNullable<Device['options']['openMailbox']> = async () => ({
@@ -331,7 +327,7 @@ t.test("a new group member uses the group's lifetime", async (t) => {
   await clock.pass(dayMs)
   for (const device of [bob, laptop, carol])
     t.strictSame(await device.texts(key), [], device.address)
-  await closeAll(place, bob, laptop, phone, carol)
+  await closeWithoutWarnings(t, [bob, laptop, phone, carol])
 })
 
 t.test('an older client keeps disappearing messages', async (t) => {
@@ -356,11 +352,11 @@ t.test('an older client keeps disappearing messages', async (t) => {
   t.strictSame(await alice.texts(group), [], 'here her texts go, too')
   t.strictSame(await carol.texts(group), ['at five', 'fine'])
   t.strictSame(carol.warnings(), [])
-  await closeAll(place, alice, bob, carol)
+  await closeWithoutWarnings(t, [alice, bob, carol])
 })
 
 t.test('the sender stops asking for the state of a message that has disappeared', async (t) => {
-  const { place, clock, bob, laptop, phone } = await friends(5381)
+  const { clock, bob, laptop, phone } = await friends(5381)
   await bob.messenger.setLifetime('@alice', hourMs)
   await clock.pass(hourMs)
   for (const device of [laptop, phone]) await device.messenger.close()
@@ -373,5 +369,5 @@ t.test('the sender stops asking for the state of a message that has disappeared'
   await laptop.open()
   await clock.pass(minuteMs)
   t.strictSame(await laptop.texts('@bob'), ['one', 'soon gone'], 'the message still arrives')
-  await closeAll(place, bob, laptop)
+  await closeWithoutWarnings(t, [bob, laptop])
 })

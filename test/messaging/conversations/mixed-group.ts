@@ -15,7 +15,7 @@ export async function createMixedGroup(t: Test, seed: number) {
   )
   const { alice, bob, carol, key } = await createGroupOfThree(place, released)
   const dave = await openUser(place, 'dave')
-  t.teardown(() => closeAll([alice, bob, carol, dave].filter(({ isAlive }) => isAlive)))
+  t.teardown(() => closeAll([alice, bob, carol, dave]))
   for (const each of [alice, bob, carol]) await each.messenger.sendGroup(key, 'Hello')
   await place.clock.pass(hour)
   const current = (device: Device) => device.messenger.currentGroup(key)

@@ -1,8 +1,10 @@
 /** Tests Welcomes that nodes keep beyond the normal retention. The year's scenario `old-welcome` does so on real nodes. */
+
 import t from 'tap'
 import { dayMs } from '../../../proto/basics/days.js'
 import { createWorld, type Device, openUser, type World } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
+import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000
 
@@ -12,10 +14,6 @@ function createKeepingWorld(seed: number): World {
   world.office.keepsUnfetchedCommits = true
   world.office.placesKnownMs = 400 * dayMs
   return world
-}
-
-async function closeAll(...devices: readonly Device[]): Promise<void> {
-  for (const device of devices) await device.messenger.close()
 }
 
 t.test('a Welcome for a released client is not marked', async (t) => {
@@ -29,7 +27,7 @@ t.test('a Welcome for a released client is not marked', async (t) => {
     marked.map(({ recipient }) => recipient),
     ['bob'],
   )
-  await closeAll(alice, bob, ...released)
+  await closeAll([alice, bob, ...released])
 })
 
 t.test(
@@ -49,7 +47,7 @@ t.test(
     await bob.messenger.acceptRequest('@alice')
     await clock.pass(4 * hourMs)
     t.strictSame(await bob.texts('@alice'), ['hello'])
-    await closeAll(alice, bob)
+    await closeAll([alice, bob])
   },
 )
 
@@ -73,11 +71,11 @@ t.test('an absent user who was removed and invited again by a newer member joins
   await clock.pass(40 * dayMs)
   await carol.messenger.sendGroup(group, 'hello')
   await clock.pass(hourMs)
-  await closeAll(alice, carol)
+  await closeAll([alice, carol])
   await bob.open()
   await clock.pass(hourMs)
   t.strictSame(await bob.texts(group), ['hello'])
-  await closeAll(bob)
+  await closeAll([bob])
 })
 
 t.test('an old Welcome does not replace a newer group of a direct conversation', async (t) => {
@@ -102,7 +100,7 @@ t.test('an old Welcome does not replace a newer group of a direct conversation',
     (await memory.all('groups')).map(({ key, isSuperseded }) => `${key} ${isSuperseded}`).sort()
   t.equal((await marksOf(bob)).length, 2)
   t.strictSame(await marksOf(bob), await marksOf(alice))
-  await closeAll(bob)
+  await closeAll([bob])
 })
 
 t.test('a Welcome that has gone through a relay outlasts an absence', async (t) => {
@@ -125,5 +123,5 @@ t.test('a Welcome that has gone through a relay outlasts an absence', async (t) 
   await bob.open()
   await clock.pass(5 * 60_000)
   t.strictSame(await bob.texts(group), ['Saturday?'])
-  await closeAll(bob)
+  await closeAll([bob])
 })

@@ -1,9 +1,11 @@
 /** Tests that accepting, dismissing or blocking a sender on one device applies to the user's other devices too. */
+
 import t from 'tap'
 import { requestCharactersMax } from '../../../client/messaging/runtime/limits.js'
 import { defaultTimings } from '../../../client/messaging/runtime/timings.js'
 import { matches } from '../../support/matches.js'
 import { createWorld, Device, openDevices, openUser, register, type World } from './people.js'
+import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000
 
@@ -28,10 +30,6 @@ async function asked(seed: number): Promise<Place> {
 const standings = (...devices: readonly Device[]) =>
   devices.map(({ messenger }) => messenger.conversation('@eve')?.standing)
 
-async function closeAll(...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) await each.messenger.close()
-}
-
 t.test(
   'a reply on the phone accepts the request on the tablet, which then gets all messages',
   async (t) => {
@@ -51,7 +49,7 @@ t.test(
     t.equal((await tablet.texts('@eve')).length, 26)
     const states = (await eve.messenger.history('@bob')).flatMap(({ state }) => state ?? [])
     t.strictSame(new Set(states), new Set(['delivered']))
-    await closeAll(phone, tablet, eve)
+    await closeAll([phone, tablet, eve])
   },
 )
 
@@ -79,7 +77,7 @@ t.test('accepting and blocking explicitly reach the other device', async (t) => 
   for (const device of [phone, tablet]) t.strictSame(await device.texts('@eve'), ['one', 'two'])
   t.equal((await eve.messenger.history('@bob')).at(-1)?.state, 'delivered')
   t.strictSame([...phone.warnings(), ...tablet.warnings()], [])
-  await closeAll(phone, tablet, eve)
+  await closeAll([phone, tablet, eve])
 })
 
 t.test('the latest of a block and an unblock wins, whichever arrives last', async (t) => {
@@ -96,7 +94,7 @@ t.test('the latest of a block and an unblock wins, whichever arrives last', asyn
   await place.clock.pass(hourMs)
   matches(t, tablet.messenger.contacts(), [{ name: 'eve', isBlocked: false }])
   t.strictSame(standings(phone, tablet), ['open', 'open'])
-  await closeAll(phone, tablet, eve)
+  await closeAll([phone, tablet, eve])
 })
 
 t.test('messages that arrive after a dismissal stay as a new request', async (t) => {
@@ -111,7 +109,7 @@ t.test('messages that arrive after a dismissal stay as a new request', async (t)
   await phone.messenger.dismissRequest('@eve')
   await place.clock.pass(hourMs)
   t.strictSame(tablet.messenger.conversations(), [])
-  await closeAll(phone, tablet, eve)
+  await closeAll([phone, tablet, eve])
 })
 
 t.test("accepting or declining a stranger's group applies to both devices", async (t) => {
@@ -133,7 +131,7 @@ t.test("accepting or declining a stranger's group applies to both devices", asyn
   await phone.messenger.leave(third)
   await place.clock.pass(2 * hourMs)
   t.strictSame(inGroup(third), ['left', 'left'], 'leaving right after accepting deletes nothing')
-  await closeAll(phone, tablet, eve)
+  await closeAll([phone, tablet, eve])
 })
 
 t.test('a device that is added later also shows requests, and hides blocked senders', async (t) => {
@@ -167,5 +165,5 @@ t.test('a device that is added later also shows requests, and hides blocked send
   await place.clock.pass(3 * hourMs)
   t.strictSame(standings(phone, tablet, laptop), ['open', 'open', 'open'])
   t.strictSame([...phone.warnings(), ...laptop.warnings()], [])
-  await closeAll(phone, tablet, laptop, eve, mallory)
+  await closeAll([phone, tablet, laptop, eve, mallory])
 })

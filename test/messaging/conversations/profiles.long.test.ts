@@ -1,4 +1,5 @@
 /** Tests that a display name and a picture reach only the contacts that the user writes to. */
+
 import t from 'tap'
 import { stripProfilePicture } from '../../../client/messaging/content/profile-picture.js'
 import { matches } from '../../support/matches.js'
@@ -6,6 +7,7 @@ import { smallJpeg } from '../../support/small-jpeg.js'
 import { createMixedGroup } from './mixed-group.js'
 import { createWorld, Device, openDevices, openUser, register, type World } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
+import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -16,10 +18,6 @@ const shown = (device: Device) => device.messenger.profiles().map(({ picture: _,
 
 function lettersTo({ office }: World, name: string): number {
   return office.accepted.filter(({ recipient }) => recipient === name).length
-}
-
-async function closeAll(...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) await each.messenger.close()
 }
 
 t.test('a profile is sent with the next message, once per change', async (t) => {
@@ -65,7 +63,7 @@ t.test('a profile is sent with the next message, once per change', async (t) => 
     t.strictSame(await device.memory.all('owed'), [])
     t.strictSame(device.warnings(), [])
   }
-  await closeAll(alice, bob)
+  await closeAll([alice, bob])
 })
 
 t.test('no profile goes to an unanswered stranger or to a group', async (t) => {
@@ -94,7 +92,7 @@ t.test('no profile goes to an unanswered stranger or to a group', async (t) => {
   await eve.messenger.send('alice', 'thanks')
   await clock.pass(2 * hourMs)
   t.strictSame(shown(eve), [{ name: 'alice', displayName: 'Alice Bell' }], 'once accepted')
-  await closeAll(alice, eve, carol)
+  await closeAll([alice, eve, carol])
 })
 
 t.test(
@@ -144,7 +142,7 @@ t.test(
     for (const device of [laptop, phone, tablet]) {
       t.strictSame(shown(device), [{ name: 'bob', displayName: 'Bobby' }])
     }
-    await closeAll(laptop, phone, tablet, bob)
+    await closeAll([laptop, phone, tablet, bob])
   },
 )
 
@@ -169,7 +167,7 @@ t.test('blocking a contact deletes its profile, and unblocking fetches it again'
   t.strictSame(await alice.messenger.profilePicture('eve'), picture)
   await clock.pass(dayMs)
   for (const device of [alice, eve]) t.strictSame(await device.memory.all('owed'), [])
-  await closeAll(alice, eve)
+  await closeAll([alice, eve])
 })
 
 t.test('a blocked contact gets no new name or picture, even on request', async (t) => {
@@ -193,7 +191,7 @@ t.test('a blocked contact gets no new name or picture, even on request', async (
   await alice.messenger.send('eve', 'again')
   await clock.pass(dayMs)
   t.strictSame(shown(eve), [{ name: 'alice', displayName: 'Alice Stone' }])
-  await closeAll(alice, eve)
+  await closeAll([alice, eve])
 })
 
 t.test('a display name cannot impersonate another contact', async (t) => {
@@ -226,7 +224,7 @@ t.test('a display name cannot impersonate another contact', async (t) => {
   await t.rejects(eve.messenger.setProfile({ displayName: 'alicia' }), { code: 'invalid-input' })
   await t.rejects(eve.messenger.setProfile({ displayName: 'Alice' }), { code: 'invalid-input' })
   await t.rejects(eve.messenger.setProfile({ displayName: 'Eva ✅' }), { code: 'invalid-input' })
-  await closeAll(alice, bob, eve)
+  await closeAll([alice, bob, eve])
 })
 
 t.test("a new holder of a name does not inherit the former holder's profile", async (t) => {
@@ -246,7 +244,7 @@ t.test("a new holder of a name does not inherit the former holder's profile", as
   await alice.messenger.accept('bob')
   t.strictSame(alice.messenger.profiles(), [])
   t.strictSame(await alice.memory.all('pictures'), [])
-  await closeAll(alice, bob)
+  await closeAll([alice, bob])
 })
 
 t.test('an older client gets no profile', async (t) => {
@@ -264,7 +262,7 @@ t.test('an older client gets no profile', async (t) => {
   t.equal(lettersTo(place, 'carol'), before + 1, 'the text alone')
   t.strictSame(await carol.texts('@alice'), ['Tea?', 'at five'])
   t.strictSame(carol.warnings(), [])
-  await closeAll(alice, carol)
+  await closeAll([alice, carol])
 })
 
 t.test('a released client gets a display name without its emoji, and so shows it', async (t) => {
@@ -284,7 +282,7 @@ t.test('a profile arrives although both sides have started the chat at once', as
   const place = createWorld(420)
   const { clock, office } = place
   const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
-  t.teardown(() => closeAll(alice, bob))
+  t.teardown(() => closeAll([alice, bob]))
   await alice.messenger.setProfile({ displayName: 'Alice Bell' })
   // Her envelopes are still in the outbox when his later MLS group replaces hers.
   office.full.add('bob')

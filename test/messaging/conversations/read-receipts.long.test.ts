@@ -1,8 +1,10 @@
 /** Tests that a disappearing message that was read on one device also disappears from the reader's other devices. */
+
 import t from 'tap'
 import { readReceiptIdOf } from '../../../client/messaging/conversations/read-receipts.js'
-import { createWorld, Device, openUser, register, type World } from './people.js'
+import { createWorld, Device, openUser, register } from './people.js'
 import { loadReleasedMessenger } from './released-messenger.js'
+import { closeWithoutWarnings } from './three-members.js'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -30,14 +32,8 @@ async function read({ messenger }: Device, conversation: string, texts: RegExp):
   await messenger.noteShown(all.filter(({ text }) => texts.test(text)).map(({ key }) => key))
 }
 
-async function closeAll({ clock }: World, ...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) t.strictSame(each.warnings(), [], each.address)
-  for (const each of devices) await each.messenger.close()
-  await clock.settle()
-}
-
 t.test('only read messages disappear, and no sooner than their timer allows', async (t) => {
-  const { place, clock, bob, phone, laptop } = await friends(441)
+  const { clock, bob, phone, laptop } = await friends(441)
   // Send more messages than one receipt can list, and than one page of history holds.
   const codes = Array.from({ length: 70 }, (_, i) => `code ${i}`)
   for (const text of ['unread', ...codes]) await bob.messenger.send('alice', text)
@@ -47,13 +43,13 @@ t.test('only read messages disappear, and no sooner than their timer allows', as
   t.strictSame(await laptop.texts('@bob'), ['one', 'unread', ...codes])
   await clock.pass(2 * hourMs)
   for (const device of [phone, laptop]) t.strictSame(await device.texts('@bob'), ['one', 'unread'])
-  await closeAll(place, bob, phone, laptop)
+  await closeWithoutWarnings(t, [bob, phone, laptop])
 })
 
 t.test(
   "the receipt goes only to the reader's own name, and is sent before the client closes",
   async (t) => {
-    const { place, clock, bob, phone, laptop } = await friends(442)
+    const { clock, bob, phone, laptop } = await friends(442)
     await bob.messenger.send('alice', 'code')
     await clock.pass(2 * hourMs)
     const seenByBob = await bob.memory.all('seen')
@@ -65,7 +61,7 @@ t.test(
     t.strictSame(await bob.memory.all('seen'), seenByBob, 'bob has received nothing')
     await clock.pass(dayMs - hourMs + minuteMs)
     t.strictSame(await laptop.texts('@bob'), ['one'])
-    await closeAll(place, bob, laptop)
+    await closeWithoutWarnings(t, [bob, laptop])
   },
 )
 
@@ -82,12 +78,12 @@ for (const order of ['after', 'before'] as const) {
     await laptop.open()
     await clock.pass(minuteMs)
     t.strictSame(await laptop.texts('@bob'), ['one', 'unread'])
-    await closeAll(place, bob, phone, laptop)
+    await closeWithoutWarnings(t, [bob, phone, laptop])
   })
 }
 
 t.test('a receipt from the sender starts no timer', async (t) => {
-  const { place, clock, bob, phone, laptop } = await friends(445)
+  const { clock, bob, phone, laptop } = await friends(445)
   const { key } = await bob.messenger.send('alice', 'code')
   await clock.pass(hourMs)
   await bob.messenger.close()
@@ -98,11 +94,11 @@ t.test('a receipt from the sender starts no timer', async (t) => {
   await clock.pass(2 * dayMs)
   t.strictSame(await bob.memory.all('owed'), [], 'bob has sent it')
   t.strictSame(await laptop.texts('@bob'), ['one', 'code'])
-  await closeAll(place, bob, phone, laptop)
+  await closeWithoutWarnings(t, [bob, phone, laptop])
 })
 
 t.test('an older client on the other device accepts the receipt', async (t) => {
-  const { place, clock, bob, phone, laptop } = await friends(444, await loadReleasedMessenger())
+  const { clock, bob, phone, laptop } = await friends(444, await loadReleasedMessenger())
   await bob.messenger.send('alice', 'code')
   await clock.pass(hourMs)
   await read(phone, '@bob', /code/)
@@ -111,5 +107,5 @@ t.test('an older client on the other device accepts the receipt', async (t) => {
   await clock.pass(hourMs)
   t.strictSame(await phone.texts('@bob'), ['one', 'later'])
   t.strictSame(await laptop.texts('@bob'), ['one', 'code', 'later'])
-  await closeAll(place, bob, phone, laptop)
+  await closeWithoutWarnings(t, [bob, phone, laptop])
 })

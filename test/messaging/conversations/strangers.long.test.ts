@@ -1,4 +1,5 @@
 /** Tests senders whom the user has not accepted: which of their messages are stored, and what they can learn. */
+
 import t from 'tap'
 import {
   requestCharactersMax,
@@ -8,6 +9,7 @@ import {
 import type { Delivery } from '../../../client/messaging/store/rows/history-rows.js'
 import { matches } from '../../support/matches.js'
 import { createWorld, type Device, openUser, type World } from './people.js'
+import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000
 
@@ -19,10 +21,6 @@ async function deliveries(from: Device, to: string): Promise<(Delivery | undefin
 async function stateOf(from: Device, to: string, text: string): Promise<string | undefined> {
   const all = await from.messenger.history(`@${to}`, { limit: 200 })
   return all.find((one) => one.text === text)?.deliveries?.[to]?.state
-}
-
-async function closeAll(...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) await each.messenger.close()
 }
 
 async function said(place: World, from: Device, to: Device, text: string): Promise<void> {
@@ -62,7 +60,7 @@ t.test(
       await deliveries(bot, 'bob'),
       Array(22).fill({ state: 'delivered', isConfirmed: true }),
     )
-    await closeAll(bob, bot)
+    await closeAll([bob, bot])
   },
 )
 
@@ -86,7 +84,7 @@ t.test('withholds the first message beyond the count limit', async (t) => {
   await bob.messenger.send('bot', 'who are you?')
   const isThere = async () => (await bob.texts('@bot')).includes('one more')
   await place.clock.until(isThere, 'an answer accepts, too')
-  await closeAll(bob, bot)
+  await closeAll([bob, bot])
 })
 
 t.test('a dismissed stranger who writes again is a new request, and can be answered', async (t) => {
@@ -115,7 +113,7 @@ t.test('a dismissed stranger who writes again is a new request, and can be answe
   await said(place, carol, bob, 'the red one')
   t.equal(bob.messenger.conversation('@carol')?.standing, 'open')
   t.strictSame(await bob.texts('@carol'), ['which bike?', 'the red one'])
-  await closeAll(bob, carol)
+  await closeAll([bob, carol])
 })
 
 for (const answer of ['deleted', 'blocked for a while'] as const) {
@@ -141,7 +139,7 @@ for (const answer of ['deleted', 'blocked for a while'] as const) {
 
     await said(place, carol, bob, 'it is about your bike')
     t.strictSame(await bob.texts('@carol'), ['it is about your bike'])
-    await closeAll(bob, carol)
+    await closeAll([bob, carol])
   })
 }
 
@@ -169,7 +167,7 @@ t.test('a blocked sender is hidden, and learns no more than any stranger', async
   await bob.messenger.unblock('eve')
   await clock.until(async () => (await bob.texts('@eve')).includes('buy that'), 'what was held')
   t.equal(bob.messenger.conversation('@eve')?.standing, 'request')
-  await closeAll(bob, eve)
+  await closeAll([bob, eve])
 })
 
 t.test('blocking a contact keeps earlier messages and hides new ones', async (t) => {
@@ -186,7 +184,7 @@ t.test('blocking a contact keeps earlier messages and hides new ones', async (t)
   await bob.messenger.unblock('eve')
   await place.clock.until(async () => (await bob.texts('@eve')).length === 3, 'three')
   t.equal(bob.messenger.conversation('@eve')?.standing, 'open')
-  await closeAll(bob, eve)
+  await closeAll([bob, eve])
 })
 
 t.test('many invitations from one stranger leave room for other requests', async (t) => {
@@ -216,5 +214,5 @@ t.test('many invitations from one stranger leave room for other requests', async
   )
   await bob.messenger.acceptRequest(second?.key ?? '')
   t.equal(bob.messenger.conversation(second?.key ?? '')?.standing, 'open')
-  await closeAll(bob, crowd, friend)
+  await closeAll([bob, crowd, friend])
 })

@@ -1,4 +1,5 @@
 /** Fixture of a group of three, with which many tests begin. */
+import type { Test } from 'tap'
 import type { Messenger } from '../../../client/messaging/messenger.js'
 import { type Device, openUser, type World } from './people.js'
 
@@ -19,6 +20,13 @@ export async function createGroupOfThree(place: World, creator?: Device) {
 
 export async function closeAll(devices: readonly Device[]): Promise<void> {
   for (const device of devices) if (device.isAlive) await device.messenger.close()
+}
+
+/** Asserts that no device has warned its user, and closes them all. */
+export async function closeWithoutWarnings(t: Test, devices: readonly Device[]): Promise<void> {
+  for (const device of devices) t.strictSame(device.warnings(), [], device.address)
+  await closeAll(devices)
+  await devices[0]?.world.clock.settle()
 }
 
 /** Returns the system messages of a conversation, such as "alice removed carol". */

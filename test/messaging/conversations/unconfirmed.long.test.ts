@@ -2,6 +2,7 @@
  * Tests that only a receipt from the recipient's client settles a message. Unconfirmed messages are resent, and never
  * shown twice.
  */
+
 import t from 'tap'
 import { deadlineIn } from '../../../client/core/deadlines.js'
 import { encodeInner } from '../../../client/messaging/content/inner-message.js'
@@ -16,7 +17,7 @@ import { portableSignatures } from '../../../proto/signatures/portable-signature
 import * as wire from '../../../proto/wire.js'
 import { matches } from '../../support/matches.js'
 import { createWorld, Device, federationId, openUser, register } from './people.js'
-import { createGroupOfThree } from './three-members.js'
+import { closeAll, createGroupOfThree } from './three-members.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -24,10 +25,6 @@ const dayMs = 24 * hourMs
 async function deliveryOf(from: Device, key: string, text: string): Promise<Delivery | undefined> {
   const all = await from.messenger.history(key, { limit: 200 })
   return Object.values(all.find((one) => one.text === text)?.deliveries ?? {})[0]
-}
-
-async function closeAll(...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) await each.messenger.close()
 }
 
 t.test('resends a message that a device fetched and lost', async (t) => {
@@ -53,7 +50,7 @@ t.test('resends a message that a device fetched and lost', async (t) => {
   t.strictSame(await bob.texts('@alice'), ['one', 'two', 'three'])
   t.strictSame(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered', isConfirmed: true })
   t.strictSame(await alice.memory.all('outbox'), [], 'nothing is watched for ever')
-  await closeAll(alice, bob)
+  await closeAll([alice, bob])
 })
 
 t.test('repeats a lost Welcome, followed by all messages in order', async (t) => {
@@ -74,7 +71,7 @@ t.test('repeats a lost Welcome, followed by all messages in order', async (t) =>
       text,
     )
   }
-  await closeAll(alice, bob)
+  await closeAll([alice, bob])
 })
 
 t.test(
@@ -98,7 +95,7 @@ t.test(
     await alice.messenger.retry(message?.key ?? '')
     await place.clock.pass(hourMs)
     t.strictSame(await deliveryOf(alice, '@bob', 'one'), { state: 'delivered', isConfirmed: true })
-    await closeAll(alice, bob)
+    await closeAll([alice, bob])
   },
 )
 
@@ -143,7 +140,7 @@ t.test(
     await clock.pass(dayMs)
     t.strictSame(await bob.texts(key), ['To the lake?'])
     t.strictSame(await told(), { state: 'delivered', isConfirmed: true })
-    await closeAll(alice, bob, carol, dave)
+    await closeAll([alice, bob, carol, dave])
   },
 )
 
@@ -164,7 +161,7 @@ t.test(
     await clock.pass(17 * dayMs)
     const reason = /received it, but never confirmed it/
     matches(t, await deliveryOf(alice, '@bob', 'two'), { state: 'expired', reason })
-    await closeAll(alice)
+    await closeAll([alice])
   },
 )
 
@@ -180,7 +177,7 @@ t.test(
     await place.clock.pass(2 * dayMs)
     matches(t, await deliveryOf(alice, '@bob', 'one'), { state: 'expired' })
     t.strictSame(await alice.memory.all('outbox'), [])
-    await closeAll(alice, bob)
+    await closeAll([alice, bob])
   },
 )
 
@@ -227,7 +224,7 @@ t.test('the sender learns that the recipient cannot show a message', async (t) =
     reason,
     translatable: { code: 'recipient-cannot-show', name: 'bob' },
   })
-  await closeAll(alice, bob)
+  await closeAll([alice, bob])
 })
 
 t.test(
@@ -264,7 +261,7 @@ t.test(
     t.strictSame(alice.messenger.conversation(group)?.members, ['bob', 'carol'])
     t.strictSame(await bob.texts('@alice'), ['old times', 'see you'], 'once')
     t.strictSame(await carol.texts(group), ['bye all'], 'once')
-    await closeAll(alice, bob, carol)
+    await closeAll([alice, bob, carol])
   },
 )
 
@@ -283,7 +280,7 @@ t.test('a message that waited for a replaced device reaches the new one', async 
   await clock.pass(2 * dayMs)
   t.strictSame(await next.texts('@alice'), ['two'])
   t.strictSame(await deliveryOf(alice, '@bob', 'two'), { state: 'delivered', isConfirmed: true })
-  await closeAll(alice, next)
+  await closeAll([alice, next])
 })
 
 t.test('a clock that is 60 days ahead for an hour loses no message', async (t) => {
@@ -313,7 +310,7 @@ t.test('a clock that is 60 days ahead for an hour loses no message', async (t) =
   await clock.pass(dayMs)
   t.strictSame(await bob.texts('@alice'), ['one', 'two', 'three'])
   t.strictSame(await deliveryOf(alice, '@bob', 'three'), { state: 'delivered', isConfirmed: true })
-  await closeAll(alice, bob)
+  await closeAll([alice, bob])
 })
 
 t.test('messages queued offline for a large group do not delay other conversations', async (t) => {
@@ -338,5 +335,5 @@ t.test('messages queued offline for a large group do not delay other conversatio
   const all = Array.from({ length: Math.ceil(count) }, (_, i) => `${i}`)
   for (const member of members) t.strictSame(await member.texts(group), all, member.name)
   t.strictSame(await friend.texts('@alice'), ['hi'])
-  await closeAll(alice, friend, ...members)
+  await closeAll([alice, friend, ...members])
 })

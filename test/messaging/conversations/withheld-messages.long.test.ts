@@ -1,9 +1,11 @@
 /**
  * Tests that withheld messages appear once their sender is accepted or unblocked, even if envelopes are lost or late.
  */
+
 import t from 'tap'
 import { requestCharactersMax } from '../../../client/messaging/runtime/limits.js'
 import { createWorld, Device, openUser, register, type World } from './people.js'
+import { closeAll } from './three-members.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -30,10 +32,6 @@ async function friends(seed: number) {
   return { place, clock: place.clock, bob, eve }
 }
 
-async function closeAll(...devices: readonly Device[]): Promise<void> {
-  for (const each of devices) await each.messenger.close()
-}
-
 /** Sends more text than a recipient stores from a stranger. */
 async function writeTooMuch(from: Device, to: string): Promise<void> {
   const long = 'x'.repeat(requestCharactersMax / 20 - 10)
@@ -55,7 +53,7 @@ for (const seed of [201, 202]) {
       await place.clock.pass(2 * hourMs)
       t.strictSame(new Set(Object.values(await statesOf(bot, 'bob'))), new Set(['delivered']))
       t.strictSame(await bob.memory.all('owed'), [], 'nobody is asked any more')
-      await closeAll(bob, bot)
+      await closeAll([bob, bot])
     },
   )
 
@@ -70,7 +68,7 @@ for (const seed of [201, 202]) {
       await clock.pass(2 * hourMs)
       t.strictSame(await bob.texts('@eve'), ['one', 'two', 'three'])
       t.strictSame(await statesOf(eve, 'bob'), { one: 'delivered', three: 'delivered' })
-      await closeAll(bob, eve)
+      await closeAll([bob, eve])
     },
   )
 }
@@ -90,7 +88,7 @@ t.test('delivers a withheld message if the resend request overtakes the held not
   await clock.pass(2 * hourMs)
   t.strictSame(await bob.texts('@eve'), ['one', 'two', 'three'])
   t.strictSame(await statesOf(eve, 'bob'), { one: 'delivered', three: 'delivered' })
-  await closeAll(bob, eve)
+  await closeAll([bob, eve])
 })
 
 t.test('repeats the resend request for a sender who is offline for months', async (t) => {
@@ -108,7 +106,7 @@ t.test('repeats the resend request for a sender who is offline for months', asyn
   t.strictSame(await bob.texts('@eve'), ['one', 'two', 'three'])
   t.strictSame(await statesOf(eve, 'bob'), { one: 'delivered', three: 'delivered' })
   t.strictSame(await bob.memory.all('owed'), [])
-  await closeAll(bob, eve)
+  await closeAll([bob, eve])
 })
 
 t.test(
@@ -132,7 +130,7 @@ t.test(
       three: 'delivered',
       four: 'delivered',
     })
-    await closeAll(next, eve)
+    await closeAll([next, eve])
   },
 )
 
@@ -153,6 +151,6 @@ t.test(
     const texts = (await bob.texts('@bot')).map((text) => text.slice(0, 8).trim())
     t.strictSame(texts.sort(), ['20', '21', '22', '23', 'who are'])
     t.strictSame(new Set(Object.values(await statesOf(bot, 'bob'))), new Set(['delivered']))
-    await closeAll(bob, bot)
+    await closeAll([bob, bot])
   },
 )
