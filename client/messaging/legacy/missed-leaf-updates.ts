@@ -35,12 +35,15 @@ export function pruneLeafUpdates(transaction: Transaction, group: string, epoch:
   }
 }
 
-/** Keeps a commit. Once all clients are current, nothing is kept, and so nothing repeated. */
+/**
+ * Keeps a commit, unless all clients have been current for as many epochs as are kept. An older client often returns with
+ * the next commit, for example when its name is recovered.
+ */
 export function keepCommitForResend(
   deps: MessengerDeps,
   transaction: Transaction,
   {
-    before: { key: group, epoch },
+    before: { key: group, epoch, upkeep },
     after,
     message: commit,
     isLeafUpdate,
@@ -53,17 +56,25 @@ export function keepCommitForResend(
     readonly committer: Pick<Member, 'name' | 'deviceKey'>
   },
 ): void {
-  pruneLeafUpdates(transaction, group, after.upkeep ? 0 : after.epoch - 1)
-  if (after.upkeep || commit === undefined || (!isLeafUpdate && after.conversation !== group))
-    return
-  const isOwn = isLeafUpdate && name === deps.name
+  const epochsSinceOlderClient =
+    upkeep && after.upkeep ? epochsSinceOlderClientAt(transaction, group, epoch - 1) + 1 : 0
+  const isNeeded = epochsSinceOlderClient < keptUpdatesMax
+  pruneLeafUpdates(transaction, group, isNeeded ? after.epoch - 1 : 0)
+  if (!isNeeded || commit === undefined || (!isLeafUpdate && after.conversation !== group)) return
+  const isOwn = isLeafUpdate && name === deps.name && !after.upkeep
   const update = {
     atMs: deps.timeMs(),
     commit,
     committer: deviceKey,
+    ...(epochsSinceOlderClient > 0 && { epochsSinceOlderClient }),
     ...(!isLeafUpdate && { changesDevices: true }),
   }
   keptUpdates.put(transaction, group, { ...update, ...(isOwn && { repeatedAtMs: 0 }) }, epoch)
+}
+
+function epochsSinceOlderClientAt(reading: RowReader, group: string, epoch: number): number {
+  const update = keptUpdates.find(reading, group, epoch)
+  return update === undefined ? Infinity : (update.epochsSinceOlderClient ?? 0)
 }
 
 /** Returns the updates of our own name that lead to `epoch` and that no other name has confirmed, oldest first. */
@@ -114,7 +125,7 @@ export async function sendMissedLeafUpdates(
   { name, deviceKey, epoch: firstEpoch, sentAtMs }: RejoinClaim,
 ): Promise<boolean> {
   const { timeMs, timings } = deps
-  if (hasUncommittedRemoval(group, name)) return false
+  if (group.upkeep || hasUncommittedRemoval(group, name)) return false
   const isReplaced = transaction.find('conversations', group.key)?.continuedIn !== undefined
   const reader = findByDevice(streamsRowOf(transaction, group.conversation).readers, deviceKey)
   const repeatsAll = isReplaced || reader?.isSupported

@@ -100,6 +100,8 @@ export interface KeptUpdate {
   readonly committer: Uint8Array
   /** True if the commit also adds or removes a device. */
   readonly changesDevices?: boolean
+  /** For how many epochs all clients had been current. Absent if the group had an older client before or after the commit. */
+  readonly epochsSinceOlderClient?: number
   /** When the update was last repeated, by this device's clock. Absent unless our name made it, and it is unconfirmed. */
   readonly repeatedAtMs?: number
 }

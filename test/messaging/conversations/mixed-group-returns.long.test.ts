@@ -262,3 +262,42 @@ t.test('a returning device does not ask a released client during a short outage'
   await clock.pass(6 * hourMs)
   t.equal((await carol.texts(key)).at(-1), 'Waiting')
 })
+
+t.test('members repeat commits from before a time without released clients', async (t) => {
+  const { clock, office, bob, carol, key, current, membersAt } = await missedByCarol(t, 6701, 2)
+  await bob.messenger.remove(key, 'alice')
+  await clock.pass(hourMs)
+  await updateLeaf(bob, 2)
+  await bob.messenger.invite(key, ['alice'])
+  await clock.pass(hourMs)
+  await bob.messenger.sendGroup(key, 'Missed')
+  await clock.pass(15 * dayMs)
+  office.silent.add('alice')
+  await carol.open()
+  await clock.pass(3 * hourMs)
+  t.strictSame((await carol.texts(key)).slice(-2), ['Last', 'Missed'])
+  t.strictSame([current(carol), membersAt(carol)], [key, ['alice', 'bob']])
+})
+
+t.test('no commits are kept long after the last released client has gone', async (t) => {
+  const { clock, bob, key } = await createMixedGroup(t, 6702)
+  await bob.messenger.remove(key, 'alice')
+  await clock.pass(hourMs)
+  const countKept = async () =>
+    (await bob.memory.all('returns')).filter((row) => row.key.includes('/update/')).length
+  await updateLeaf(bob, keptUpdatesMax - 1)
+  t.equal(await countKept(), keptUpdatesMax)
+  await updateLeaf(bob)
+  t.equal(await countKept(), 0)
+})
+
+t.test('a member who must be added again waits only a day for a silent sequencer', async (t) => {
+  const { clock, office, bob, carol, current } = await missedByCarol(t, 6703, keptUpdatesMax + 2)
+  await clock.pass(15 * dayMs)
+  office.silent.add('alice')
+  await carol.open()
+  await clock.pass(30 * hourMs)
+  await bob.messenger.sendGroup(current(bob), 'Welcome back')
+  await clock.pass(hourMs)
+  t.equal((await carol.texts(current(carol))).at(-1), 'Welcome back')
+})

@@ -247,7 +247,7 @@ function sequencerTimeoutMs(
       timings.goneMs,
       goneForDevicesMs + ownTurnIndex(group, name, []) * timings.catchUpMs,
     )
-  return isLeafUpdateChange({ want }) || want === 'renew'
+  return isLeafUpdateChange({ want }) || (want === 'renew' && !request)
     ? timings.goneForRenewalsMs
     : timings.goneMs
 }
