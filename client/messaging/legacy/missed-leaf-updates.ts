@@ -1,11 +1,12 @@
 /**
  * Repeats leaf updates in conversations with a client of 0.3.0 or older, which does not read the sequencer's log. A mailbox
  * drops a commit after 14 days, and its owner could then read none of the newer messages that it still holds.
- * Each device therefore keeps the latest commits, and sends them again in two cases:
+ * Each device therefore keeps the latest commits, and sends them again in three cases:
  *
  * - Along with its own messages, until another name has shown that it has them. In a direct conversation, no third
  *   member could help.
  * - To a device that is back and sends a rejoin request.
+ * - Along with the requests and answers that fill a gap in a replaced group.
  *
  * A repeat is the same MLS message in a new envelope, which every released client applies or silently ignores. Commits
  * that add or remove devices are repeated only for a newer client or in a replaced group, because 0.3.0 dates a removal by the
@@ -148,6 +149,26 @@ export async function sendMissedLeafUpdates(
   for (const update of missed)
     await queueKeptLeafUpdate(deps, transaction, group, update, new Map([[name, [deviceKey]]]))
   return true
+}
+
+/** Sends the last commit of a replaced group to the devices that may lack it. Its author may have abandoned it, and told nobody. */
+export async function repeatLastCommitIfReplaced(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  name: string,
+  devices: readonly Uint8Array[],
+): Promise<void> {
+  const update = keptUpdates.find(transaction, group.key, group.epoch - 1)
+  if (!update || transaction.find('conversations', group.key)?.continuedIn === undefined) return
+  const { readers } = streamsRowOf(transaction, group.key)
+  const behind = devices.filter(
+    (key) =>
+      (findByDevice(readers, key)?.reportedEpoch ?? 0) < group.epoch &&
+      !equalBytes(key, update.committer),
+  )
+  if (behind.length > 0)
+    await queueKeptLeafUpdate(deps, transaction, group, update, new Map([[name, behind]]))
 }
 
 /**

@@ -11,6 +11,7 @@ import { showGapNote } from '../conversations/gap-notes.js'
 import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
 import { isStateCurrent, resyncStateOf } from '../groups/resync/resync-state.js'
 import { sharedSettingsOf } from '../groups/shared-settings.js'
+import { repeatLastCommitIfReplaced } from '../legacy/missed-leaf-updates.js'
 import { activeGroupOf, hasKey } from '../membership/group-states.js'
 import { departedNamesOf, readerNamesOf } from '../membership/removed-senders.js'
 import {
@@ -224,6 +225,8 @@ async function sendRequest(
   // Two users may be away for weeks in turn, so the first request waits as long as a Welcome.
   const hasReturned = hasJustReturned(deps, row)
   const isLasting = (attempts === 0 || request.isHastened === true) && (hasReturned || isMissing)
+  if (hasReturned || isMissing)
+    await repeatLastCommitIfReplaced(deps, transaction, group, name, devices)
   await queueContents(
     deps,
     transaction,
@@ -281,6 +284,8 @@ async function sendAnswer(
   const groupIds = listsGroups ? groupsSharedWith(transaction, reader, askedIn) : []
   const split = streams && splitByRetention(parts)
   const carrier = transaction.find('groups', askedIn) ?? group
+  if (parts.length > 0)
+    await repeatLastCommitIfReplaced(deps, transaction, carrier, reader.name, [device])
   const queueForReader = (
     contents: readonly Content[],
     { isLasting = false } = {},

@@ -5,7 +5,7 @@ import type { Mail } from '../../../client/messaging/mail/mail.js'
 import { unprovenCommitsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
 import { noFaults } from './office-settings.js'
-import { createWorld, type Device, openUser, type World } from './people.js'
+import { createWorld, type Device, openedWith, openUser, type World } from './people.js'
 import { closeAll, notesOf } from './three-members.js'
 
 const hourMs = 3_600_000
@@ -30,14 +30,6 @@ async function four(place: World) {
   await untilOfOneMind(place, devices, key)
   for (const each of [bob, carol, mallory]) await each.messenger.acceptRequest(key)
   return { alice, bob, carol, mallory, key }
-}
-
-/** Reopens a device with some methods of its `Mail` replaced. */
-async function openedWith(device: Device, change: (mail: Mail) => Partial<Mail>): Promise<void> {
-  await device.messenger.close()
-  const mail = device.world.office.mail(device.address, () => true)
-  device.options = { mail: { ...mail, ...change(mail) } }
-  await device.open()
 }
 
 /** Returns a `Mail` override that bypasses the sequencer and delivers envelopes only to `names`. */

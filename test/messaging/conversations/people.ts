@@ -3,6 +3,7 @@
 import { createHpkeOpener } from '../../../client/core/hpke.js'
 import type { Clock } from '../../../client/core/ports.js'
 import type { MessengerEvent } from '../../../client/messaging/events.js'
+import type { Mail } from '../../../client/messaging/mail/mail.js'
 import {
   type Messenger,
   type MessengerOptions,
@@ -204,4 +205,15 @@ export function counted(texts: readonly string[]): Record<string, number> {
   const counts: Record<string, number> = {}
   for (const text of texts) counts[text] = (counts[text] ?? 0) + 1
   return counts
+}
+
+/** Reopens a device with some methods of its `Mail` replaced. */
+export async function openedWith(
+  device: Device,
+  change: (mail: Mail) => Partial<Mail>,
+): Promise<void> {
+  await device.messenger.close()
+  const mail = device.world.office.mail(device.address, () => true)
+  device.options = { mail: { ...mail, ...change(mail) } }
+  await device.open()
 }

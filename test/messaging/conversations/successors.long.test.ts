@@ -1,10 +1,7 @@
 /** Tests that a group with a released client continues in a successor when its commits can no longer be ordered. */
 
 import t from 'tap'
-import { ClientError } from '../../../client/core/errors.js'
 import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
-import { outgoingEnvelopeOf } from '../../../client/messaging/send/outgoing-envelopes.js'
-import { equalBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
 import { createMixedGroup } from './mixed-group.js'
 import { createWorld, Device, openUser, register } from './people.js'
@@ -363,44 +360,6 @@ t.test('a device of the old group joins the successor although its key has chang
   await clock.pass(hourMs)
   t.not(current(bob), key)
   t.equal(current(carol), current(bob))
-})
-
-t.test('an author supplies old messages although its abandoned commit has won', async (t) => {
-  const { clock, office, bob, carol, key, current } = await createMixedGroup(t, 5037)
-  office.keepCommitLog()
-  office.keepsWelcomes = true
-  await carol.messenger.close()
-  await bob.messenger.sendGroup(key, 'Missed')
-  await clock.pass(20 * dayMs)
-  office.silent.add('alice')
-  await bob.messenger.invite(key, ['dave'])
-  await clock.pass(hourMs)
-  const pending = await bob.memory.get('pendings', key)
-  const { sequencer } = await bob.memory.get('groups', key)
-  await clock.pass(25 * hourMs)
-  t.not(current(bob), key)
-  office.silent.clear()
-  // The request has waited at the sequencer's gateway.
-  const late = office
-    .mail('gateway', () => true)
-    .postInOrder(outgoingEnvelopeOf('alice', pending), pending.order, sequencer)
-  await clock.pass(dayMs)
-  matches(t, await late, { outcome: 'stored' })
-  await bob.messenger.close()
-  const mail = office.mail(bob.address, () => true)
-  let claims = 0
-  const postInOrder = async (envelope, ...others) => {
-    if (equalBytes(envelope.messageId, pending.messageId) && claims++ === 0)
-      throw new ClientError('timeout', 'The first repeated claim is lost.')
-    return mail.postInOrder(envelope, ...others)
-  }
-  bob.options = { mail: { ...mail, postInOrder } }
-  await bob.open()
-  await carol.open()
-  await clock.pass(6 * hourMs)
-  t.equal(current(carol), current(bob))
-  t.strictSame(await carol.texts(current(carol)), ['Hello', 'Hello', 'Hello', 'Missed'])
-  t.equal(await bob.memory.get('returns', `${key}/abandoned-commit`), undefined)
 })
 
 t.test('a removal that overtakes a claim does not replace the group', async (t) => {

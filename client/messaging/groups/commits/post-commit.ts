@@ -5,6 +5,7 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { resumeAbandonedCommit } from '../../legacy/abandoned-commits.js'
 import { loadMlsState, memberDevicesOf, saveMlsStateAndRow } from '../../membership/group-states.js'
 import { commitEndOfMembership } from '../../membership/kept-names.js'
 import { founderOf } from '../../membership/membership.js'
@@ -98,6 +99,9 @@ export async function postPendingCommit(
       isMissingCommits(deps, deps.transactions, row.key) &&
       !startsBranch(deps, pending)
     await deps.transactions.step(async (transaction) => {
+      // A successor may have replaced the group while the answer was on its way.
+      if (!transaction.find('pendingCommits', row.key))
+        await resumeAbandonedCommit(deps, transaction, row.key, pending.commit)
       if (!isSuspect || isSafeToApply(transaction, row.key))
         await applyOwnCommit(deps, transaction, pending)
       if (isSuspect) await markStale(transaction)
@@ -129,11 +133,11 @@ function isSafeToApply(reading: RowReader, key: string): boolean {
 async function applyOwnCommit(
   deps: MessengerDeps,
   transaction: Transaction,
-  pending: PendingCommitRow,
+  posted: PendingCommitRow,
 ): Promise<void> {
-  const before = transaction.find('groups', pending.key)
-  const stored = transaction.find('pendingCommits', pending.key)
-  if (before === undefined || !stored || !equalBytes(stored.messageId, pending.messageId)) return
+  const before = transaction.find('groups', posted.key)
+  const pending = transaction.find('pendingCommits', posted.key)
+  if (before === undefined || !pending || !equalBytes(pending.messageId, posted.messageId)) return
   const current = await loadMlsState(deps, transaction, pending.key)
   const next = decodeGroup(deps.engine, pending.next)
   transaction.remove('pendingCommits', pending.key)
