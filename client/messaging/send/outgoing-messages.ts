@@ -419,5 +419,6 @@ export function requireWritableGroup(
   }
   const group = activeGroupOf(transaction, conversation)
   if (conversation.standing === 'open' && group !== undefined) return group
-  throw new ClientError('refused', { code: 'not-in-group' })
+  const code = conversation.standing === 'request' ? 'not-in-conversation' : 'not-in-group'
+  throw new ClientError('refused', { code })
 }

@@ -416,3 +416,15 @@ t.test(
     await closeAll([alice, bob, carol, dave, mallory])
   },
 )
+
+t.test('tells an invited user to accept the group before writing there', async (t) => {
+  const place = createWorld(6705)
+  const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  const key = await alice.messenger.createGroup('Walks', ['bob'])
+  await place.clock.until(joined(bob.messenger, key, ['alice']), 'bob in')
+  await t.rejects(bob.messenger.sendGroup(key, 'Hello'), {
+    code: 'refused',
+    message: /not accepted/,
+  })
+  await closeAll([alice, bob])
+})
