@@ -3,6 +3,7 @@
  * for commits use only the group's agreed state and the commit itself. The exceptions are the *conditional* commits, by which
  * a member acts on a departure or a registration: a takeover, the removal of a dropped device, and an admin's new device.
  */
+
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { ClientError } from '../../core/errors.js'
@@ -15,6 +16,7 @@ import {
   type Roles,
 } from '../mls/roles.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { unlistedTrustMs } from '../runtime/timings.js'
 import { adminsSince } from '../store/group-records.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -124,9 +126,7 @@ export function isCommitAllowed(
       return isNewDeviceOfMember(deps, reading, group, condition.device)
     if (condition.kind === 'dropped')
       return isDropped(deps, condition.device) && earliestRemovalMs(condition.device) <= atMs
-    // A successor who moves the group does not wait until the other members have noticed that the admins are gone.
-    if (commit.isMove)
-      for (const admin of group.roles?.admins ?? []) deps.nameCache.requireRecentLookup(admin)
+    if (commit.isMove) requireAdminLookups(deps, group, atMs)
     return isAdminSuccessor(deps, reading, group, commit.sender, atMs, earliestRemovalMs)
   })
 }
@@ -243,10 +243,25 @@ export function mayRecreateGroup(
     const id = bytesToHex(leaf.deviceKey)
     return contact?.earliestRemovalMs?.[id] ?? contact?.unlistedAtMs?.[id] ?? 0
   }
-  return (
-    hasPermission(group, name, 'manage') ||
-    isAdminSuccessor(deps, reading, group, name, atMs, unlistedAtMs)
-  )
+  if (hasPermission(group, name, 'manage')) return true
+  if (isAdminSuccessor(deps, reading, group, name, atMs, unlistedAtMs)) return true
+  if (Number.isFinite(atMs)) requireAdminLookups(deps, group, atMs)
+  return false
+}
+
+/**
+ * A successor who moves or recreates a group does not wait until the members have noticed that the admins are gone. So a
+ * lookup from before `atMs` is no reason to refuse that.
+ * @throws LookupNeeded
+ */
+function requireAdminLookups(
+  { nameCache, timeMs }: MessengerDeps,
+  group: GroupRow,
+  atMs: number,
+): void {
+  const ageMsMax = Number.isFinite(atMs) ? Math.abs(timeMs() - atMs) : unlistedTrustMs
+  for (const admin of group.roles?.admins ?? [])
+    nameCache.requireRecentLookup(admin, Math.min(ageMsMax, unlistedTrustMs))
 }
 
 /**

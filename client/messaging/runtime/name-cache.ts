@@ -129,10 +129,10 @@ export class NameCache {
     return false
   }
 
-  /** @throws LookupNeeded unless the name was looked up within `unlistedTrustMs` */
-  requireRecentLookup(name: string): void {
+  /** @throws LookupNeeded unless the name was looked up within `ageMsMax` */
+  requireRecentLookup(name: string, ageMsMax = unlistedTrustMs): void {
     const answer = this.#deps.mail.remembered(name)
-    if (answer === undefined || answer.ageMs > unlistedTrustMs)
+    if (answer === undefined || answer.ageMs > Math.max(ageMsMax, lookupJustAskedMs))
       throw new LookupNeeded(name, { isFresh: true })
     this.cachedRegistrationOf(name)
   }

@@ -40,3 +40,29 @@ t.test('a waiting change of roles is made in the successor', async (t) => {
   await clock.pass(hourMs)
   t.equal((await dave.memory.get('history', spam.key)).isDeleted, true)
 })
+
+t.test(
+  'a member follows the successor although she has just seen the admin registered',
+  async (t) => {
+    const place = createWorld(6706)
+    const { clock } = place
+    const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+    const carol = await openUser(place, 'carol')
+    const [dave] = await openReleasedDevices(place, 'dave', await loadReleasedMessenger('cc07c4f'))
+    closeAtEnd(t, bob, carol, dave, await openUser(place, 'erin'))
+    const key = await alice.messenger.createGroup('Walks', ['bob', 'carol', 'dave'], {
+      hasAdmins: true,
+    })
+    await clock.pass(hourMs)
+    for (const member of [bob, carol, dave]) await member.messenger.acceptRequest(key)
+    await clock.pass(3 * hourMs)
+    await carol.messenger.checkContact('alice')
+    await clock.pass(5_000)
+    alice.kill()
+    place.office.retire('alice')
+    await bob.messenger.invite(key, ['erin'])
+    await clock.pass(50_000)
+    t.not(bob.messenger.currentGroup(key), key)
+    t.equal(carol.messenger.currentGroup(key), bob.messenger.currentGroup(key))
+  },
+)
