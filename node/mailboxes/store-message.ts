@@ -254,15 +254,21 @@ export class MessageStorage {
     return false
   }
 
-  /** Yields the fetched messages that only devices inactive since `sinceMs` still wait for. */
+  /**
+   * Yields the fetched messages that only devices inactive since `sinceMs` still wait for. Lasting envelopes come last, because
+   * a device that lacks a Welcome can read none of the group's messages.
+   */
   *#evictableMessages(
     recipient: string,
     isByStranger: boolean,
     sinceMs: number,
   ): Iterable<MessageRow> {
     const { awayQueues, heldUp, heldUpOfStrangers } = this.#statements
-    if (isByStranger) yield* heldUpOfStrangers.all(recipient, sinceMs)
-    for (const { queue } of awayQueues.all(recipient, sinceMs)) yield* heldUp.all(queue, sinceMs)
+    for (const keptMsMax of [welcomeRetentionMs - 1, Number.MAX_SAFE_INTEGER]) {
+      if (isByStranger) yield* heldUpOfStrangers.all(recipient, keptMsMax, sinceMs)
+      for (const { queue } of awayQueues.all(recipient, sinceMs))
+        yield* heldUp.all(queue, keptMsMax, sinceMs)
+    }
   }
 
   /** Returns whether messages from contacts use more than the part of the mailbox that is reserved for them. */
@@ -368,14 +374,16 @@ function prepareStatements(sql: Database.Database) {
       `SELECT queue FROM queues WHERE name = ? AND device IS NOT NULL AND waiting > 0
          AND seen_at_ms < ? ORDER BY seen_at_ms LIMIT 8`,
     ),
-    heldUp: sql.prepare<[number, number], MessageRow>(
+    heldUp: sql.prepare<[number, number, number], MessageRow>(
       buildEvictableMessagesSql(
-        'SELECT message AS held FROM waiting WHERE queue = ? ORDER BY place',
+        `SELECT message AS held FROM waiting JOIN messages USING (message)
+         WHERE queue = ? AND expires_at_ms - stored_at_ms <= ? ORDER BY place`,
       ),
     ),
-    heldUpOfStrangers: sql.prepare<[string, number], MessageRow>(
+    heldUpOfStrangers: sql.prepare<[string, number, number], MessageRow>(
       buildEvictableMessagesSql(
-        'SELECT message AS held FROM messages WHERE recipient = ? AND by_stranger = 1 ORDER BY message',
+        `SELECT message AS held FROM messages
+         WHERE recipient = ? AND by_stranger = 1 AND expires_at_ms - stored_at_ms <= ? ORDER BY message`,
       ),
     ),
   }

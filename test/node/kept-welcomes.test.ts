@@ -2,6 +2,7 @@
 import t from 'tap'
 import { dayMs } from '../../proto/basics/days.js'
 import {
+  laptop,
   messageTo,
   openTestMailboxes,
   phone,
@@ -78,3 +79,27 @@ t.test('its sender can make a relayed envelope lasting, within the same limits',
   await box.sweepAll(startMs + 401 * dayMs)
   t.equal(await daysKept(box, 'ada'), 400, 'the share is free again')
 })
+
+for (const isByStranger of [false, true])
+  t.test(
+    `a full mailbox evicts the Welcome of a ${isByStranger ? 'stranger' : 'contact'} last`,
+    async (t) => {
+      const box = openTestMailboxes(t, { settings: { messagesPerName: 8 } })
+      const options = { devices: [phone, laptop], isByStranger }
+      const welcome = welcomeTo('ada')
+      const others = Array.from({ length: isByStranger ? 3 : 7 }, () => messageTo('ada'))
+      for (const one of [welcome, ...others]) await box.store(one, options)
+      await box.mailboxes.acknowledge(
+        'ada',
+        phone,
+        [welcome, ...others].map(({ messageId }) => messageId),
+      )
+      const nowMs = startMs + 4 * dayMs
+      const storeOne = () => box.store(messageTo('ada', { sentAtMs: nowMs }), { ...options, nowMs })
+      const oldestId = () => box.fetch('ada', laptop).messages[0]?.messageId
+      for (const _ of others) await storeOne()
+      t.strictSame(oldestId(), welcome.messageId)
+      await storeOne()
+      t.strictNotSame(oldestId(), welcome.messageId, 'it does not keep the mailbox full')
+    },
+  )
