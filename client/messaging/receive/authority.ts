@@ -94,7 +94,9 @@ export function checkSenderMaySendContent(
     return 'refused'
   const { group, sender } = arrival
   const isChange = isIrreversible(arrival.content) || changesSetting(deps, reading, arrival)
-  if (isChange && sender.name !== deps.name && mayHaveMissedRemoval(deps, reading, group.key))
+  // Only a commit that states its time can show that a deletion of the sender's own message came too late.
+  const needsLog = isChange || (arrival.content.kind === 'deletion' && group.upkeep !== undefined)
+  if (needsLog && sender.name !== deps.name && mayHaveMissedRemoval(deps, reading, group.key))
     throw new LogReadNeeded()
   // Members would disagree for good if some of them followed a stolen device, and others already knew of the theft.
   if (isChange) deps.nameCache.requireRecentLookup(sender.name)
@@ -106,7 +108,8 @@ export function checkSenderMaySendContent(
   const isEndUnknown =
     mayBeLost(reading, sender) ||
     (isChange && isUndated) ||
-    (['text', 'edit'].includes(arrival.content.kind) && arrival.arrivedAtMs >= statedAtMs)
+    (['text', 'edit', 'deletion'].includes(arrival.content.kind) &&
+      arrival.arrivedAtMs >= statedAtMs)
   if (lateMs < 0 && !isEndUnknown) return 'accepted'
   return arrival.content.kind === 'text' && lateMs <= removalGraceMs ? 'after-removal' : 'refused'
 }

@@ -345,3 +345,36 @@ for (const note of ['left', 'removed'])
     await send(phone, leaveNote)
     t.equal((await phone.messenger.history(key)).at(-1).note, note)
   })
+
+t.test('a removed member does not delete his messages on an absent device', async (t) => {
+  const { clock, alice, bob, phone, laptop, key } = await createWalks(t)
+  const sent = await bob.messenger.sendGroup(key, 'Evidence')
+  await clock.pass(hour)
+  for (const { messenger } of [phone, laptop]) await messenger.close()
+  const forge = await takeOver(bob, key, { isPosted: true })
+  await alice.messenger.remove(key, 'bob')
+  await clock.pass(20 * day)
+  const { id } = await alice.memory.get('history', sent.key)
+  await forge(phone, { kind: 'deletion', id: phone.world.random(16), of: id })
+  await phone.open()
+  await clock.pass(hour)
+  t.strictSame(await phone.texts(key), ['Evidence'])
+})
+
+t.test(
+  'a returning device applies a deletion from just before its author was removed',
+  async (t) => {
+    const { clock, alice, bob, phone, laptop, key } = await createWalks(t)
+    const sent = await bob.messenger.sendGroup(key, 'Regretted')
+    await clock.pass(hour)
+    for (const { messenger } of [phone, laptop]) await messenger.close()
+    await clock.pass(20 * day)
+    await bob.messenger.deleteForAll(sent.key)
+    await clock.pass(minute)
+    await alice.messenger.remove(key, 'bob')
+    await clock.pass(day)
+    await phone.open()
+    await clock.pass(minute)
+    t.strictSame(await phone.texts(key), [])
+  },
+)
