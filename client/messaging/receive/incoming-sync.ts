@@ -131,8 +131,8 @@ export async function handleGapAnswer(
     if (isByAuthor) await applyPart(deps, transaction, context, part, apply)
     else if (isOwn) {
       await applyForwardedPart(deps, transaction, context, part)
-      const isNoted = part.name !== deps.name && findByDevice(report?.streams ?? [], part.device)
-      if (isNoted) expectNumbersBetween(deps, transaction, key, part)
+      const noted = part.name !== deps.name && findByDevice(report?.streams ?? [], part.device)
+      if (noted) expectNumbersBetween(deps, transaction, key, part, noted.received)
     } else if (part.name === sender.name && isStreamOfItsName(transaction, key, part)) {
       const author = { ...context, sender: { ...sender, deviceKey: part.device } }
       await applyPart(deps, transaction, author, { ...part, isReset: false }, apply)

@@ -133,15 +133,21 @@ export function expectStartOfStream(
   if (hasGap(stream)) scheduleRequest(deps, transaction, before.key, name)
 }
 
-/** Expects the numbers between the contents that another device than their author has passed on. That device lacks them too. */
+/**
+ * Expects the numbers between the contents that another device than their author has passed on. That device lacks them too.
+ * @param noted What that device has, if it shows a note for the stream. A gap just before the contents then counts as well.
+ */
 export function expectNumbersBetween(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   { name, device: deviceKey, entries }: StreamPart,
+  noted?: readonly NumberRange[],
 ): void {
   const stream = streamOf(streamsRowOf(transaction, key), { name, deviceKey })
-  const expectedFrom = entries.find(({ content }) => content)?.first
+  const start = entries.find(({ content }) => content)?.first
+  const isAfterGap = start !== undefined && start > 1 && noted?.some(({ first }) => first === start)
+  const expectedFrom = isAfterGap ? start - 1 : start
   if (stream.expectedFrom === undefined && expectedFrom && hasGap(stream, expectedFrom))
     putStream(deps, transaction, key, { ...stream, expectedFrom })
 }

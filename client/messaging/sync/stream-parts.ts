@@ -72,6 +72,8 @@ export async function selectStreamParts(
   for (const stream of withoutDevice(withoutDevice(row.streams, own.device), reader.device)) {
     if (reported && (reader.name === deps.name || stream.name === deps.name))
       parts.push(await forwardedPart(selection, stream, findByDevice(reported, stream.device)))
+    else if (reader.name === deps.name && reader.listedAtMs)
+      parts.push(await forwardedPart(selection, stream, undefined, reader.fromIndex))
   }
   const { bytes, hasMore } = selection
   return {
@@ -154,16 +156,21 @@ async function addEarlierUpdates(
   }
 }
 
-/** Passes on what we have of another device's stream. Only its author can declare the other numbers empty. */
+/**
+ * Passes on what we have of another device's stream. Only its author can declare the other numbers empty.
+ * @param beforeIndex Our new device gets the contents from before it joined unasked, because it cannot know of them.
+ */
 async function forwardedPart(
   selection: Selection,
   stream: Stream,
   progress: StreamProgress | undefined,
+  beforeIndex = Number.POSITIVE_INFINITY,
 ): Promise<StreamPart> {
   const entries: StreamEntry[] = []
   const isOwn = selection.reader.name === selection.deps.name
   for (const gap of missingRanges(progress?.received ?? [], 1, stream.highest).reverse()) {
     for (const row of await readNextRows(selection, stream, gap)) {
+      if (row.index >= beforeIndex) continue
       if (!wasReader(selection.reader, row) || (!isOwn && isTooOld(selection, stream, row)))
         continue
       // A setting is left to its author's name, whose snapshot the other device accepts even if ours may not change it.

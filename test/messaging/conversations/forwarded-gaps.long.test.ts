@@ -2,7 +2,7 @@
 import t from 'tap'
 import { countGapNotes, day, hour, whileLosing } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
-import { createWorld, openDevices, openUser } from './people.js'
+import { createWorld, Device, openDevices, openUser, register } from './people.js'
 import { createWalks } from './walks.js'
 
 for (const isAccepted of [false, true])
@@ -67,3 +67,30 @@ for (const name of ['alice', 'bob'])
       )
     },
   )
+
+t.test('a gap just before the first message that a new device gets has a note', async (t) => {
+  const world = createWorld(6707)
+  const { clock } = world
+  const [bob, phone] = [await openUser(world, 'bob'), await openUser(world, 'carol')]
+  await bob.messenger.send('carol', 'one')
+  await clock.pass(hour)
+  await phone.messenger.acceptRequest('@bob')
+  await clock.pass(day)
+  // The laptop has no key packages yet, so nobody can add it.
+  const laptop = new Device(world, 'carol')
+  closeAtEnd(t, bob, phone, laptop)
+  register(world, 'carol', [phone, laptop], 2)
+  await clock.pass(hour)
+  await whileLosing(phone, () => bob.messenger.send('carol', 'two'))
+  await bob.messenger.send('carol', 'three')
+  await clock.until(async () => (await phone.texts('@bob')).includes('three'), 'the gap shows')
+  await bob.messenger.close()
+  await laptop.open()
+  await clock.pass(day)
+  t.strictSame(await laptop.texts('@bob'), ['three'])
+  t.equal(await countGapNotes(laptop, '@bob'), 1)
+  await bob.open()
+  await clock.pass(day)
+  t.strictSame(await laptop.texts('@bob'), ['two', 'three'])
+  t.equal(await countGapNotes(laptop, '@bob'), 0)
+})
