@@ -5,7 +5,12 @@
  */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
-import { contactFromRow, hasKeyChanged, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
+import {
+  contactFromRow,
+  hasKeyChanged,
+  pinOwnerKeyIfNewContact,
+  putUnseenContact,
+} from '../contacts/contacts.js'
 import { formerNamesMax } from '../content/group-link-content.js'
 import { putConversationAndEmit } from '../conversations/conversation-view.js'
 import { sameEventMs, wasDeleted } from '../conversations/deleted-for-me.js'
@@ -20,7 +25,6 @@ import { mergeReactionIfNewer } from '../conversations/reactions.js'
 import { marksOf, type StoredMarks, withoutMarks } from '../conversations/stored-marks.js'
 import { awaitedGroup } from '../membership/awaited-groups.js'
 import { activeGroupOf, memberNamesOf, mlsGroupRowKeysOf } from '../membership/group-states.js'
-import { unseenSequence } from '../membership/pending-changes.js'
 import { conversationsMax, historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { LookupNeeded } from '../runtime/name-cache.js'
@@ -214,9 +218,13 @@ async function importContact(
   }
   const known = transaction.find('contacts', name)
   if (known === undefined) {
-    const unknown = { sequence: unseenSequence, devices: [], addresses: {}, toldUntilMs: 0 }
-    const trusted = { key: name, pinnedKey, ownerKey, firstSeenMs, isPinBrought: true }
-    transaction.put('contacts', { ...trusted, ...unknown })
+    putUnseenContact(transaction, {
+      key: name,
+      pinnedKey,
+      ownerKey,
+      firstSeenMs,
+      isPinBrought: true,
+    })
   } else if (!known.isPinBrought) {
     const isOther = !hasKeyChanged(known) && !equalBytes(pinnedKey, known.ownerKey)
     const after = { ...known, isPinBrought: true, ...(isOther && { pinnedKey }) }

@@ -5,7 +5,7 @@
  */
 
 import { ClientError } from '../../core/errors.js'
-import { contactFromRow, pinOwnerKeyIfNewContact } from '../contacts/contacts.js'
+import { contactFromRow, pinOwnerKeyIfNewContact, putUnseenContact } from '../contacts/contacts.js'
 import type { DecisionContent } from '../content/content.js'
 import { putConversationAndEmit } from '../conversations/conversation-view.js'
 import { rememberDeletedMessages } from '../conversations/early-message-updates.js'
@@ -261,7 +261,7 @@ export async function applyOwnDeviceDecision(
   deps: MessengerDeps,
   transaction: Transaction,
   conversation: string,
-  { decision, name, atMs }: DecisionContent,
+  { decision, name, atMs, pinnedKey }: DecisionContent,
 ): Promise<void> {
   const key = name === '' ? conversation : directConversationKey(name)
   if (decision === 'accepted') {
@@ -271,6 +271,13 @@ export async function applyOwnDeviceDecision(
   if (decision === 'undecided') return revertToRequest(deps, transaction, key)
   if (decision === 'deleted') return discardRequestUntil(deps, transaction, key, atMs)
   pinOwnerKeyIfNewContact(deps, transaction, name)
+  if (pinnedKey && !transaction.find('contacts', name))
+    putUnseenContact(transaction, {
+      key: name,
+      pinnedKey,
+      ownerKey: pinnedKey,
+      firstSeenMs: deps.clock.nowMs(),
+    })
   const contact = transaction.find('contacts', name)
   // The latest decision wins, regardless of the order of arrival.
   if (contact === undefined || (contact.blockedAtMs ?? 0) >= atMs) return

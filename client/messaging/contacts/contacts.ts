@@ -14,7 +14,7 @@ import type { RecipientInfo } from '../mail/mail.js'
 import { isLaterRegistration, positionOf } from '../mail/registration-order.js'
 import { dayMs } from '../mail/timings.js'
 import { hasKey } from '../membership/group-states.js'
-import { syncGroupsWithRegistration } from '../membership/pending-changes.js'
+import { syncGroupsWithRegistration, unseenSequence } from '../membership/pending-changes.js'
 import { unlistedTimesFieldAfter, withLostEarlier } from '../membership/removed-senders.js'
 import { directConversationKey, type MessengerDeps } from '../runtime/messenger-deps.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
@@ -24,6 +24,20 @@ import { deleteDisplayNameAndPicture } from './drop-profile.js'
 import { classifyKeyChange } from './key-changes.js'
 import { markMessagesOfRemovedDevices } from './late-removals.js'
 import { suspensionFieldsOf } from './suspended-names.js'
+
+/** Creates a contact that we know only from another of our devices. */
+export function putUnseenContact(
+  transaction: Transaction,
+  known: Pick<ContactRow, 'key' | 'pinnedKey' | 'ownerKey' | 'firstSeenMs' | 'isPinBrought'>,
+): void {
+  transaction.put('contacts', {
+    ...known,
+    sequence: unseenSequence,
+    devices: [],
+    addresses: {},
+    toldUntilMs: 0,
+  })
+}
 
 /**
  * Creates a contact and pins its owner key, if the name is registered and not a contact yet.

@@ -17,6 +17,7 @@ import {
   groupIdBytes,
   messageIdBytes,
   mixnetAddressLengthMax,
+  ownerKeyBytes,
   receiptIdsMax,
   systemMessageLengthMax,
 } from '../../../proto/limits.js'
@@ -164,6 +165,8 @@ export interface DecisionContent {
    * message.
    */
   readonly atMs: number
+  /** In a snapshot, the trusted owner key of a blocked name. A device cannot look that up once the name is retired. */
+  readonly pinnedKey?: Uint8Array
 }
 
 export type Content = ContentBody & ContentExtensions
@@ -233,8 +236,15 @@ function toWire(content: Content): wire.Content.$Properties {
       return { textState: { state: textStates.indexOf(state), ids: [...ids] } }
     }
     case 'decision': {
-      const { decision, name, atMs } = content
-      return { decision: { decision: decisions.indexOf(decision), name, atMs } }
+      const { decision, name, atMs, pinnedKey } = content
+      return {
+        decision: {
+          decision: decisions.indexOf(decision),
+          name,
+          atMs,
+          ...(pinnedKey && { pinnedKey }),
+        },
+      }
     }
     case 'reaction':
       return { reaction: reactionToWire(content) }
@@ -434,6 +444,7 @@ function decisionFromWire({
   decision,
   name,
   atMs,
+  pinnedKey,
 }: wire.DecisionContent.$Properties): DecisionContent {
   const what = decisions[decision ?? 0]
   if (what === undefined) throw malformedError('Decision: of no known kind.')
@@ -443,5 +454,6 @@ function decisionFromWire({
     decision: what,
     name: isAboutGroup ? '' : expectNormalName(name ?? ''),
     atMs: expectTimestampMs(atMs, 'Decided at'),
+    ...(pinnedKey?.length && { pinnedKey: expectLength(pinnedKey, ownerKeyBytes, 'Pinned key') }),
   }
 }

@@ -59,8 +59,14 @@ export async function privateSettingsOf(
 function blockDecisionsOf(reading: RowReader): DecisionContent[] {
   const decisions = reading
     .list('contacts')
-    .flatMap(({ key: name, isBlocked, blockedAtMs: atMs }): DecisionContent[] =>
-      atMs ? [{ kind: 'decision', decision: isBlocked ? 'blocked' : 'unblocked', name, atMs }] : [],
-    )
+    .flatMap(({ key: name, isBlocked, blockedAtMs: atMs, pinnedKey }): DecisionContent[] => {
+      if (!atMs) return []
+      const common = { kind: 'decision', name, atMs } as const
+      return [
+        isBlocked
+          ? { ...common, decision: 'blocked', pinnedKey }
+          : { ...common, decision: 'unblocked' },
+      ]
+    })
   return decisions.sort((a, b) => b.atMs - a.atMs).slice(0, snapshotBlocksMax)
 }

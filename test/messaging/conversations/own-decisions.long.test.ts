@@ -167,3 +167,25 @@ t.test('a device that is added later also shows requests, and hides blocked send
   t.strictSame([...phone.warnings(), ...laptop.warnings()], [])
   await closeAll([phone, tablet, laptop, eve, mallory])
 })
+
+t.test('a new device gets the block of a name that has been retired', async (t) => {
+  const { place, phone, tablet, eve } = await asked(6708)
+  await phone.messenger.acceptRequest('@eve')
+  await phone.messenger.block('eve')
+  await place.clock.pass(2 * hourMs)
+  await eve.messenger.close()
+  const carol = await openUser(place, 'carol')
+  await phone.messenger.send('carol', 'Hello')
+  place.office.retire('eve')
+  await place.clock.pass(24 * hourMs)
+  const laptop = new Device(place, 'bob')
+  register(place, 'bob', [phone, tablet, laptop], 2)
+  await laptop.open()
+  await place.clock.pass(12 * hourMs)
+  const blocked = laptop.messenger.contacts().filter(({ isBlocked }) => isBlocked)
+  t.strictSame(
+    blocked.map(({ name }) => name),
+    ['eve'],
+  )
+  await closeAll([phone, tablet, laptop, carol])
+})
