@@ -126,7 +126,8 @@ export function isCommitAllowed(
       return isNewDeviceOfMember(deps, reading, group, condition.device)
     if (condition.kind === 'dropped')
       return isDropped(deps, condition.device) && earliestRemovalMs(condition.device) <= atMs
-    if (commit.isMove) requireAdminLookups(deps, group, atMs)
+    // A successor who moves the group does not wait until the other members have noticed that the admins are gone.
+    if (commit.isMove) requireAdminLookups(deps, group, unlistedTrustMs)
     return isAdminSuccessor(deps, reading, group, commit.sender, atMs, earliestRemovalMs)
   })
 }
@@ -245,23 +246,19 @@ export function mayRecreateGroup(
   }
   if (hasPermission(group, name, 'manage')) return true
   if (isAdminSuccessor(deps, reading, group, name, atMs, unlistedAtMs)) return true
-  if (Number.isFinite(atMs)) requireAdminLookups(deps, group, atMs)
+  // The admins may have gone since our last lookup.
+  if (Number.isFinite(atMs))
+    requireAdminLookups(deps, group, Math.min(Math.abs(deps.timeMs() - atMs), unlistedTrustMs))
   return false
 }
 
-/**
- * A successor who moves or recreates a group does not wait until the members have noticed that the admins are gone. So a
- * lookup from before `atMs` is no reason to refuse that.
- * @throws LookupNeeded
- */
+/** @throws LookupNeeded unless every admin was looked up within `ageMsMax` */
 function requireAdminLookups(
-  { nameCache, timeMs }: MessengerDeps,
+  { nameCache }: MessengerDeps,
   group: GroupRow,
-  atMs: number,
+  ageMsMax: number,
 ): void {
-  const ageMsMax = Number.isFinite(atMs) ? Math.abs(timeMs() - atMs) : unlistedTrustMs
-  for (const admin of group.roles?.admins ?? [])
-    nameCache.requireRecentLookup(admin, Math.min(ageMsMax, unlistedTrustMs))
+  for (const admin of group.roles?.admins ?? []) nameCache.requireRecentLookup(admin, ageMsMax)
 }
 
 /**
