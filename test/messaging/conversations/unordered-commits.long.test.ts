@@ -203,3 +203,22 @@ t.test(
     await expectAllRead('Two', bob, tablet, desktop)
   },
 )
+
+t.test('a returning member whom nobody can answer adds the only device of the admin', async (t) => {
+  const { clock, office, alice, bob, phone, laptop, key, addDevice, expectAllRead } =
+    await createWalks(t)
+  // Bob would be the admin's successor.
+  for (const { messenger } of [alice, bob, phone, laptop]) await messenger.close()
+  await clock.pass(15 * day)
+  const fresh = await addDevice('alice')
+  for (const node of office.registered('alice').homeNodes) office.silentNodes.add(bytesToHex(node))
+  await phone.open()
+  await clock.pass(3 * hour)
+  t.equal(fresh.messenger.conversation(key), undefined, 'the members get time to answer')
+  await clock.pass(3 * day)
+  await expectAllRead('One', phone, fresh)
+  office.silentNodes.clear()
+  await bob.open()
+  await clock.pass(day)
+  await expectAllRead('Two', bob, phone, fresh)
+})

@@ -4,12 +4,13 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import { memberDevicesOf } from '../../membership/group-states.js'
+import { hasKey, memberDevicesOf } from '../../membership/group-states.js'
 import {
   ownTurnIndex,
   pendingChangesOf,
   queueGroupChange,
 } from '../../membership/pending-changes.js'
+import { isAdmin } from '../../membership/permissions.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { newRequestDeadline, rethrowIfFault } from '../../runtime/messenger-deps.js'
 import { adminMoveTimeoutMs } from '../../runtime/timings.js'
@@ -18,6 +19,7 @@ import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import type {
   GroupChangeRow,
   GroupRow,
+  LeafRow,
   PendingCommitRow,
   UnprovenCommitRow,
 } from '../../store/rows/group-rows.js'
@@ -31,8 +33,21 @@ export function mayBypassSequencer(
   reading: RowReader,
   group: GroupRow,
 ): boolean {
-  if (isUnconfirmedAfterAbsence(reading, group.key)) return false
+  if (isUnconfirmedAfterAbsence(reading, group.key) && !isLastAdminLockedOut(reading, group))
+    return false
   return bypassTimesOf(deps, reading, group).some((atMs) => atMs <= deps.clock.nowMs())
+}
+
+/** Whether an admin's device waits to be added, and no admin has a device in the group that could ever confirm our state. */
+function isLastAdminLockedOut(reading: RowReader, group: GroupRow): boolean {
+  const isListed = ({ name, deviceKey }: LeafRow): boolean =>
+    hasKey(reading.find('contacts', name)?.devices ?? [deviceKey], deviceKey)
+  return (
+    !group.members.some((leaf) => isAdmin(group, leaf.name) && isListed(leaf)) &&
+    pendingChangesOf(reading, group.key).some(
+      ({ want, name }) => want === 'add' && isAdmin(group, name),
+    )
+  )
 }
 
 /** Returns when to ask a sequencer again that has refused for good. An addition that has waited long enough goes then. */
