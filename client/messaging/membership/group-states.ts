@@ -272,3 +272,13 @@ export function requireGroupConversation(transaction: Transaction, key: string):
     )
   return row
 }
+
+/** Whether the stored contact of a name lacks a device. Without a contact, every device counts as listed. */
+export function isUnlistedByContact(
+  reading: RowReader,
+  name: string,
+  deviceKey: Uint8Array,
+): boolean {
+  const contact = reading.find('contacts', name)
+  return contact !== undefined && !hasKey(contact.devices, deviceKey)
+}

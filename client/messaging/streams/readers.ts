@@ -2,7 +2,12 @@
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { streamsMax } from '../content/content-extensions.js'
-import { groupForSendingReceipts, hasKey, peekMlsState } from '../membership/group-states.js'
+import {
+  groupForSendingReceipts,
+  hasKey,
+  isUnlistedByContact,
+  peekMlsState,
+} from '../membership/group-states.js'
 import { departedNamesOf } from '../membership/removed-senders.js'
 import type { Member, MlsGroupHandle } from '../mls/group.js'
 import { supportsStreams } from '../mls/leaf-capabilities.js'
@@ -66,10 +71,7 @@ export function updateReaders(
     ),
   }))
   const unlisted = row.readers
-    .filter(
-      ({ name, device }) =>
-        !hasKey(transaction.find('contacts', name)?.devices ?? [device], device),
-    )
+    .filter(({ name, device }) => isUnlistedByContact(transaction, name, device))
     .map(({ name }) => name)
   const recoveringNames = [...new Set([...recovering, ...unlisted])]
     .filter((name) => !readers.some((reader) => reader.name === name))

@@ -1,6 +1,7 @@
 /** Tests that a member who was away adds a recovered name to a group again, unless it was removed meanwhile. */
 
 import t, { type Test } from 'tap'
+import { pendingChangeRowKey } from '../../../client/messaging/membership/pending-changes.js'
 import { changesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
 import { takeOver } from './hostile.js'
 import { createWorld, openUser } from './people.js'
@@ -100,7 +101,11 @@ for (const hasAdmins of [true, false]) {
     await alice.memory.commit(
       Array.from({ length: changesPerGroupMax - 1 }, (_, i) => ({
         table: 'wishes',
-        put: { ...invitation, key: `${key}/add/nobody${i}/`, name: `nobody${i}` },
+        put: {
+          ...invitation,
+          key: pendingChangeRowKey(key, { want: 'add', name: `nobody${i}` }),
+          name: `nobody${i}`,
+        },
       })),
     )
     await alice.open()

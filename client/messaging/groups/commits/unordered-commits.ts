@@ -4,7 +4,7 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import { hasKey, memberDevicesOf } from '../../membership/group-states.js'
+import { isUnlistedByContact, memberDevicesOf } from '../../membership/group-states.js'
 import {
   ownTurnIndex,
   pendingChangesOf,
@@ -19,7 +19,6 @@ import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import type {
   GroupChangeRow,
   GroupRow,
-  LeafRow,
   PendingCommitRow,
   UnprovenCommitRow,
 } from '../../store/rows/group-rows.js'
@@ -40,10 +39,11 @@ export function mayBypassSequencer(
 
 /** Whether an admin's device waits to be added, and no admin has a device in the group that could ever confirm our state. */
 function isLastAdminLockedOut(reading: RowReader, group: GroupRow): boolean {
-  const isListed = ({ name, deviceKey }: LeafRow): boolean =>
-    hasKey(reading.find('contacts', name)?.devices ?? [deviceKey], deviceKey)
   return (
-    !group.members.some((leaf) => isAdmin(group, leaf.name) && isListed(leaf)) &&
+    !group.members.some(
+      ({ name, deviceKey }) =>
+        isAdmin(group, name) && !isUnlistedByContact(reading, name, deviceKey),
+    ) &&
     pendingChangesOf(reading, group.key).some(
       ({ want, name }) => want === 'add' && isAdmin(group, name),
     )
