@@ -162,3 +162,17 @@ t.test('only the new devices of a recovered name may accept a blocked sender', a
   t.strictSame(accept('bob', 'bob-1'), fault, 'the old device knows of the block')
   t.strictSame(accept('bobby', 'bobby-1'), fault, 'another user')
 })
+
+t.test('a genuine removal is no forgery, until the name is invited again', async (t) => {
+  const { rights, kinds } = afterRemoval()
+  const removal = trace.removal('walks', 'alice', 'carol')
+  const forgeAndSave = () => {
+    rights.trackForgery({ description: 'a removal', traces: [removal], sentAtMs: removedAtMs })
+    checkRowChangesAgainstRights(rights, [removalNote], 'bob', witness('bob-1', dayMs))
+    return kinds()
+  }
+  rights.recordGenuine(removal, rights.membershipRightOf('walks', 'carol'))
+  t.strictSame(forgeAndSave(), [])
+  rights.recordMembersAdded('walks', ['carol'])
+  t.strictSame(forgeAndSave(), ['forgery accepted'])
+})

@@ -100,7 +100,10 @@ export async function removeMember(
   const description = `${device.name} removes ${name} from ${group.title}`
   const isMade = ({ members }: Conversation) => !members.includes(name)
   await device.acceptChangedContactKeys()
-  ledger.rights.allow(trace.removal(group.key, device.name, name))
+  ledger.rights.recordGenuine(
+    trace.removal(group.key, device.name, name),
+    ledger.rights.membershipRightOf(group.key, name),
+  )
   ledger.remove(group.key, name, Date.now())
   return makeGroupChange(
     simulation,

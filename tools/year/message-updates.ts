@@ -96,7 +96,8 @@ export class MessageUpdates {
     const isDeletion = kind === 'deletion'
     const emoji = chance.pick(emojis) ?? ''
     this.count += 1
-    if (isDeletion) this.#simulation.ledger.rights.allow(trace.deletion(message.sender, message.id))
+    if (isDeletion)
+      this.#simulation.ledger.rights.recordGenuine(trace.deletion(message.sender, message.id))
     try {
       await device.runInSimulatedTime((one) => {
         if (isDeletion) return one.deleteForAll(message.key)

@@ -96,6 +96,8 @@ export class RightsLedger {
    * whenever it changes.
    */
   readonly #forgeries = new Map<string, TrackedForgery & { readonly judged: Set<string> }>()
+  /** The traces of genuine changes that are still in force. That of a removal maps to the membership that it has ended. */
+  readonly #genuine = new Map<string, RevocableRight | undefined>()
   /** The number of forgeries sent, all of which devices had to refuse. */
   forged = 0
 
@@ -127,6 +129,7 @@ export class RightsLedger {
       const subject = this.membershipRightOf(group, name)
       this.#everMembers.add(subject)
       this.#revocations.delete(subject)
+      for (const [trace, ended] of this.#genuine) if (ended === subject) this.#genuine.delete(trace)
     }
   }
 
@@ -208,6 +211,7 @@ export class RightsLedger {
 
   trackForgery(forgery: TrackedForgery): void {
     for (const trace of forgery.traces) {
+      if (this.#genuine.has(trace)) continue
       const judged = this.#forgeries.get(trace)?.judged ?? new Set([forgery.device ?? ''])
       this.#forgeries.set(trace, { ...forgery, judged })
     }
@@ -220,6 +224,15 @@ export class RightsLedger {
    */
   allow(trace: string): void {
     this.#forgeries.delete(trace)
+  }
+
+  /**
+   * Records a user's own deletion or removal. A device that was away stores it later, even if a thief has forged it since.
+   * @param ended The membership that a removal ends. The trace can be forged again once the name is invited again.
+   */
+  recordGenuine(trace: string, ended?: RevocableRight): void {
+    this.allow(trace)
+    this.#genuine.set(trace, ended)
   }
 
   /** Allows the removal of a name that has left a group, or all groups. A former forger may be the admin who commits it. */
