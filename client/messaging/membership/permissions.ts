@@ -127,7 +127,7 @@ export function isCommitAllowed(
     if (condition.kind === 'dropped')
       return isDropped(deps, condition.device) && earliestRemovalMs(condition.device) <= atMs
     // A successor who moves the group does not wait until the other members have noticed that the admins are gone.
-    if (commit.isMove) requireAdminLookups(deps, group, unlistedTrustMs)
+    if (commit.isMove) requireAdminLookups(deps, group)
     return isAdminSuccessor(deps, reading, group, commit.sender, atMs, earliestRemovalMs)
   })
 }
@@ -246,18 +246,20 @@ export function mayRecreateGroup(
   }
   if (hasPermission(group, name, 'manage')) return true
   if (isAdminSuccessor(deps, reading, group, name, atMs, unlistedAtMs)) return true
-  // The admins may have gone since our last lookup.
-  if (Number.isFinite(atMs))
-    requireAdminLookups(deps, group, Math.min(Math.abs(deps.timeMs() - atMs), unlistedTrustMs))
+  if (Number.isFinite(atMs)) requireAdminLookups(deps, group, atMs)
   return false
 }
 
-/** @throws LookupNeeded unless every admin was looked up within `ageMsMax` */
-function requireAdminLookups(
-  { nameCache }: MessengerDeps,
+/**
+ * Guards the refusal of a successor, because the admins may have gone since our last lookup.
+ * @throws LookupNeeded unless every admin was looked up recently, and after `sinceMs`
+ */
+export function requireAdminLookups(
+  { nameCache, timeMs }: MessengerDeps,
   group: GroupRow,
-  ageMsMax: number,
+  sinceMs = 0,
 ): void {
+  const ageMsMax = Math.min(Math.abs(timeMs() - sinceMs), unlistedTrustMs)
   for (const admin of group.roles?.admins ?? []) nameCache.requireRecentLookup(admin, ageMsMax)
 }
 

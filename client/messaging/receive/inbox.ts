@@ -40,8 +40,9 @@ import { resyncAfterUndecryptable, seekCommitsWithoutLog } from '../groups/resyn
 import { requestRejoinFromOwnDevices } from '../groups/resync/unknown-groups.js'
 import { handleRefusedCommit } from '../groups/roles/role-effects.js'
 import { handleWelcome } from '../groups/welcomes.js'
+import { isCopyOfLeaveNote } from '../legacy/forwarded-leave-notes.js'
 import type { ReceivedEnvelope as Arrived } from '../mail/mail.js'
-import { isCommitAllowed } from '../membership/permissions.js'
+import { isCommitAllowed, requireAdminLookups } from '../membership/permissions.js'
 import { readMessageHeader } from '../mls/messages.js'
 import type { ReceivedCommit } from '../mls/receive-commit.js'
 import { waitingTriesMin } from '../runtime/limits.js'
@@ -194,6 +195,8 @@ async function handlePrivateMessage(
     return deferMessage(deps, transaction, incoming, 'unproven')
   }
   const received = await decryptInAnyEpoch(deps, transaction, row.key, epoch, incoming.message)
+  const isKeyGone = received.kind === 'replayed' || received.kind === 'old-epoch'
+  if (isKeyGone && (await isCopyOfLeaveNote(transaction, incoming.message))) return
   const noteLoss = async (oldEpoch?: number): Promise<void> => {
     if (!isCommit)
       await noteUnreadableMessage(
@@ -206,7 +209,7 @@ async function handlePrivateMessage(
   }
   switch (received.kind) {
     case 'application':
-      await handleApplicationMessage(deps, transaction, row, received, incoming.arrivedAtMs)
+      await handleApplicationMessage(deps, transaction, row, received, incoming)
       return repeatLeaveNote(deps, transaction, row.key, incoming.arrivedAtMs)
     case 'commit':
       if (
@@ -218,6 +221,7 @@ async function handlePrivateMessage(
           incoming.arrivedAtMs + commitClockSkewMsMax,
         )
       ) {
+        if (received.summary.isMove) requireAdminLookups(deps, row, incoming.arrivedAtMs)
         return handleRefusedCommit(deps, transaction, row, received)
       }
       return handleUnconfirmedCommit(deps, transaction, row, received, incoming)

@@ -43,6 +43,7 @@ import { correctRemovalNote, tellRequesterOfDeparture } from '../groups/leave-no
 import { newDirectConversation } from '../groups/new-direct-conversation.js'
 import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
 import { isSenderVerified } from '../groups/unchecked-members.js'
+import { forwardLeaveNote, recordLeaveNote } from '../legacy/forwarded-leave-notes.js'
 import { confirmLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { takeSuccessorAnswer } from '../legacy/missed-successors.js'
 import { sequencerGoneReason } from '../legacy/recreation-reasons.js'
@@ -56,7 +57,7 @@ import {
   saveGroupAfterMessage,
 } from '../membership/group-states.js'
 import { dropRequestedRenewal } from '../membership/pending-changes.js'
-import { mayBeLost } from '../membership/removed-senders.js'
+import { hasLeftWithoutCommit, mayBeLost } from '../membership/removed-senders.js'
 import { senderRightsOf } from '../membership/sender-rights.js'
 import {
   announcesMessageUpdates,
@@ -88,6 +89,7 @@ import { handleSetting, isSettingChange } from './incoming-settings.js'
 import { awaitsTrustedKey, handleGapAnswer, handleGapRequest, wasShown } from './incoming-sync.js'
 import { handleText } from './incoming-texts.js'
 import { dropIfSenderSuspended } from './suspended-senders.js'
+import type { OpenedMessage } from './waiting-messages.js'
 
 type Application = Extract<ReceiveResult, { kind: 'application' }>
 
@@ -100,9 +102,10 @@ export async function handleApplicationMessage(
   transaction: Transaction,
   row: GroupRow,
   received: Application,
-  arrivedAtMs: number,
+  incoming: OpenedMessage,
 ): Promise<void> {
   const { sender } = received
+  const { arrivedAtMs } = incoming
   const group = saveGroupAfterMessage(deps, transaction, received.group, row)
   const key = group.conversation
   updateReaders(deps, transaction, group, received.group)
@@ -123,9 +126,14 @@ export async function handleApplicationMessage(
     audience,
   }
   const content = tryDecodeContent(received.content)
+  const isLeaveNote =
+    typeof content !== 'string' && content.kind === 'group-note' && content.note === 'left'
+  const isFirstLeaveNote = isLeaveNote && !hasLeftWithoutCommit(transaction, group, sender.name)
   const outcome = await checkAndApplyContent(deps, transaction, received, context, content)
   if (typeof content === 'string') return
-  const isLeaveNote = content.kind === 'group-note' && content.note === 'left'
+  if (isLeaveNote) recordLeaveNote(transaction, incoming.message)
+  if (isFirstLeaveNote && hasLeftWithoutCommit(transaction, group, sender.name))
+    await forwardLeaveNote(deps, transaction, group, received, incoming)
   if (
     isLeaveNote &&
     outcome !== 'accepted' &&

@@ -37,6 +37,9 @@ const updatesPrefix = 'amended '
 /** The envelopes that were handled, by their deduplication keys. */
 export const seenEnvelopes = seenRecords('')
 
+/** The leave notes that were decrypted, by the SHA-256 of their MLS messages. */
+export const seenLeaveNotes = seenRecords('left ')
+
 /** The reactions to, and the deletion of, a message that is not stored, by the key of the message. */
 export const earlyUpdates = seenRecords<'reactions' | 'isDeleted'>(updatesPrefix)
 

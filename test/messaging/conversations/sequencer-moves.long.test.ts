@@ -263,3 +263,17 @@ for (const name of ['alice', 'carol']) {
     await expectOneChat(...[alice, bob, carol].filter((one) => one.name !== name))
   })
 }
+
+t.test('a member follows the move although she has just seen the admin registered', async (t) => {
+  const { clock, office, alice, bob, carol, key } = await walks(t, ['alice'])
+  await clock.pass(3 * hourMs)
+  await carol.messenger.checkContact('alice')
+  await clock.pass(5_000)
+  alice.kill()
+  office.retire('alice')
+  await bob.messenger.invite(key, ['erin'])
+  await clock.pass(50_000)
+  for (const { memory } of [bob, carol])
+    matches(t, await memory.get('groups', key), { creator: 'bob', roles: { admins: ['bob'] } })
+  t.strictSame(carol.warnings(), [])
+})
