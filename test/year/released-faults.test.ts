@@ -2,6 +2,7 @@
 import t from 'tap'
 import { DeviceView } from '../../tools/year/promises/device-view.js'
 import {
+  hasExpiredBeforeJoining,
   isResentInOldEpoch,
   lacksCommitOfReleased,
   mayBeResentToNewDevice,
@@ -69,5 +70,18 @@ t.test(
     t.notOk(lacksCommitOfReleased(message, { ...arrival, epoch: 2 }, view, 1))
     t.notOk(lacksCommitOfReleased({ ...message, writer: current }, arrival, view, 1))
     t.notOk(lacksCommitOfReleased({ ...message, conversation: 'ab' }, arrival, view, 1))
+  },
+)
+
+t.test(
+  'a missing update is excused only if the reader has joined over two weeks later',
+  async (t) => {
+    const view = new DeviceView(0)
+    const update = { writer: released, conversation: 'ab', atMs: 5 * dayMs }
+    t.notOk(hasExpiredBeforeJoining(update, view))
+    view.apply([{ table: 'groups', put: { key: 'ab', epoch: 2 } }], 20 * dayMs)
+    t.ok(hasExpiredBeforeJoining(update, view))
+    t.notOk(hasExpiredBeforeJoining({ ...update, atMs: 6 * dayMs }, view))
+    t.notOk(hasExpiredBeforeJoining({ ...update, writer: current }, view))
   },
 )

@@ -28,12 +28,17 @@ interface MessageUpdatesContext extends SimulationContext {
   readonly allowances: ReleasedAllowances
 }
 
+type Update = TrackedMessage & { readonly writer: Device }
+
+/** Whether a reader cannot be expected to have an update. */
+type IsExcused = (update: Update, reader: Device) => boolean
+
 /**
  * The updates of one message, which `head`, its first line, identifies. In each update, `from` is the user who made it.
  */
 interface UpdatedMessage {
   readonly head: string
-  readonly updates: TrackedMessage[]
+  readonly updates: Update[]
 }
 
 const keyOf = ({ sender, id }: Pick<Message, 'sender' | 'id'>) => `${sender}/${id}`
@@ -117,7 +122,7 @@ export class MessageUpdates {
     const facts = { text: head, from: device.name, device: device.id, conversation, atMs }
     const known = this.#messages.get(keyOf(message)) ?? { head, updates: [] }
     this.#messages.set(keyOf(message), known)
-    known.updates.push({ ...facts, fates: new Map() })
+    known.updates.push({ ...facts, writer: device, fates: new Map() })
   }
 
   /**
@@ -157,7 +162,7 @@ export class MessageUpdates {
   /**
    * Reports updated messages that differ between devices. Call it after all users have been online for several days.
    */
-  async reportDifferencesOnDevices(): Promise<void> {
+  async reportDifferencesOnDevices(isExcused: IsExcused): Promise<void> {
     const seen = new Map<string, ReadonlyMap<string, string>>()
     /**
      * The messages with an edit that is shown to its sender as failed, with a reason. They may differ between devices.
@@ -171,7 +176,7 @@ export class MessageUpdates {
     }
     for (const [key, { head, updates }] of this.#messages) {
       const views = new Map<string, string>()
-      for (const device of this.#devicesExpectingAllUpdates(head, updates)) {
+      for (const device of this.#devicesExpectingAllUpdates(head, updates, isExcused)) {
         const view = seen.get(device)?.get(key)
         if (view !== undefined) views.set(device, view)
       }
@@ -190,7 +195,11 @@ export class MessageUpdates {
   }
 
   /** Returns the ids of the devices that should have received both the message and all of its updates. */
-  #devicesExpectingAllUpdates(head: string, updates: readonly TrackedMessage[]): readonly string[] {
+  #devicesExpectingAllUpdates(
+    head: string,
+    updates: readonly Update[],
+    isExcused: IsExcused,
+  ): readonly string[] {
     const { ledger, people, town } = this.#simulation
     const nowMs = town.time.elapsedMs
     const written = ledger.find(head)
@@ -199,6 +208,7 @@ export class MessageUpdates {
     return names.flatMap((name) => {
       const person = people.find((one) => one.name === name)
       if (person === undefined || ledger.isGone(written.conversation, name)) return []
+      const excused = person.open.filter((device) => updates.some((one) => isExcused(one, device)))
       return updates.reduce<readonly string[]>(
         (devices, update) => {
           const conditions = this.#simulation.allowances.deliveryConditionsOf(update, name, nowMs)
@@ -206,7 +216,9 @@ export class MessageUpdates {
           const hasHadTime = conditions.togetherMs > deliveryDeadlineMs && isWanted
           return hasHadTime ? devices.filter((device) => conditions.devices.includes(device)) : []
         },
-        devicesDueToShow(person, written.atMs, nowMs),
+        devicesDueToShow(person, written.atMs, nowMs).filter(
+          (id) => !excused.some((one) => one.id === id),
+        ),
       )
     })
   }

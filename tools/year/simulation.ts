@@ -16,6 +16,7 @@ import { MessageUpdates } from './message-updates.js'
 import { observeDevice } from './observe-device.js'
 import { Judge } from './promises/judge.js'
 import type { MailboxWatch } from './promises/mailbox-watch.js'
+import { hasExpiredBeforeJoining } from './promises/released-faults.js'
 import { showMs } from './promises/rules.js'
 import { ReleasedAllowances, shortAbsenceMs } from './released-promises.js'
 import type { DeviceMoment } from './rights.js'
@@ -366,7 +367,10 @@ export class Simulation {
     // Old keys are deleted after a routine fetch at every home node, and none is made during a leap.
     await time.pass(showMs)
     await checkRowCounts(this, true)
-    await this.updates.reportDifferencesOnDevices()
+    await this.updates.reportDifferencesOnDevices((update, reader) => {
+      const view = this.judge?.facts.viewOf(reader)
+      return view !== undefined && hasExpiredBeforeJoining(update, view)
+    })
     await this.files.reportUnfinishedUploads()
   }
 }

@@ -79,6 +79,10 @@ export class DeviceView {
     return this.#epochs.get(group)?.[0]?.epoch
   }
 
+  joinedAtMs(group: string): number | undefined {
+    return this.#epochs.get(group)?.[0]?.atMs
+  }
+
   /** Returns when the device first reached a later epoch, or Infinity if it has not. */
   epochEndedAtMs(group: string, epoch: number): number {
     return this.#epochs.get(group)?.find((one) => one.epoch > epoch)?.atMs ?? Infinity

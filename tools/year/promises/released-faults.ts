@@ -3,7 +3,7 @@ import type { Device } from '../device.js'
 import { dayMs } from '../simulated-time.js'
 import type { DeviceView } from './device-view.js'
 import { type Arrival, isDirect } from './facts.js'
-import { oldKeysMs } from './rules.js'
+import { oldKeysMs, releasedOutboxMs } from './rules.js'
 
 /** After months away, 0.3.0 resends in the epoch that it left. Forward secrecy forbids keeping those keys. */
 export function isResentInOldEpoch(writer: Device, arrival: Arrival, reader: DeviceView): boolean {
@@ -36,6 +36,18 @@ export function mayBeResentToNewDevice(
 ): boolean {
   // The writer learns of a device up to a day late.
   return writer.isReleased && views.slice(1).some(({ sinceMs }) => sinceMs > atMs - dayMs)
+}
+
+/** Whether 0.3.0 has given up an update before the reader's new device was added to the group, as it does with messages. */
+export function hasExpiredBeforeJoining(
+  {
+    writer,
+    conversation,
+    atMs,
+  }: { readonly writer: Device; readonly conversation: string; readonly atMs: number },
+  reader: DeviceView,
+): boolean {
+  return writer.isReleased && (reader.joinedAtMs(conversation) ?? 0) > atMs + releasedOutboxMs
 }
 
 /** A setting as one device of an admin shows it. */
