@@ -214,7 +214,7 @@ export function informOwnDevices(deps: MessengerDeps, transaction: Transaction):
   }
 }
 
-function scheduleSnapshot(
+export function scheduleSnapshot(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,

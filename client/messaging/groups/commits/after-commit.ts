@@ -8,6 +8,7 @@ import { addSystemMessage } from '../../conversations/history.js'
 import { noteGapsOfLateMembers } from '../../legacy/late-successor-members.js'
 import { keepCommitForResend } from '../../legacy/missed-leaf-updates.js'
 import { resendToNewDevices } from '../../legacy/resend-to-new-devices.js'
+import { shareSettingsAfterGainingRight } from '../../legacy/unprovable-settings.js'
 import { mayLackWelcome } from '../../membership/device-upkeep.js'
 import { loadMlsState, memberNamesOf } from '../../membership/group-states.js'
 import { dropRequestedRenewal } from '../../membership/pending-changes.js'
@@ -136,6 +137,7 @@ export async function runStepsAfterCommit(
     await sendSharedSettings(deps, transaction, key, after.members, (setting) =>
       needsNewSignature(commit, setting),
     )
+  await shareSettingsAfterGainingRight(deps, transaction, before, after)
   probeRejoinedDevices(deps, transaction, before, added)
   await resendToRejoined(deps, transaction, before, added)
   markRejoinRequestsDone(deps, transaction, before, added, committer.name)
