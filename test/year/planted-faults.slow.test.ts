@@ -11,7 +11,9 @@ const { stdout } = await promisify(execFile)(process.execPath, [program])
 const results: readonly StoryResult[] = JSON.parse(stdout)
 
 t.test('each promise has a planted fault', async (t) => {
-  const promises = results.flatMap(({ expected }) => expected.map((finding) => finding[0]))
+  const promises = results.flatMap(({ expected }) =>
+    expected.flatMap((finding) => finding.match(/^\d/) ?? []),
+  )
   t.strictSame([...new Set(promises)].sort(), ['1', '2', '3', '4', '5', '6'])
 })
 

@@ -18,7 +18,7 @@ import { Simulation } from '../../tools/year/simulation.js'
 import { installSpeedUps } from '../../tools/year/speed-ups.js'
 import { startSimulatedFederation } from '../../tools/year/town.js'
 
-/** The findings of one story, each as the number of its promise and its kind. */
+/** The findings of one story, each as the number of its promise, if any, and its kind. */
 export interface StoryResult {
   readonly title: string
   readonly expected: readonly string[]
@@ -36,6 +36,8 @@ interface Fault {
   }
   /** Returns whether a device of `name` fails to save a change. */
   readonly drops?: (change: RowChange, name: string) => boolean
+  /** Returns whether reading a row of the history throws, as a bug would. */
+  readonly throwsOnRead?: () => boolean
   /** This device lists all its contacts as blocked. */
   readonly blocksOn?: Device
   /** Nodes confirm the envelopes for this name, but do not store them. */
@@ -73,6 +75,10 @@ function makeClientsFaulty({ build }: Device): void {
       const store = await place.messages(name, deviceKey)
       return {
         ...store,
+        async get(table, key) {
+          if (table === 'history' && planted.throwsOnRead?.()) throw new TypeError('A planted bug.')
+          return store.get(table, key)
+        },
         commit: (changes) =>
           store.commit(
             changes
@@ -119,6 +125,7 @@ function listStories(simulation: Simulation, laptop: Device): readonly Story[] {
   let dropped = ''
   let secret = ''
   let isRead = false
+  let isWritten = false
   return [
     {
       title: 'a client stores messages twice and in reverse order',
@@ -259,6 +266,16 @@ function listStories(simulation: Simulation, laptop: Device): readonly Story[] {
         await time.leap(dayMs)
       },
     },
+    {
+      title: 'the background work of a client throws',
+      expected: ['work failed'],
+      fault: { throwsOnRead: () => isWritten },
+      play: async () => {
+        isWritten = false
+        await write()
+        isWritten = true
+      },
+    },
   ]
 }
 
@@ -293,7 +310,11 @@ export async function playStories(directory: string, time: SimulatedTime): Promi
     await time.pass(minuteMs)
     await simulation.judge?.awaitDeadlines()
     return [
-      ...new Set([...simulation.faults.values()].map(({ promise, kind }) => `${promise} ${kind}`)),
+      ...new Set(
+        [...simulation.faults.values()].map(({ promise = '', kind }) =>
+          `${promise} ${kind}`.trim(),
+        ),
+      ),
     ]
   }
   const stories = listStories(simulation, laptop)

@@ -48,7 +48,7 @@ export function observeDevice(
     },
     warned: (code, sentence, group = '') => {
       if (code === 'not-changed') simulation.ledger.recordChangesGivenUp(id, group)
-      handleWarning(simulation, id, code, sentence)
+      handleWarning(simulation, device, code, sentence)
     },
   })
   const { follow: followed = [], journal, tell } = simulation.options
@@ -69,22 +69,21 @@ export function observeDevice(
 
 function handleWarning(
   simulation: SimulationState,
-  device: string,
+  { id: device, disk, isReleased }: Device,
   code: string,
   sentence: string,
 ): void {
   const about = `${code}: ${sentence.replaceAll(/[0-9a-f]{8,}/g, '…')}`
   const times = simulation.warnings.get(about) ?? 0
   simulation.warnings.set(about, times + 1)
-  if (code === 'memory') {
-    const owner = simulation.people
-      .flatMap(({ owned }) => owned)
-      .find((one) => one.device.id === device)
-    if (owner !== undefined && owner.device.disk !== 'works') return
+  // `trouble` is an error that background work has not expected. Only a failing disk may cause one.
+  const isTrouble = code === 'trouble' && !isReleased
+  if (code === 'memory' || isTrouble) {
+    if (disk !== 'works') return
     simulation.reportFault({
-      kind: 'inbox stopped',
+      kind: isTrouble ? 'work failed' : 'inbox stopped',
       sentence: `${device}: ${sentence}`,
-      about: `${device} memory`,
+      about: `${device} ${code}`,
     })
   } else if (times === 0)
     simulation.options.tell(`day ${simulation.today}  ${device} warns: ${about}`)
