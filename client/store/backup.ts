@@ -11,6 +11,8 @@ import { storedMarksOf } from '../messaging/conversations/stored-marks.js'
 import { membershipSeenByOwnDevices } from '../messaging/membership/awaited-groups.js'
 import type { MessageStore } from '../messaging/store/message-store.js'
 import { iteratePartitionDescending } from '../messaging/store/row-pages.js'
+import type { SeenRow } from '../messaging/store/rows/history-rows.js'
+import { deletionsIn } from '../messaging/store/seen-records.js'
 import type {
   AccountBackup,
   BackupHeader,
@@ -93,17 +95,28 @@ async function openMessageStores(
 }
 
 /**
- * Collects the contacts, conversations and profiles of a name. Rows of later devices override those of earlier ones.
+ * Collects the contacts, conversations, profiles and deletions of a name. Rows of later devices override those of earlier ones.
  */
 async function buildAccountBackup(home: PortableHome, name: string): Promise<AccountBackup> {
   const contacts = new Map<string, AccountBackup['contacts'][number]>()
   const conversations = new Map<string, AccountBackup['conversations'][number]>()
   const profiles = new Map<string, ProfileBackup>()
+  const seen: (readonly SeenRow[])[] = []
   for (const rows of await openMessageStores(home, name)) {
+    seen.push(await rows.all('seen'))
     for (const row of await rows.all('contacts')) {
-      const { key, pinnedKey, ownerKey, sequence, devices, firstSeenMs, isBlocked } = row
-      const pin = { key, pinnedKey, ownerKey, sequence, devices, firstSeenMs }
-      contacts.set(key, isBlocked ? { ...pin, isBlocked } : pin)
+      const { key, pinnedKey, ownerKey, sequence, devices, firstSeenMs, isBlocked, blockedAtMs } =
+        row
+      contacts.set(key, {
+        key,
+        pinnedKey,
+        ownerKey,
+        sequence,
+        devices,
+        firstSeenMs,
+        ...(isBlocked && { isBlocked }),
+        ...(blockedAtMs && { blockedAtMs }),
+      })
     }
     for (const row of await rows.all('conversations')) {
       const { key, kind, title, creator, successor } = row
@@ -135,6 +148,7 @@ async function buildAccountBackup(home: PortableHome, name: string): Promise<Acc
     contacts: [...contacts.values()],
     conversations: [...conversations.values()],
     profiles: [...profiles.values()],
+    deletions: deletionsIn(seen.flat()),
   }
 }
 

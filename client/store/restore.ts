@@ -17,6 +17,7 @@ import { awaitedGroup } from '../messaging/membership/awaited-groups.js'
 import type { RowChange } from '../messaging/store/message-store.js'
 import type { ConversationRow } from '../messaging/store/rows/conversation-rows.js'
 import type { Delivery, HistoryRow } from '../messaging/store/rows/history-rows.js'
+import { rowsOfDeletions } from '../messaging/store/seen-records.js'
 import type {
   AccountBackup,
   BackupHeader,
@@ -186,7 +187,7 @@ const lostWithDevice: Delivery = {
 
 async function restoreAccount(
   home: PortableHome,
-  { name, contacts, conversations, profiles = [] }: AccountBackup,
+  { name, contacts, conversations, profiles = [], deletions }: AccountBackup,
   device: Uint8Array,
 ): Promise<void> {
   const rows = await home.messages(name, device)
@@ -208,6 +209,7 @@ async function restoreAccount(
       }
     }),
     ...profiles.flatMap(profileRowChangesOf),
+    ...rowsOfDeletions(deletions).map((put): RowChange => ({ table: 'seen', put })),
   ]
   await rows.commit(changes)
 }

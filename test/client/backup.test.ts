@@ -135,6 +135,33 @@ t.test('restores keys, pins and history on a new device, but no group secrets', 
   t.strictSame(await messages.all('states'), [])
 })
 
+t.test('restores the records of deleted messages, and no other record', async (t) => {
+  const folder = t.testdir({ a: {}, b: {} })
+  for (const one of ['a', 'b']) chmodSync(join(folder, one), 0o700)
+  const { lived, device } = await livedIn(t, join(folder, 'a'))
+  const keyOf = (digit: string) => `amended @bob/bob/${digit.repeat(32)}`
+  const deletions = [
+    { key: keyOf('1'), isDeleted: true, shelf: 'deleted @bob', place: 7 },
+    { key: `${keyOf('2')} 498674`, isDeleted: true },
+    { key: keyOf('3'), isDeleted: true, shelf: 'seen', place: 8 },
+  ]
+  const others = [
+    { key: keyOf('4'), reactions: {}, shelf: 'seen', place: 9 },
+    { key: 'ab'.repeat(32), shelf: 'seen', place: 10 },
+  ]
+  const source = await lived.messages('alice', device.publicKey)
+  await source.commit([...deletions, ...others].map((put) => ({ table: 'seen', put })))
+  const restored = home(t, join(folder, 'b'))
+  const file = await fileOf(streamBackupPartsOf(lived, 1))
+  const { devices } = await restoreHomeFromBackup(restored, await partsOf(file))
+  const rows = await (await restored.messages('alice', devices[0].publicKey)).all('seen')
+  t.strictSame(
+    rows.filter(({ key }) => key.startsWith('amended ')).sort((a, b) => (a.key < b.key ? -1 : 1)),
+    deletions.map((row) => ({ ...row, ...(row.shelf && { place: 0 }) })),
+  )
+  t.notOk(rows.some(({ key }) => key === others[1].key))
+})
+
 t.test('restores nymCHAT accounts with their keys, contacts and messages', async (t) => {
   const folder = t.testdir({ a: {}, b: {} })
   for (const one of ['a', 'b']) chmodSync(join(folder, one), 0o700)
@@ -303,6 +330,10 @@ t.test('invalid content is rejected, and the error names the invalid part', asyn
     [
       refused(0, (one) => (one.facts.accounts[0].conversations[0] = null)),
       /conversations\[0\] is no object/,
+    ],
+    [
+      refused(0, (one) => one.facts.accounts[0].deletions.forMe.push('@bob/bob/xyz')),
+      /the key of a deleted message is malformed/,
     ],
     [refused(1, (one) => (one.said.row.note = 'x')), /line 2\.said\.row\.note is no known word/],
     [refused(3, (one) => (one.said.row.deliveries.bob = 1)), /deliveries\.bob is no object/],

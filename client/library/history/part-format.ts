@@ -13,9 +13,10 @@ import type {
 import { messageKeyOf } from '../../messaging/runtime/messenger-deps.js'
 import { positionInPartition } from '../../messaging/store/positions.js'
 import type { HistoryRow } from '../../messaging/store/rows/history-rows.js'
-import { parseConversationInfo, parseHistoryRow } from '../../store/backup-content.js'
+import { parseConversationInfo } from '../../store/backup-content.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { JsonReader } from '../../store/json-reader.js'
+import { parseHistoryRow } from '../../store/parse-history-row.js'
 
 export interface PartHeader {
   readonly conversations: readonly TransferredConversation[]

@@ -33,7 +33,7 @@ import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { KeyPackageRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { probeAllMembers } from '../streams/gap-requests.js'
-import { refreshReaders } from '../streams/readers.js'
+import { refreshReaders, scheduleOwnSnapshots } from '../streams/readers.js'
 import { retryWaitingMessages } from './commits/after-commit.js'
 import { hasHeldCommit } from './commits/commit-order.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
@@ -291,6 +291,9 @@ async function acceptWelcome(
     addSystemMessage(deps, transaction, { ...noted, note: 'unknown-members' })
   }
   await refreshReaders(deps, transaction, group)
+  // A backup may hold blocks and deletions that the replaced device had not sent yet.
+  if (before?.isAwaited || (before?.kind === 'pair' && before.groups.length === 0))
+    scheduleOwnSnapshots(deps, transaction, conversation.key)
   askIfSuccessor(transaction, conversation)
   resyncIfWelcomeIsOld(deps, transaction, group, storedAtMs)
   // This device may have missed contents of its earlier time in the conversation.

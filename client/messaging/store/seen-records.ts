@@ -33,6 +33,7 @@ function seenRecords<Field extends keyof SeenRow = never>(
 }
 
 const updatesPrefix = 'amended '
+const deletedPartitionOf = (conversation: string): string => `deleted ${conversation}`
 
 /** The envelopes that were handled, by their deduplication keys. */
 export const seenEnvelopes = seenRecords('')
@@ -58,7 +59,7 @@ export const deletedForMe = {
   /** @param listedIn The conversation for which `newest` lists the record, if any. */
   put(transaction: Transaction, id: string, listedIn: string | undefined): void {
     const listed = listedIn !== undefined && {
-      shelf: `deleted ${listedIn}`,
+      shelf: deletedPartitionOf(listedIn),
       place: transaction.nextNumber(),
     }
     transaction.put('seen', { key: updatesPrefix + id, isDeleted: true, ...listed })
@@ -66,12 +67,51 @@ export const deletedForMe = {
   async newest(transaction: Transaction, conversation: string, limit: number): Promise<string[]> {
     const rows = await transaction.readPage(
       'seen',
-      `deleted ${conversation}`,
+      deletedPartitionOf(conversation),
       Number.MAX_SAFE_INTEGER,
       limit,
     )
     return rows.map(({ key }) => key.slice(updatesPrefix.length))
   },
+}
+
+/** The ids of the records of deleted messages, as a backup stores them. */
+export interface Deletions {
+  /** The messages and system messages that the user has deleted one by one. */
+  readonly forMe: readonly string[]
+  /** The messages that were deleted with their conversation or by their author, or that have disappeared. */
+  readonly other: readonly string[]
+}
+
+/** Whether a string is the key of a message. That of a system message is followed by a time. */
+export function isDeletionId(id: string): boolean {
+  return /^[^/]+\/[^/]*\/[0-9a-f]{32}( \d+)?$/.test(id)
+}
+
+export function deletionsIn(rows: readonly SeenRow[]): Deletions {
+  const records = rows.filter(({ key, isDeleted }) => isDeleted && key.startsWith(updatesPrefix))
+  const idsOf = (matching: readonly SeenRow[]): string[] => [
+    ...new Set(matching.map(({ key }) => key.slice(updatesPrefix.length)).filter(isDeletionId)),
+  ]
+  return {
+    forMe: idsOf(records.filter(({ shelf }) => shelf !== seenPartition)),
+    other: idsOf(records.filter(({ shelf }) => shelf === seenPartition)),
+  }
+}
+
+/** Returns the rows that restore deletions. They count as older than any row that the new device writes. */
+export function rowsOfDeletions({ forMe, other }: Deletions): SeenRow[] {
+  const rowOf = (id: string, shelf: string | undefined): SeenRow => ({
+    key: updatesPrefix + id,
+    isDeleted: true,
+    ...(shelf !== undefined && { shelf, place: 0 }),
+  })
+  return [
+    ...other.map((id) => rowOf(id, seenPartition)),
+    ...forMe.map((id) =>
+      rowOf(id, id.includes(' ') ? undefined : deletedPartitionOf(id.slice(0, id.indexOf('/')))),
+    ),
+  ]
 }
 
 export function markEnvelopeSeen(transaction: Transaction, key: string): void {

@@ -17,7 +17,13 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Reader } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { scheduleRequest } from './gap-requests.js'
-import { findByDevice, ownStreamOf, streamsRowOf, updateStreamsRow } from './streams.js'
+import {
+  findByDevice,
+  ownStreamOf,
+  streamsRowOf,
+  supportingDevicesOf,
+  updateStreamsRow,
+} from './streams.js'
 
 /**
  * Makes the readers match the devices of the group in which the conversation is written. A further device of a member gets
@@ -89,6 +95,19 @@ export function updateReaders(
   })
   for (const name of unknownNames)
     scheduleRequest(deps, transaction, row.key, name, { isProbe: true })
+}
+
+/** Schedules an unasked answer, which has the user's settings, for each of our other devices in a conversation. */
+export function scheduleOwnSnapshots(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): void {
+  const row = streamsRowOf(transaction, key)
+  const added = supportingDevicesOf(row, deps.name)
+    .filter((device) => !findByDevice(row.answers, device))
+    .map((device) => ({ device, dueAtMs: deps.clock.nowMs() }))
+  if (added.length > 0) updateStreamsRow(transaction, key, { answers: [...row.answers, ...added] })
 }
 
 /** Returns the names that a restored device meets for the first time. Their answers reveal any chat that the restore has erased. */

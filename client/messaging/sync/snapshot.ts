@@ -59,7 +59,9 @@ export async function privateSettingsOf(
 function blockDecisionsOf(reading: RowReader): DecisionContent[] {
   const decisions = reading
     .list('contacts')
-    .flatMap(({ key: name, isBlocked, blockedAtMs: atMs, pinnedKey }): DecisionContent[] => {
+    .flatMap(({ key: name, isBlocked, blockedAtMs, pinnedKey }): DecisionContent[] => {
+      // Older versions stored and exported a block without its time. Any later decision outranks it.
+      const atMs = blockedAtMs ?? (isBlocked ? 1 : 0)
       if (!atMs) return []
       const common = { kind: 'decision', name, atMs } as const
       return [
