@@ -43,6 +43,24 @@ t.test('detects lost messages and false delivery states', (t) => {
   const cases: readonly Case[] = [
     ['all is well', [{ shown: shownOn('a'), told: told('delivered') }, at(2, 'a'), 0], undefined],
     ['it is on its way', [{ shown: shownOn(), told: told('stored') }, at(1), 0], undefined],
+    [
+      "a node's report is four days old, and the sender has just woken up from the last of them",
+      [
+        { shown: shownOn(), told: told('delivered', 'By the node.') },
+        { ...at(4), leapMs: dayMs },
+        0,
+      ],
+      undefined,
+    ],
+    [
+      'it still stands a day later',
+      [
+        { shown: shownOn(), told: told('delivered', 'By the node.') },
+        { ...at(5), leapMs: dayMs },
+        0,
+      ],
+      /never shown/,
+    ],
     ['lost', [{ shown: shownOn(), told: told('stored') }, at(2), 0], /never came/],
     [
       'a new device is being added',

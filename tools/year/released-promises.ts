@@ -17,6 +17,8 @@ import type { DeliveryRecord, ReportedState, TrackedMessage } from './tracked-me
  */
 export interface DeliveryConditions {
   readonly nowMs: number
+  /** The length of the leap that has just ended. The sender has had no time for the status requests that became due in it. */
+  readonly leapMs?: number
   /** The time for which the sender and the recipient have both been online, with a working network between them. */
   readonly togetherMs: number
   /**
@@ -108,6 +110,7 @@ export function findDeliveryFault(
 ): string | undefined {
   const {
     nowMs,
+    leapMs = 0,
     togetherMs,
     wantedMs,
     devices,
@@ -127,7 +130,7 @@ export function findDeliveryFault(
   if (shown.size === 0) {
     if (
       state === 'delivered' &&
-      (reported?.reason === undefined || reportedForMs > deliveredByNodeMs)
+      (reported?.reason === undefined || reportedForMs - leapMs > deliveredByNodeMs)
     ) {
       return 'was never shown, and is called delivered'
     }

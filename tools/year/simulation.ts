@@ -293,9 +293,10 @@ export class Simulation {
     await this.decisions.checkSyncAndAcceptRequests()
     await this.lifetimes.readUnreadOnRandomDevices()
     await this.#sendRandomMessagesForDay()
-    await time.leap(Math.max(0, this.#startMs + this.today * dayMs - time.elapsedMs))
+    const nightMs = Math.max(0, this.#startMs + this.today * dayMs - time.elapsedMs)
+    await time.leap(nightMs)
     await time.pass(10_000)
-    this.#checkDeliveries()
+    this.#checkDeliveries(nightMs)
     await this.lifetimes.reportOverdueMessages()
     await this.ledger.changes.reportOverdueChanges((change) => this.#groupChangeProgressOf(change))
   }
@@ -321,9 +322,12 @@ export class Simulation {
     await time.pass(minuteMs)
   }
 
-  #checkDeliveries(): void {
+  #checkDeliveries(leapMs = 0): void {
     const nowMs = this.town.time.elapsedMs
-    this.ledger.check((one, name) => this.allowances.deliveryConditionsOf(one, name, nowMs))
+    this.ledger.check((one, name) => ({
+      ...this.allowances.deliveryConditionsOf(one, name, nowMs),
+      leapMs,
+    }))
     this.ledger.checkDeliveryToLateDevices((one, name) =>
       this.allowances.devicesToRecheckForMessage(one, name, nowMs),
     )
