@@ -16,7 +16,7 @@ import { joinRequestDueTimes, runJoinRequest } from './groups/join-links/incomin
 import { joinTimeoutDueTimes, runJoinTimeout } from './groups/join-links/outgoing-join-requests.js'
 import { draftDueTimes, ensureGroupAndEncryptDrafts } from './groups/new-direct-conversation.js'
 import { commitLogDueTimes, runCommitLogRead } from './groups/resync/commit-log.js'
-import { dueAfterCatchingUp, isCatchingUp } from './groups/resync/fetch-progress.js'
+import { dueAfterCatchingUp, dueAfterFetch, isCatchingUp } from './groups/resync/fetch-progress.js'
 import { resyncDueTimes, runResync } from './groups/resync/stale-groups.js'
 import { adminSuccessionDueTimes, runAdminSuccession } from './groups/roles/role-changes.js'
 import { acceptJoinedSuccessors, successorOfferDueTimes } from './legacy/successors.js'
@@ -51,7 +51,7 @@ const workKinds: readonly WorkKind[] = [
   // Twelve short envelopes fill the slots of a burst.
   {
     runningMax: 12,
-    due: (deps) => outboxDueTimes(deps, (key) => isCatchingUp(deps, key)),
+    due: (deps) => outboxDueTimes(deps, { isCatchingUp, dueAfterFetch }),
     run: processNextOutboxRow,
   },
   { runningMax: 4, due: draftDueTimes, run: ensureGroupAndEncryptDrafts },

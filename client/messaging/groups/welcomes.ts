@@ -47,11 +47,13 @@ import {
 } from './join-links/outgoing-join-requests.js'
 import { consumeKeyPackage } from './key-packages.js'
 import { queueLeaveNote } from './leave-notes.js'
+import { hasMessagesAboutToBeRead } from './resync/fetch-progress.js'
 import { requestAnotherWelcome } from './resync/lost-welcomes.js'
 import { resyncIfWelcomeIsOld } from './resync/old-welcomes.js'
 import { dropOutdatedChanges } from './resync/outdated-changes.js'
 import { isUnconfirmedAfterAbsence, resyncStateOf } from './resync/resync-state.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
+import { withdrawRequestsWithoutState } from './resync/unknown-groups.js'
 import { requestFurtherSnapshots } from './shared-settings.js'
 import {
   isUnwantedWelcome,
@@ -109,7 +111,8 @@ export async function handleWelcome(
 }
 
 /**
- * Looks for the commit that has removed our leaf, if a Welcome to a later epoch would be refused without it.
+ * Looks for the commit that has removed our leaf, if a Welcome to a later epoch would be refused without it. A trusted Welcome waits
+ * too while this device is catching up, because the messages of the skipped epochs would be unreadable afterwards.
  * @returns Whether the Welcome has to wait.
  */
 function waitForRemoval(
@@ -122,11 +125,13 @@ function waitForRemoval(
   const key = bytesToHex(description.groupId)
   const known = transaction.find('groups', key)
   if (known === undefined || description.epoch <= known.epoch) return false
-  if (trustInWelcome(deps, transaction, known, description, inviter.name) !== 'none') return false
+  const isReadingLog = resyncStateOf(transaction, key) === 'reading-log'
+  if (trustInWelcome(deps, transaction, known, description, inviter.name) !== 'none')
+    return isReadingLog || (!hasWaited && hasMessagesAboutToBeRead(transaction, key))
   if (hasHeldCommit(transaction, key)) return true
   if (!hasWaited && !transaction.find('resyncs', key))
     startResync(deps, transaction, key, deps.timeMs())
-  return !hasWaited || resyncStateOf(transaction, key) === 'reading-log'
+  return !hasWaited || isReadingLog
 }
 
 async function acceptWelcome(
@@ -145,6 +150,7 @@ async function acceptWelcome(
     ? trustInWelcome(deps, transaction, known, description, joined.inviter.name)
     : 'full'
   if (trust === 'none') return
+  withdrawRequestsWithoutState(transaction, key)
   const fault = findGroupFault(deps, description)
   if (fault !== undefined) return warnNotJoined(transaction, fault)
 

@@ -61,11 +61,14 @@ import {
 const rowQueuePrefix = 'row '
 const directCopyQueue = 'direct copies'
 
-/** @param isCatchingUp Whether a group's commits are being fetched, so that a resend would be encrypted for an old epoch. */
-export function outboxDueTimes(
-  deps: MessengerDeps,
-  isCatchingUp?: (group: string) => boolean,
-): WorkQueue[] {
+/** Tells the outbox what the mailboxes may still bring. */
+interface FetchProgress {
+  /** Whether a group's commits are being fetched, so that a resend would be encrypted for an old epoch. */
+  isCatchingUp(deps: MessengerDeps, group: string): boolean
+  dueAfterFetch(deps: MessengerDeps, dueAtMs: number): number
+}
+
+export function outboxDueTimes(deps: MessengerDeps, progress?: FetchProgress): WorkQueue[] {
   const { timings } = deps
   const delayMsMax = {
     direct: timings.directPatienceMs,
@@ -79,7 +82,8 @@ export function outboxDueTimes(
     if (row.stage !== 'waiting') {
       const longestMs =
         row.stage === 'taken' ? longestCheckIntervalMs(deps, row) : delayMsMax[row.stage]
-      const mustWait = nowMs - row.dueAtMs > timings.awayMs && isCatchingUp?.(row.group)
+      const mustWait =
+        nowMs - row.dueAtMs > timings.awayMs && progress?.isCatchingUp(deps, row.group)
       const dueAtMs = mustWait
         ? nowMs + timings.repeatFromMs
         : clampDueTime(deps, row.dueAtMs, longestMs)
@@ -98,7 +102,8 @@ export function outboxDueTimes(
     const dueAtMs = isWaitingCopy(row) ? copyDueAtOf(deps, row) : retryDueAtOf(deps, row)
     const isLargeSpare = row.alreadyAt !== undefined && row.envelope.length > largeSpare.bytesMin
     if (isLargeSpare && dueAtMs <= nowMs && ++largeSpares > largeSpare.atOnce) return []
-    return { queue: row.lane, dueAtMs }
+    const afterFetchMs = row.awaitsFetch && progress?.dueAfterFetch(deps, dueAtMs)
+    return { queue: row.lane, dueAtMs: afterFetchMs || dueAtMs }
   })
   if (findDirectCopy(deps)) first.push({ queue: directCopyQueue, dueAtMs: 0 })
   return [...first, ...queues]

@@ -87,6 +87,8 @@ export interface OutgoingMessage {
   readonly text?: string
   readonly isExpendable?: boolean
   readonly allowsOldLookup?: boolean
+  /** See `OutboxRow.awaitsFetch`. */
+  readonly awaitsFetch?: boolean
   readonly timesAgain?: number
   /** The delay before the first envelope is sent. It is at most ten minutes (`repeatMaxMs`). */
   readonly delayMs?: number
@@ -145,6 +147,7 @@ export async function sealAndQueueEnvelopes(
       group,
       isExpendable,
       ...(outgoing.allowsOldLookup && { allowsOldLookup: true }),
+      ...(outgoing.awaitsFetch && { awaitsFetch: true }),
       ...part,
       ...(text !== undefined && { text, epoch: transaction.find('groups', group)?.epoch }),
       ...(isInvitation && {

@@ -134,6 +134,10 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
     return
   await deps.transactions.step(async (transaction) => {
     if (transaction.find('groups', key)?.epoch !== group.epoch) return
+    // A Welcome may wait for this read. It must be handled before a member answers our rejoin request.
+    const hasLeft = transaction.find('conversations', group.conversation)?.standing === 'left'
+    if (hasLeft || resyncStateOf(transaction, key) === 'reading-log')
+      retryWaitingMessages(transaction, '')
     logReads.put(transaction, key, {
       epoch: group.epoch,
       verdict,
@@ -141,9 +145,6 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
       silentSinceMs: sinceMs,
       atMs,
     })
-    // A new invitation may wait for this read. It must be handled before a member answers our rejoin request.
-    if (transaction.find('conversations', group.conversation)?.standing === 'left')
-      retryWaitingMessages(transaction, '')
     if (isMissingCommits(deps, transaction, key)) seekCommitsWithoutLog(deps, transaction, key)
   })
 }

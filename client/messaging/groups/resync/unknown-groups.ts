@@ -69,7 +69,14 @@ export async function queueRequestWithoutState(
     messageKind: 'rejoin',
     recipients: new Map([[asked.name, asked.devices]]),
     isExpendable: true,
+    awaitsFetch: true,
   })
+}
+
+/** Drops the unsent requests for a group whose Welcome has arrived after all. Their answer would replace our keys. */
+export function withdrawRequestsWithoutState(transaction: Transaction, group: string): void {
+  for (const row of transaction.list('outbox'))
+    if (row.awaitsFetch && row.group === group) transaction.remove('outbox', row.key)
 }
 
 /**

@@ -45,6 +45,8 @@ export interface OutboxRow extends Row, StoredEnvelope, AwaitsRecipient {
   readonly needsDirectSend?: boolean
   /** See `OutgoingEnvelope.allowsOldLookup`. */
   readonly allowsOldLookup?: boolean
+  /** True for a request for a Welcome, which is sent only once our mailboxes have been read. */
+  readonly awaitsFetch?: boolean
   readonly group: string
   /**
    * How far the envelope has come.
