@@ -8,6 +8,7 @@ import {
   mayBeResentToNewDevice,
   unprovableValueOf,
 } from '../../tools/year/promises/released-faults.js'
+import { SkippedKeys } from '../../tools/year/promises/skipped-keys.js'
 import { findDeliveryFault } from '../../tools/year/released-promises.js'
 import { dayMs } from '../../tools/year/simulated-time.js'
 
@@ -85,3 +86,28 @@ t.test(
     t.notOk(hasExpiredBeforeJoining({ ...update, writer: current }, view))
   },
 )
+
+t.test('a reader on 0.3.0 is excused only beyond the skipped keys that it keeps', async (t) => {
+  const keys = new SkippedKeys()
+  const members = Array.from({ length: 16 })
+  for (const [day, epoch, encrypted] of [
+    [0, 2, 10],
+    [2, 2, 138],
+    [4, 2, 139],
+    [6, 3, 139],
+    [8, 3, 200],
+  ]) {
+    const put = { key: 'ab', epoch, encrypted, members }
+    keys.recordSaved('alice-1', [{ table: 'groups', put }], day * dayMs)
+  }
+  const isExcused = (writtenDay: number, openedDay: number, isReleased = true) =>
+    keys.mayBeDeleted(
+      { device: 'alice-1', conversation: 'ab', atMs: writtenDay * dayMs },
+      { isReleased, openedAtMs: openedDay * dayMs },
+    )
+  t.ok(isExcused(1, 5))
+  t.notOk(isExcused(1, 3), 'a group of 16 devices keeps 128 keys')
+  t.notOk(isExcused(1, 5, false), 'a newer reader keeps more')
+  t.notOk(isExcused(1, 0), 'the reader was online')
+  t.notOk(isExcused(3, 9), 'the next epoch has its own keys')
+})

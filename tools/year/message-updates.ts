@@ -9,11 +9,7 @@ import type { Message } from '../../client/messaging/events.js'
 import type { ContactDecisions, SimulationContext } from './contact-decisions.js'
 import type { Device } from './device.js'
 import { describeDifferingDeviceViews, type TrackedMessage } from './ledger.js'
-import {
-  deliveryDeadlineMs,
-  devicesDueToShow,
-  type ReleasedAllowances,
-} from './released-promises.js'
+import { deliveryDeadlineMs, type ReleasedAllowances } from './released-promises.js'
 import { trace } from './traces.js'
 
 const emojis = ['👍', '❤️', '😂', '🎉', ''] as const
@@ -216,9 +212,9 @@ export class MessageUpdates {
           const hasHadTime = conditions.togetherMs > deliveryDeadlineMs && isWanted
           return hasHadTime ? devices.filter((device) => conditions.devices.includes(device)) : []
         },
-        devicesDueToShow(person, written.atMs, nowMs).filter(
-          (id) => !excused.some((one) => one.id === id),
-        ),
+        this.#simulation.allowances
+          .devicesDueToShow(person, written, nowMs)
+          .filter((id) => !excused.some((one) => one.id === id)),
       )
     })
   }

@@ -5,6 +5,7 @@
 import type { Roles } from '../../client/messaging/mls/roles.js'
 import type { RowChange } from '../../client/messaging/store/message-store.js'
 import type { Device } from './device.js'
+import { SkippedKeys } from './promises/skipped-keys.js'
 import type { RightsLedger } from './rights.js'
 import { dayMs } from './simulated-time.js'
 import type { OwnedDevice, SimulatedUser } from './simulated-user.js'
@@ -197,17 +198,6 @@ function isUnconfirmableAfterLeaving(reported: ReportedState | undefined): boole
   return reported?.state === 'stored' && hasLeftReason
 }
 
-/** Returns the ids of a user's devices that should by now show a message that was sent at `sentAtMs`. */
-export function devicesDueToShow(
-  user: SimulatedUser | undefined,
-  sentAtMs: number,
-  nowMs: number,
-): string[] {
-  return devicesExpecting(user, sentAtMs)
-    .filter(({ openedAtMs = nowMs }) => nowMs - openedAtMs > deliveryDeadlineMs)
-    .map(({ id }) => id)
-}
-
 /** Offline devices must show a message once they are back, unless they stay offline for too long. */
 function devicesExpecting(user: SimulatedUser | undefined, sentAtMs: number): Device[] {
   return (user?.owned ?? [])
@@ -240,6 +230,7 @@ export class ReleasedAllowances {
   readonly #writtenAtMs = new Map<string, Set<number>>()
   /** The starts of the node outages that have outlasted a message. */
   readonly #longOutages = new Set<number>()
+  readonly #skippedKeys = new SkippedKeys()
 
   constructor(private readonly simulation: AllowanceContext) {}
 
@@ -248,6 +239,7 @@ export class ReleasedAllowances {
   }
 
   recordSaved(id: string, changes: readonly RowChange[]): void {
+    this.#skippedKeys.recordSaved(id, changes, this.simulation.town.time.elapsedMs)
     for (const change of changes) {
       if (
         change.table === 'history' &&
@@ -282,7 +274,7 @@ export class ReleasedAllowances {
     const isStable =
       stableMs > deliveryDeadlineMs &&
       this.simulation.town.nodes.every((one) => one.isOn || one.isGone)
-    const back = isStable ? devicesDueToShow(recipient, atMs, nowMs) : []
+    const back = isStable ? this.devicesDueToShow(recipient, tracked, nowMs) : []
     return { expected: devicesExpecting(recipient, atMs).map(({ id }) => id), back }
   }
 
@@ -309,7 +301,8 @@ export class ReleasedAllowances {
       nowMs,
       togetherMs: Math.max(0, nowMs - sinceMs),
       wantedMs: this.simulation.decisions.acceptedDurationMs(tracked, name),
-      devices: hasRecipientLeft || isLostWithNode ? [] : devicesDueToShow(recipient, atMs, nowMs),
+      devices:
+        hasRecipientLeft || isLostWithNode ? [] : this.devicesDueToShow(recipient, tracked, nowMs),
       writerBackAtMs: hasSenderLeft ? Number.POSITIVE_INFINITY : sendingDevice?.returnedAtMs,
       isNodeOff: this.simulation.town.nodes.some(({ isOn, isGone }) => !isOn && !isGone),
       mayLackReceipt: this.#precedesLongOutage(atMs, nowMs) || isLateBetweenReleased,
@@ -320,6 +313,18 @@ export class ReleasedAllowances {
         ...this.#devicesAwaitingAdminInvite(tracked, recipient, nowMs),
       ],
     }
+  }
+
+  /** Returns the ids of a user's devices that should show a message by now. */
+  devicesDueToShow(
+    user: SimulatedUser | undefined,
+    tracked: TrackedMessage,
+    nowMs: number,
+  ): string[] {
+    return devicesExpecting(user, tracked.atMs)
+      .filter(({ openedAtMs = nowMs }) => nowMs - openedAtMs > deliveryDeadlineMs)
+      .filter((device) => !this.#skippedKeys.mayBeDeleted(tracked, device))
+      .map(({ id }) => id)
   }
 
   #precedesLongOutage(sentAtMs: number, nowMs: number): boolean {
