@@ -51,7 +51,11 @@ import { hasMessagesAboutToBeRead } from './resync/fetch-progress.js'
 import { requestAnotherWelcome } from './resync/lost-welcomes.js'
 import { resyncIfWelcomeIsOld } from './resync/old-welcomes.js'
 import { dropOutdatedChanges } from './resync/outdated-changes.js'
-import { isUnconfirmedAfterAbsence, resyncStateOf } from './resync/resync-state.js'
+import {
+  isReadingLogAfterAbsence,
+  isUnconfirmedAfterAbsence,
+  resyncStateOf,
+} from './resync/resync-state.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
 import { withdrawRequestsWithoutState } from './resync/unknown-groups.js'
 import { requestFurtherSnapshots } from './shared-settings.js'
@@ -125,13 +129,15 @@ function waitForRemoval(
   const key = bytesToHex(description.groupId)
   const known = transaction.find('groups', key)
   if (known === undefined || description.epoch <= known.epoch) return false
-  const isReadingLog = resyncStateOf(transaction, key) === 'reading-log'
   if (trustInWelcome(deps, transaction, known, description, inviter.name) !== 'none')
-    return isReadingLog || (!hasWaited && hasMessagesAboutToBeRead(transaction, key))
+    return (
+      isReadingLogAfterAbsence(transaction, key) ||
+      (!hasWaited && hasMessagesAboutToBeRead(transaction, key))
+    )
   if (hasHeldCommit(transaction, key)) return true
   if (!hasWaited && !transaction.find('resyncs', key))
     startResync(deps, transaction, key, deps.timeMs())
-  return !hasWaited || isReadingLog
+  return !hasWaited || resyncStateOf(transaction, key) === 'reading-log'
 }
 
 async function acceptWelcome(

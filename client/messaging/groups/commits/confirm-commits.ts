@@ -35,7 +35,7 @@ import type { OutboxRow } from '../../store/rows/queue-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { isOnlyUnlisted } from '../departures.js'
 import { deviceKeysByName } from '../new-group.js'
-import { resyncStateOf } from '../resync/resync-state.js'
+import { isReadingLogAfterAbsence } from '../resync/resync-state.js'
 import { markStateStale } from '../resync/stale-groups.js'
 import { retryWaitingMessages } from './after-commit.js'
 import { isChainFull, isSlotForgotten, openWinningCommit } from './commit-order.js'
@@ -293,7 +293,7 @@ async function postponeConfirmation(
       ? retryAtMs(deps, attempts)
       : nextClaimAtMs(deps, transaction, row.key)
     // This failure ends the read of the log, for which a Welcome may wait.
-    if (resyncStateOf(transaction, row.key) === 'reading-log') retryWaitingMessages(transaction, '')
+    if (isReadingLogAfterAbsence(transaction, row.key)) retryWaitingMessages(transaction, '')
     transaction.put('unconfirmedCommits', {
       ...current,
       attempts,

@@ -41,7 +41,7 @@ import { isLogLost, silenceAfter } from '../commits/sequencer-failover.js'
 import { dueAfterFetch, isAboutToBeRead } from './fetch-progress.js'
 import { isMissingCommits } from './missed-commits.js'
 import { isCommitInMailbox, releaseEarlierMessages } from './missed-removals.js'
-import { resyncStateOf } from './resync-state.js'
+import { isReadingLogAfterAbsence, resyncStateOf } from './resync-state.js'
 import { resyncIfRestored, seekCommitsWithoutLog } from './stale-groups.js'
 
 export function commitLogDueTimes(deps: MessengerDeps): WorkQueue[] {
@@ -136,8 +136,7 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
     if (transaction.find('groups', key)?.epoch !== group.epoch) return
     // A Welcome may wait for this read. It must be handled before a member answers our rejoin request.
     const hasLeft = transaction.find('conversations', group.conversation)?.standing === 'left'
-    if (hasLeft || resyncStateOf(transaction, key) === 'reading-log')
-      retryWaitingMessages(transaction, '')
+    if (hasLeft || isReadingLogAfterAbsence(transaction, key)) retryWaitingMessages(transaction, '')
     logReads.put(transaction, key, {
       epoch: group.epoch,
       verdict,

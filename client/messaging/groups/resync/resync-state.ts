@@ -28,6 +28,12 @@ export function resyncStateOf(reading: RowReader, key: string): ResyncState {
   return verdict === 'current' ? 'confirmed' : 'asking-members'
 }
 
+/** Whether this device reads the log after a long absence. Even a trusted Welcome then waits for the result. */
+export function isReadingLogAfterAbsence(reading: RowReader, key: string): boolean {
+  const isAfterAbsence = reading.find('resyncs', key)?.isAfterAbsence === true
+  return isAfterAbsence && resyncStateOf(reading, key) === 'reading-log'
+}
+
 /** Whether this device may rely on its state of the group, for a commit or in an answer to another member. */
 export function isStateCurrent(reading: RowReader, key: string): boolean {
   return ['in-sync', 'confirmed'].includes(resyncStateOf(reading, key))
