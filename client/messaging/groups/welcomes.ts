@@ -10,6 +10,7 @@ import { doubtLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { pruneLeafUpdates } from '../legacy/missed-leaf-updates.js'
 import { askIfSuccessor } from '../legacy/missed-successors.js'
 import { resendInNewDirectGroup } from '../legacy/resend-to-new-devices.js'
+import { recordNewAdmins } from '../membership/admin-deletions.js'
 import { expendableGroupsOf } from '../membership/direct-group-order.js'
 import {
   dropUnsettledCommitRows,
@@ -18,7 +19,7 @@ import {
   saveMlsStateAndRow,
 } from '../membership/group-states.js'
 import { syncGroupsWithRegistration, unseenSequence } from '../membership/pending-changes.js'
-import { hasPermission, isAdmin, recordNewAdmins } from '../membership/permissions.js'
+import { hasPermission, isAdmin } from '../membership/permissions.js'
 import { clearRemovalsOfMembers } from '../membership/removed-senders.js'
 import { describeGroup, type GroupDescription, type Member } from '../mls/group.js'
 import { type JoinResult, joinGroup } from '../mls/joining.js'

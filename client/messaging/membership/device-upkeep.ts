@@ -5,6 +5,7 @@
  * They accept any other new device, because a late reader cannot tell whether it was listed then. Such a device has no
  * role to abuse. If it is not listed, members show nothing from it, and remove it.
  */
+import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { ReceivedCommit } from '../mls/receive-commit.js'
 import type { Device } from '../mls/roles.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -47,6 +48,28 @@ export function isNewDeviceOfMember(
   return (
     nameCache.isDeviceListed(name, deviceKey) &&
     reading.find('contacts', name)?.keyChange !== 'claimed-again' &&
+    !isDeparting(reading, group, name)
+  )
+}
+
+/**
+ * Like `isNewDeviceOfMember`, for an earlier time. Nodes serve only a name's newest registration, so any device may have been
+ * listed before that one, unless we have seen it unlisted.
+ * @throws LookupNeeded
+ */
+export function mayHaveBeenNewDevice(
+  { nameCache }: MessengerDeps,
+  reading: RowReader,
+  group: GroupRow,
+  { name, deviceKey }: Device,
+  atMs: number,
+): boolean {
+  nameCache.requireRecentLookup(name)
+  const { unlistedAtMs, retiredAtMs, keyChange } = reading.find('contacts', name) ?? {}
+  const replacedAtMs = retiredAtMs ?? nameCache.cachedRegistrationOf(name)?.issuedAtMs ?? 0
+  return (
+    atMs < (unlistedAtMs?.[bytesToHex(deviceKey)] ?? replacedAtMs) &&
+    keyChange !== 'claimed-again' &&
     !isDeparting(reading, group, name)
   )
 }
@@ -134,5 +157,6 @@ export function isSuccessionTampered(
   name: string,
 ): boolean {
   const line = roles?.seniority.slice(0, roles.seniority.indexOf(name) + 1) ?? []
-  return members.some((leaf) => line.includes(leaf.name) && hasKey(planted, leaf.deviceKey))
+  const candidates = line.filter((one) => !roles?.admins.includes(one))
+  return members.some((leaf) => candidates.includes(leaf.name) && hasKey(planted, leaf.deviceKey))
 }

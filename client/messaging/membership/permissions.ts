@@ -8,6 +8,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { ClientError } from '../../core/errors.js'
 import { decodeRejoinRequest } from '../content/rejoin-request.js'
+import type { ReceivedCommit } from '../mls/receive-commit.js'
 import {
   areSameSettings,
   type CommitSummary,
@@ -17,14 +18,14 @@ import {
 } from '../mls/roles.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { unlistedTrustMs } from '../runtime/timings.js'
-import { adminsSince } from '../store/group-records.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
-import type { RowReader, Transaction } from '../store/transactions.js'
+import type { RowReader } from '../store/transactions.js'
 import {
   isDropped,
   isNewDeviceOfMember,
   isSuccessionTampered,
   isUpkeepAllowed,
+  mayHaveBeenNewDevice,
 } from './device-upkeep.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
 import { removedAtMs } from './removed-senders.js'
@@ -86,24 +87,6 @@ export function isUnansweredAfterAbsence(
 }
 
 /**
- * Records when a Welcome introduced new admins. Its roles are only the inviter's claim, so those admins cannot delete
- * the messages that we already have.
- */
-export function recordNewAdmins(
-  transaction: Transaction,
-  before: GroupRow | undefined,
-  { key, roles }: GroupRow,
-  atMs: number,
-): void {
-  if (roles === undefined || roles.admins.every((name) => isAdmin(before, name))) return
-  adminsSince.put(transaction, key, { atMs })
-}
-
-export function mayAdminsDelete(reading: RowReader, group: string, arrivedAtMs: number): boolean {
-  return arrivedAtMs >= (adminsSince.find(reading, group)?.atMs ?? 0)
-}
-
-/**
  * Whether the roles of a group permit a commit.
  * @param group The group before the commit.
  * @param atMs A time at which the commit existed, if one is known. Later events do not justify it.
@@ -133,17 +116,16 @@ export function isCommitAllowed(
 }
 
 /**
- * Whether a takeover was allowed at the time that it states. Its sender may have replaced that device since.
+ * Whether a conditional commit from our absence may have been allowed at the time that it states, although devices have been
+ * replaced since.
  * @throws LookupNeeded
  */
-export function wasTakeoverAllowed(
+export function wasCommitAllowed(
   deps: MessengerDeps,
   reading: RowReader,
   group: GroupRow,
-  commit: CommitSummary,
-  madeAtMs: number,
+  { summary, committer, madeAtMs = 0 }: ReceivedCommit,
 ): boolean {
-  if (conditionsOf(deps, group, commit)?.[0]?.kind !== 'successor') return false
   const lostAtMs = ({ name, deviceKey }: Device): number => {
     const {
       earliestRemovalMs,
@@ -151,11 +133,23 @@ export function wasTakeoverAllowed(
       retiredAtMs = 0,
     } = reading.find('contacts', name) ?? {}
     const id = bytesToHex(deviceKey)
-    return name === commit.sender
+    return name === committer.name
       ? (unlistedAtMs?.[id] ?? retiredAtMs)
       : (earliestRemovalMs?.[id] ?? 0)
   }
-  return isAdminSuccessor(deps, reading, group, commit.sender, madeAtMs, lostAtMs)
+  const wasMet = (condition: Condition): boolean => {
+    if (condition.kind === 'successor')
+      return isAdminSuccessor(deps, reading, group, committer.name, madeAtMs, lostAtMs)
+    if (condition.kind === 'dropped') return isDropped(deps, condition.device)
+    // This is the committer's word. It counts only while we would accept a Welcome with any roles from the same device.
+    return (
+      reading.find('resyncs', group.key)?.isAfterAbsence === true &&
+      deps.nameCache.isDeviceListed(committer.name, committer.deviceKey) &&
+      reading.find('contacts', committer.name)?.keyChange !== 'claimed-again' &&
+      mayHaveBeenNewDevice(deps, reading, group, condition.device, madeAtMs)
+    )
+  }
+  return conditionsOf(deps, group, summary)?.every(wasMet) ?? false
 }
 
 /** Whether members who read a commit at different times may judge it differently. */

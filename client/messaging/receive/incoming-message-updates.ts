@@ -12,7 +12,8 @@ import { putChangedMessage } from '../conversations/history.js'
 import { eraseDeletedMessage } from '../conversations/message-removal.js'
 import { mergeReactionIfNewer } from '../conversations/reactions.js'
 import { findMessageKey } from '../legacy/message-keys.js'
-import { isAdmin, mayAdminsDelete } from '../membership/permissions.js'
+import { mayAdminDelete } from '../membership/admin-deletions.js'
+import { isAdmin } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { scheduleReceipt } from '../send/receipts.js'
 import { tombstoneOf } from '../store/message-versions.js'
@@ -67,7 +68,10 @@ export async function handleDeletion(
   const hasRight =
     row.conversation === conversation.key ||
     isAdmin(transaction.find('groups', row.conversation), sender.name)
-  if (!isByWriter && !(hasRight && mayAdminsDelete(transaction, row.conversation, row.arrivedAtMs)))
+  if (
+    !isByWriter &&
+    !(hasRight && mayAdminDelete(transaction, row.conversation, sender.name, row.arrivedAtMs))
+  )
     return
   await eraseDeletedMessage(deps, transaction, row)
   putChangedMessage(transaction, {

@@ -74,8 +74,9 @@ export const abandonedCommits: GroupRecords<{ readonly pending: PendingCommitRow
 /** When this device was added by a member whose word for the settings does not count. It ends with an admin's first answer. */
 export const unvouchedJoins: GroupRecords = recordsOfKind('unvouched-join')
 
-/** When a Welcome introduced new admins, who may delete no earlier messages. */
-export const adminsSince: GroupRecords = recordsOfKind('admins-since')
+/** When this device last took a member's word for the admins. Only the `trusted` ones may delete earlier messages. */
+export const adminsSince: GroupRecords<{ readonly trusted?: readonly string[] }> =
+  recordsOfKind('admins-since')
 
 /** When messages of later epochs last turned out to be a false alarm. */
 export const falseAlarms: GroupRecords = recordsOfKind('false-alarm')

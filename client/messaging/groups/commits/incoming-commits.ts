@@ -7,6 +7,7 @@ import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { describeReason } from '../../../../proto/reasons.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
 import { mayBeRepeatedCommit, repeatedCommitBeforeMs } from '../../legacy/missed-leaf-updates.js'
+import { recordNewAdmins } from '../../membership/admin-deletions.js'
 import { plantedDevicesAfter } from '../../membership/device-upkeep.js'
 import {
   dropUnsettledCommitRows,
@@ -20,7 +21,7 @@ import {
   pendingChangesOf,
   syncGroupsWithRegistration,
 } from '../../membership/pending-changes.js'
-import { hasPermission, recordNewAdmins } from '../../membership/permissions.js'
+import { hasPermission } from '../../membership/permissions.js'
 import type { Member, MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import type { ReceivedCommit } from '../../mls/receive-commit.js'

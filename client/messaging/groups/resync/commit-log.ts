@@ -7,16 +7,19 @@ import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import { resumeAbandonedCommit } from '../../legacy/abandoned-commits.js'
 import type { SlotContent } from '../../mail/mail.js'
+import { distrustLaterAdmins } from '../../membership/admin-deletions.js'
 import { hasKey, loadMlsState } from '../../membership/group-states.js'
 import { absentSinceMs } from '../../membership/own-absence.js'
 import {
+  isAdmin,
   isCommitAllowed,
   isConditionalCommit,
-  wasTakeoverAllowed,
+  wasCommitAllowed,
 } from '../../membership/permissions.js'
 import { removedAtMs } from '../../membership/removed-senders.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import { nextCommitOrder } from '../../mls/order.js'
+import type { Device } from '../../mls/roles.js'
 import { commitSlotsMax } from '../../runtime/limits.js'
 import {
   clampDueTime,
@@ -257,7 +260,7 @@ async function applyFromLog(
     (!copyAt &&
       removedAtMs(transaction, row, received.committer) === undefined &&
       madeAtMs > absentSinceMs(deps, transaction) &&
-      wasTakeoverAllowed(deps, transaction, row, summary, madeAtMs))
+      wasCommitAllowed(deps, transaction, row, received))
   const isConditional = isConditionalCommit(deps, row, summary)
   if (!isAllowed && !isConditional) return 'forbidden'
   const goesFirst = isAllowed && !row.upkeep && !isCommitInMailbox(transaction, message, received)
@@ -269,6 +272,11 @@ async function applyFromLog(
     return undefined
   // The note or registration that justified a commit may be gone, and passing over the commit would then split the group.
   if (isConditional && !(isAllowed && isLastSlot)) return 'conditional'
+  // An admin's device that we cannot verify may be forged, and may then promote anybody.
+  const isUnverified = ({ name, deviceKey }: Device): boolean =>
+    isAdmin(row, name) && !deps.nameCache.isDeviceKnown(name, deviceKey)
+  if (isConditional && summary.added.some(isUnverified))
+    distrustLaterAdmins(transaction, key, row, deps.timeMs())
   const { replacement } = lastSlots.find(transaction, key) ?? {}
   await applyCommit(deps, transaction, row, received, { message, isFromLog: true })
   const last = lastSlots.find(transaction, key)
