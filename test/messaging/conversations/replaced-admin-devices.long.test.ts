@@ -1,8 +1,8 @@
 /** Tests how a returning device reads a commit by which a member has added an admin's device that is no longer listed. */
 import t, { type Test } from 'tap'
-import { equalBytes } from '../../../proto/basics/bytes.js'
+import { equalBytes, hexToBytes } from '../../../proto/basics/bytes.js'
 import { day, hour, minute } from './gaps.js'
-import { forgeCommit } from './hostile.js'
+import { forgeCommit, takeOver } from './hostile.js'
 import { createWorld, type Device, openUser, register } from './people.js'
 import { recover } from './recover.js'
 import { closeAll } from './three-members.js'
@@ -72,6 +72,27 @@ t.test('an admin who follows such a commit cannot delete earlier messages', asyn
   for (const message of [earlier, later]) await bob.messenger.deleteForAll(message.key)
   await clock.pass(hour)
   t.strictSame((await carol.texts(key)).filter(Boolean), ['Earlier'])
+})
+
+t.test('the admin whom the reader knew before can still delete them', async (t) => {
+  const { world, clock, alice, bob, carol, key, earlier } = await createClub(t)
+  let admin = alice
+  for (let times = 0; times < 2; times++) {
+    admin = await recover(t, world, admin)
+    await bob.messenger.checkContact('alice')
+    await bob.messenger.accept('alice')
+    await clock.pass(10 * minute)
+  }
+  await clock.pass(15 * day)
+  await carol.open()
+  await clock.pass(hour)
+  await carol.messenger.accept('alice')
+  await clock.pass(hour)
+  t.strictSame(await carol.texts(key), ['Earlier'])
+  const asAdmin = await takeOver(admin, key)
+  const of = hexToBytes(earlier.id)
+  await asAdmin(carol, { kind: 'deletion', id: world.random(16), of, writer: 'carol' })
+  t.strictSame((await carol.texts(key)).filter(Boolean), [])
 })
 
 const registerAgain = (device: Device) => {
