@@ -15,7 +15,9 @@ t.test('system messages about their own sender, or about nobody', async (t) => {
     ['joined-later', ['ann'], '', 'A device of ann does not have the earlier messages.'],
     ['demoted', ['ann'], '', 'ann stepped down as admin.'],
     ['promoted', ['ann', 'bob'], '', 'ann became an admin. ann gave the admin role to bob.'],
-    ['recreated', [], 'It hung.', 'ann restarted this conversation: It hung.'],
+    ['recreated', ['ann'], 'It hung.', 'ann restarted this conversation: It hung.'],
+    ['recreated', undefined, '', 'ann restarted this conversation.'],
+    ['recreated', [], '', 'This conversation was restarted, according to ann.'],
   ] as const) {
     t.equal(formatSystemMessage({ note, names, text, sender: 'ann', direction: 'in' }), expected)
   }

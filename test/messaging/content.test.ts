@@ -75,6 +75,7 @@ const contents: readonly Content[] = [
   { kind: 'direct-address', address: '', expiresAtMs: 0 },
   { kind: 'group-note', note: 'renamed', text: 'Walks' },
   { kind: 'group-note', note: 'recreated', text: '', groupId: filled(3, 32) },
+  { kind: 'group-note', note: 'recreated', text: '', groupId: filled(3, 32), isReported: true },
   { kind: 'group-note', note: 'removed', text: '', name: 'mallory' },
   { kind: 'history-note', note: 'messages-lost', text: 'x'.repeat(systemMessageLengthMax) },
   { kind: 'history-note', note: 'joined-later', text: '' },

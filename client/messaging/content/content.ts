@@ -117,6 +117,8 @@ export type GroupNoteContent =
       readonly text: string
       /** The id of the new group: 32 bytes. */
       readonly groupId: Uint8Array
+      /** Set if the sender only passes on what another name has done. */
+      readonly isReported?: true
     }
 
 /**
@@ -225,9 +227,12 @@ function toWire(content: Content): wire.Content.$Properties {
       return { directAddress: { address: content.address, expiresAtMs: content.expiresAtMs } }
     case 'group-note': {
       const { note, text } = content
-      const groupId = note === 'recreated' ? { groupId: content.groupId } : {}
+      const successor =
+        note === 'recreated'
+          ? { groupId: content.groupId, ...(content.isReported && { isReported: true }) }
+          : {}
       const name = note === 'removed' ? { name: content.name } : {}
-      return { groupNote: { kind: groupNotes.indexOf(note), text, ...groupId, ...name } }
+      return { groupNote: { kind: groupNotes.indexOf(note), text, ...successor, ...name } }
     }
     case 'history-note':
       return { historyNote: { kind: historyNotes.indexOf(content.note), text: content.text } }
@@ -420,9 +425,16 @@ function readGroupNote(message: wire.GroupNoteContent.$Properties): GroupNoteCon
   if (note !== 'removed' && name !== '')
     throw malformedError('Group note: only a removal has a name.')
   if (note === 'recreated') {
-    return { kind: 'group-note', note, text, groupId: expectLength(groupId, groupIdBytes, 'Group') }
+    expectLength(groupId, groupIdBytes, 'Group')
+    return {
+      kind: 'group-note',
+      note,
+      text,
+      groupId,
+      ...(message.isReported && { isReported: true }),
+    }
   }
-  if (note === undefined || groupId.length > 0)
+  if (note === undefined || groupId.length > 0 || message.isReported)
     throw malformedError('Group note: of no known kind.')
   if (note === 'removed') return { kind: 'group-note', note, text, name: expectNormalName(name) }
   return { kind: 'group-note', note, text }

@@ -109,7 +109,7 @@ export async function acceptSuccessor(
   await switchToSuccessorGroup(deps, transaction, loser, winner)
   // A member who never joined the old group has not seen that the two are rivals.
   if (winner.creator === deps.name)
-    await announceSuccessor(deps, transaction, loser, winner, sequencerGoneReason)
+    await announceSuccessor(deps, transaction, loser, winner, { text: sequencerGoneReason })
 }
 
 async function switchToSuccessorGroup(

@@ -69,6 +69,20 @@ export function founderOf(reading: RowReader, { conversation, creator, epoch }: 
   return (hasMoved(epoch) && reading.find('conversations', conversation)?.creator) || creator
 }
 
+/**
+ * Whether the creator of a group can no longer announce it as the successor of `old`, because that name has lost its devices
+ * there. A member of both groups then does so.
+ */
+export function needsRelayedAnnouncement(reading: RowReader, old: GroupRow, key: string): boolean {
+  const { creator = '' } = reading.find('conversations', key) ?? {}
+  const { formerMembers = [] } = reading.find('conversations', old.conversation) ?? {}
+  return (
+    old.upkeep !== undefined &&
+    memberDevicesOf(old, creator).length === 0 &&
+    [...formerMembers, ...possibleMembersWithoutDevice(old)].includes(creator)
+  )
+}
+
 /** Returns the groups from which the group `key` has automatically taken over. They are shown as one chat with it. */
 export function predecessorsOf(reading: RowReader, key: string): ConversationRow[] {
   return reading

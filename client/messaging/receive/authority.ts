@@ -10,6 +10,7 @@ import { isValidTitle } from '../content/group-title.js'
 import { settingAheadMsMax } from '../conversations/stored-marks.js'
 import { LogReadNeeded, mayHaveMissedRemoval } from '../groups/resync/missed-removals.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
+import { needsRelayedAnnouncement } from '../membership/membership.js'
 import { hasPermission, mayRecreateGroup } from '../membership/permissions.js'
 import { verifyRelayedSetting } from '../membership/relayed-settings.js'
 import {
@@ -202,7 +203,7 @@ function requiredPermissionOf(content: Content): SenderRight | undefined {
 function isInRange(
   deps: MessengerDeps,
   reading: RowReader,
-  { sender, content }: ReceivedContent,
+  { group, sender, content }: ReceivedContent,
 ): boolean {
   if (content.kind === 'profile' && sender.name === deps.name)
     return content.setAtMs <= deps.timeMs() + settingAheadMsMax
@@ -210,8 +211,12 @@ function isInRange(
   if (content.note === 'renamed') return isValidTitle(content.text)
   if (content.note !== 'recreated') return true
   // The sender must have created the successor. Otherwise a member could close a group by naming any other group.
-  const successor = reading.find('conversations', bytesToHex(content.groupId))
-  return successor === undefined || successor.creator === sender.name
+  const key = bytesToHex(content.groupId)
+  const successor = reading.find('conversations', key)
+  if (successor === undefined || successor.creator === sender.name) return true
+  const { members = [] } = reading.find('groups', key) ?? {}
+  const isMember = members.some(({ name }) => name === sender.name)
+  return content.isReported === true && isMember && needsRelayedAnnouncement(reading, group, key)
 }
 
 /**

@@ -33,15 +33,16 @@ export function putMemberNote(
   deps: MessengerDeps,
   transaction: Transaction,
   { conversation, sender, arrivedAtMs }: MessageContext,
-  { note, text }: GroupNoteContent | HistoryNoteContent,
+  content: GroupNoteContent | HistoryNoteContent,
 ): void {
+  const { note, text } = content
   addSystemMessage(deps, transaction, {
     conversation: conversation.key,
     note,
     text,
     atMs: arrivedAtMs,
     sender: sender.name,
-    names: [sender.name],
+    names: note === 'recreated' && content.isReported ? [] : [sender.name],
   })
 }
 
@@ -52,7 +53,9 @@ export async function handleGroupNote(
   content: MembershipNote,
 ): Promise<void> {
   const { group, conversation, sender } = context
-  if (content.note === 'recreated' && conversation.successor === bytesToHex(content.groupId)) return
+  const { successor } = conversation
+  if (content.note === 'recreated' && successor !== undefined)
+    if (content.isReported || successor === bytesToHex(content.groupId)) return
   if (content.note !== 'left') putMemberNote(deps, transaction, context, content)
   // A former member may repeat this note until a commit removes it. Its text would be shown as the cause of the departure.
   else if (removedAtMs(transaction, group, sender) === undefined)

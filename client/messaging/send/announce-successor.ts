@@ -2,33 +2,44 @@
 
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { sequencerGoneReason } from '../legacy/recreation-reasons.js'
-import { founderOf, latestSuccessorKeyOf } from '../membership/membership.js'
+import {
+  founderOf,
+  latestSuccessorKeyOf,
+  needsRelayedAnnouncement,
+} from '../membership/membership.js'
+import { hasPermission } from '../membership/permissions.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { type ContentSendOptions, encryptAndQueueContent } from './outgoing-messages.js'
 
+interface Announcement {
+  /** The reason for the recreation. */
+  readonly text: string
+  readonly isReported?: true
+}
+
 export async function announceSuccessor(
   deps: MessengerDeps,
   transaction: Transaction,
   old: GroupRow,
   next: GroupRow,
-  reason: string,
+  announcement: Announcement,
   addressing: ContentSendOptions = {},
 ): Promise<void> {
   if (transaction.find('conversations', old.key)?.standing !== 'open') return
   const note = {
     kind: 'group-note',
     note: 'recreated',
-    text: reason,
+    ...announcement,
     groupId: hexToBytes(next.key),
   } as const
   await encryptAndQueueContent(deps, transaction, old, note, addressing)
 }
 
 /**
- * Repeats our announcement for devices that have joined or used a replaced group, and so may have missed it. They would keep
+ * Repeats the announcement for devices that have joined or used a replaced group, and so may have missed it. They would keep
  * writing in a group whose membership is no longer maintained.
  */
 export async function repeatSuccessorAnnouncement(
@@ -43,22 +54,31 @@ export async function repeatSuccessorAnnouncement(
     'groups',
     continuedIn ? latestSuccessorKeyOf(transaction, key) : successor,
   )
-  if (
-    devices.length === 0 ||
-    !old ||
-    !next ||
-    next.key === key ||
-    founderOf(transaction, next) !== deps.name
-  )
-    return
-  // Another member may have named an unrelated group of ours before this device knew it.
-  const first = continuedIn
-    ? { sender: deps.name, text: sequencerGoneReason }
-    : (await transaction.readNewestHistory(key)).find(({ note }) => note === 'recreated')
-  if (first?.sender !== deps.name) return
-  await announceSuccessor(deps, transaction, old, next, first.text, {
+  if (devices.length === 0 || !old || !next || next.key === key) return
+  const announcement = await announcementToRepeat(deps, transaction, old, next)
+  if (announcement === undefined) return
+  await announceSuccessor(deps, transaction, old, next, announcement, {
     names: [...new Set(devices.map(({ name }) => name))],
     devices: devices.map(({ deviceKey }) => deviceKey),
     isAside: true,
   })
+}
+
+/** Returns undefined if the announcement is not ours to repeat. */
+async function announcementToRepeat(
+  { name }: MessengerDeps,
+  transaction: Transaction,
+  old: GroupRow,
+  next: GroupRow,
+): Promise<Announcement | undefined> {
+  const isFounder = founderOf(transaction, next) === name
+  if (transaction.find('conversations', old.key)?.continuedIn)
+    return isFounder ? { text: sequencerGoneReason } : undefined
+  if (needsRelayedAnnouncement(transaction, old, next.key))
+    return hasPermission(old, name, 'manage') ? { text: '', isReported: true } : undefined
+  if (!isFounder) return undefined
+  // Another member may have named an unrelated group of ours before this device knew it.
+  const history = await transaction.readNewestHistory(old.key)
+  const first = history.find(({ note }) => note === 'recreated')
+  return first?.sender === name ? { text: first.text } : undefined
 }

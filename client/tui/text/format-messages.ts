@@ -128,7 +128,10 @@ export function formatSystemMessage({
       listed?.length === 0
         ? `The group's picture was changed, according to ${sender}.`
         : `${sender} changed the group's picture.`,
-    recreated: `${sender} restarted this conversation${because}.`,
+    recreated:
+      listed?.length === 0
+        ? `This conversation was restarted, according to ${sender}.`
+        : `${sender} restarted this conversation${because}.`,
     lifetime: describeLifetimeChange(
       names[0],
       direction === 'in' ? sender : undefined,

@@ -232,6 +232,8 @@ export const english = {
     pictureReported: (reporter: string) =>
       `The group’s picture was changed, according to ${reporter}.`,
     recreated: (who: Actor) => `${who ?? 'You'} created this chat again.`,
+    recreatedReported: (reporter: string) =>
+      `This chat was created again, according to ${reporter}.`,
     deleted: (who: Actor) => `${who ?? 'You'} deleted this message.`,
     deletedByAdmin: (admin: Actor, author: Actor) =>
       `${admin ?? 'You'} deleted a message from ${author ?? 'you'}.`,

@@ -222,6 +222,7 @@ export const german: Translations = {
     picture: (who) => `${subjectWithHaben(who)} das Gruppenbild geändert.`,
     pictureReported: (reporter) => `Das Gruppenbild wurde geändert, laut ${reporter}.`,
     recreated: (who) => `${subjectWithHaben(who)} diesen Chat neu erstellt.`,
+    recreatedReported: (reporter) => `Dieser Chat wurde neu erstellt, laut ${reporter}.`,
     deleted: (who) => `${subjectWithHaben(who)} diese Nachricht gelöscht.`,
     deletedByAdmin: (admin, author) =>
       `${subjectWithHaben(admin)} eine Nachricht von ${author ?? 'dir'} gelöscht.`,

@@ -92,7 +92,7 @@ export function systemMessageText(message: Message, ownName: string): string {
     case 'picture':
       return message.names?.length === 0 ? notes.pictureReported(sender) : notes.picture(who)
     case 'recreated':
-      return notes.recreated(who)
+      return message.names?.length === 0 ? notes.recreatedReported(sender) : notes.recreated(who)
     case 'deleted':
       return names[0] === undefined
         ? notes.deleted(who)

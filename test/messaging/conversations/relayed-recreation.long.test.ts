@@ -1,0 +1,69 @@
+/** Tests that a member learns of a group's recreation although the device that has made it is gone. */
+import t, { type Test } from 'tap'
+import { hexToBytes } from '../../../proto/basics/bytes.js'
+import { day, hour } from './gaps.js'
+import { takeOver } from './hostile.js'
+import { createWorld, openUser } from './people.js'
+import { recover } from './recover.js'
+import { closeAll, notesOf } from './three-members.js'
+
+/**
+ * While carol is away, the admin alice recovers her name, recreates the group, and recovers again. Bob takes over.
+ * Carol cannot verify the announcement, because she has never seen its device listed.
+ */
+async function recreateDuringAbsence(t: Test) {
+  const world = createWorld(7207)
+  const { clock, office } = world
+  office.keepCommitLog()
+  const [alice, bob, carol] = [
+    await openUser(world, 'alice'),
+    await openUser(world, 'bob'),
+    await openUser(world, 'carol'),
+  ]
+  t.teardown(() => closeAll([alice, bob, carol]))
+  const key = await alice.messenger.createGroup('Club', ['bob', 'carol'], { hasAdmins: true })
+  const withBob = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
+  const withoutBob = await alice.messenger.createGroup('Choir', ['carol'])
+  await clock.pass(hour)
+  for (const { messenger } of [bob, carol]) await messenger.acceptRequest(key)
+  const byCarol = await carol.messenger.createGroup('Chess', ['bob'])
+  await clock.pass(8 * hour)
+  await carol.messenger.close()
+  const second = await recover(t, world, alice)
+  await bob.messenger.checkContact('alice')
+  await bob.messenger.accept('alice')
+  await clock.pass(hour / 6)
+  await second.messenger.acceptRequest(key)
+  const successor = await second.messenger.recreate(key, 'A fresh start')
+  await clock.pass(hour)
+  await (await recover(t, world, second)).messenger.close()
+  await bob.messenger.checkContact('alice')
+  await clock.pass(13 * day)
+  return { clock, bob, carol, key, successor, withBob, withoutBob, byCarol }
+}
+
+t.test('the new admin tells a member who returns to the old group', async (t) => {
+  const { clock, carol, key, successor } = await recreateDuringAbsence(t)
+  await carol.open()
+  await clock.pass(hour)
+  t.equal(carol.messenger.conversation(key)?.successor, successor)
+  const notes = (await notesOf(carol, key)).filter((note) => note.includes('recreated'))
+  t.strictSame(notes, ['bob recreated'], 'the note names no actor')
+})
+
+t.test('a relayed announcement cannot name just any group', async (t) => {
+  const { clock, bob, carol, key, withBob, withoutBob, byCarol } = await recreateDuringAbsence(t)
+  const asBob = await takeOver(bob, key)
+  await carol.open()
+  await clock.pass(hour)
+  const announce = async (group: string, fields: object = { isReported: true }) => {
+    const groupId = hexToBytes(group)
+    await asBob(carol, { kind: 'group-note', note: 'recreated', text: '', groupId, ...fields })
+    await clock.pass(hour)
+    return carol.messenger.conversation(key)?.successor
+  }
+  t.equal(await announce(byCarol), undefined, 'its creator is still a member')
+  t.equal(await announce(withoutBob), undefined, 'the sender is not in it')
+  t.equal(await announce(withBob, {}), undefined, 'the sender poses as its creator')
+  t.equal(await announce(withBob), withBob, 'a shared group of the former member is possible')
+})
