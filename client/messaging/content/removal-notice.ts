@@ -23,6 +23,8 @@ export interface RemovalNotice {
   readonly groupId: Uint8Array
   /** The device key of the answering member: SEC1 compressed, 33 bytes. */
   readonly deviceKey: Uint8Array
+  /** Set if it is the sender's name that is no longer in the group. */
+  readonly isOwn?: true
 }
 
 export function encodeRemovalNotice(
@@ -66,5 +68,6 @@ export function decodeRemovalNotice(
     request: expectLength(claim.request ?? new Uint8Array(), messageIdBytes, 'Request'),
     groupId: expectLength(claim.groupId ?? new Uint8Array(), groupIdBytes, 'Group'),
     deviceKey,
+    ...(claim.isOwn && { isOwn: true }),
   }
 }

@@ -69,12 +69,13 @@ export async function applyOwnRemoval(
   })
 }
 
-/** Answers a rejoin request with a removal notice, because the requester's name is no longer in the group. */
+/** Answers a rejoin request with a removal notice, because the requester's name is no longer in the group, or with `isOwn` ours. */
 export function queueRemovalNotice(
   deps: MessengerDeps,
   transaction: Transaction,
-  { key, conversation }: GroupRow,
+  { key, conversation }: Pick<GroupRow, 'key' | 'conversation'>,
   request: RejoinClaim,
+  subject: Pick<RemovalNotice, 'isOwn'> = {},
 ): Promise<void> {
   const { federationId, engine } = deps
   return sealAndQueueEnvelopes(deps, transaction, {
@@ -84,6 +85,7 @@ export function queueRemovalNotice(
       request: request.id,
       groupId: request.groupId,
       deviceKey: engine.deviceKey,
+      ...subject,
     }),
     messageKind: 'removal',
     recipients: new Map([[request.name, [request.deviceKey]]]),
@@ -113,7 +115,13 @@ export async function handleRemovalNotice(deps: MessengerDeps, message: Uint8Arr
       group?.members.find(({ name }) =>
         hasKey(trustedDevicesOf(transaction, name), notice.deviceKey),
       )
-    if (group === undefined || !isAnswer || member === undefined) return
+    if (!group || !doubt || !isAnswer || !member) return
+    if (notice.isOwn) {
+      const { unlistedAtMs } = transaction.find('contacts', member.name) ?? {}
+      if (member.name === deps.name || unlistedAtMs?.[bytesToHex(notice.deviceKey)]) return
+      const departed = [...new Set([...(doubt.departed ?? []), member.name])]
+      return transaction.put('resyncs', { ...doubt, departed })
+    }
     if (
       !hasPermission(group, member.name, 'manage') &&
       !mayHaveMissedTakeover(deps, transaction, group.key)

@@ -145,7 +145,12 @@ export function endStreams(
   const hasHistory = conversation !== undefined && !conversation.isDeleted
   if (!hasHistory) clearJournal(transaction, key)
   transaction.remove('streams', key)
-  const formerReaders = readers.map(({ device, fromIndex }) => ({ device, fromIndex }))
+  const formerReaders = readers.map(({ name, device, isSupported, fromIndex }) => ({
+    name,
+    device,
+    isSupported,
+    fromIndex,
+  }))
   if (hasHistory) updateStreamsRow(transaction, key, { streams, absence, nextIndex, formerReaders })
   else if (own) updateStreamsRow(transaction, key, { streams: [{ ...own, acknowledged: {} }] })
 }

@@ -6,13 +6,15 @@ import type { Transaction } from '../../store/transactions.js'
 import { canMove } from '../commits/sequencer-moves.js'
 import { resyncStateOf } from './resync-state.js'
 
-/** Whether all other devices that we know in a group are unlisted. Their replacements then probably wait for us to add them. */
+/** Whether all other devices that we know in a group are unlisted or have left. Their replacements then probably wait for us to add them. */
 function isLastListedDevice(transaction: Transaction, group: GroupRow): boolean {
-  const isUnlisted = ({ name, deviceKey }: LeafRow): boolean =>
+  const { departed = [] } = transaction.find('resyncs', group.key) ?? {}
+  const isGone = ({ name, deviceKey }: LeafRow): boolean =>
+    departed.includes(name) ||
     transaction.find('contacts', name)?.earliestRemovalMs?.[bytesToHex(deviceKey)] !== undefined
   return (
     canMove(group) &&
-    group.members.every((leaf) => leaf.leafIndex === group.ownLeaf || isUnlisted(leaf))
+    group.members.every((leaf) => leaf.leafIndex === group.ownLeaf || isGone(leaf))
   )
 }
 

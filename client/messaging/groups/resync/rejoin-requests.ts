@@ -34,6 +34,7 @@ import { findByDevice, streamsRowOf } from '../../streams/streams.js'
 import { canMove } from '../commits/sequencer-moves.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { sendSharedSettings } from '../shared-settings.js'
+import { reportOwnDeparture } from './former-members.js'
 import { isStateCurrent, resyncStateOf } from './resync-state.js'
 import { markStateStale } from './stale-groups.js'
 
@@ -78,7 +79,10 @@ async function answerRejoinRequest(
   const known = handledRejoins.find(transaction, key, bytesToHex(deviceKey))
   const isHandled = known !== undefined && sentAtMs <= known.atMs
   if (isHandled || Math.abs(deps.timeMs() - sentAtMs) > rejoinRequestAgeMsMax) return
-  if (row === undefined) return onFormerGroup(deps, transaction, request)
+  if (row === undefined) {
+    await reportOwnDeparture(deps, transaction, request)
+    return onFormerGroup(deps, transaction, request)
+  }
   const isOut = memberDevicesOf(row, name).length === 0
   // The request of a device that is not in the group is ignored. If its name lists it, it is added without a request.
   if (!isOut && !hasKey(memberDevicesOf(row, name), deviceKey)) return

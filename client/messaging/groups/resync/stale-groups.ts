@@ -59,6 +59,7 @@ import { continueInNewMlsGroup } from '../recreate-group.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
 import { askMembersIfStateIsCurrent, leavesSupportingRejoin } from './ask-members.js'
 import { dueAfterFetch } from './fetch-progress.js'
+import { applyReportedDepartures } from './former-members.js'
 import { isLaterStateLost } from './last-device.js'
 import { isMissingCommits, lastSkippedCommitAtMs, recordFalseAlarm } from './missed-commits.js'
 import { dropRestoredChanges } from './restored-changes.js'
@@ -312,6 +313,7 @@ async function advanceResync(
       const isRetired = transaction.find('contacts', group.conversation.slice(1))?.retiredAtMs
       if (isPair && !mayGetUpdates && !isRetired) return group.conversation
       if (timeMs() - sinceMs > timings.doubtMs && isLaterStateLost(transaction, group)) {
+        await applyReportedDepartures(deps, transaction, group)
         await dropWaitingMessages(deps, transaction, key, group.conversation)
         finishResync(deps, transaction, key)
         unansweredAbsences.put(transaction, key, { atMs: timeMs() })

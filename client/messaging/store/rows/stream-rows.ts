@@ -34,6 +34,13 @@ export interface Reader {
   readonly paidAtMs?: number
 }
 
+export interface FormerReader
+  extends Pick<Reader, 'device' | 'fromIndex'>,
+    Partial<Pick<Reader, 'name' | 'isSupported'>> {
+  /** When we last told the device that we have left. */
+  readonly answeredAtMs?: number
+}
+
 /** A gap request that is scheduled, or that waits for its answer. */
 export interface PendingRequest {
   readonly name: string
@@ -92,7 +99,7 @@ export interface StreamsRow extends Row {
   /** The names that have lost their last device here by unlisting it. Their new devices may request what they miss meanwhile. */
   readonly recoveringNames?: readonly string[]
   /** The readers at the time when this device left the group. If it returns, they can still request what they missed. */
-  readonly formerReaders?: readonly Pick<Reader, 'device' | 'fromIndex'>[] | undefined
+  readonly formerReaders?: readonly FormerReader[] | undefined
   readonly requests: readonly PendingRequest[]
   readonly answers: readonly PendingAnswer[]
   readonly missedMembers?: readonly MissedMember[]
