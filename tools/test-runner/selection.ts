@@ -55,6 +55,14 @@ export function usesNativeSignatures(file: string): boolean {
   return /^(client|library|messaging)\//.test(file)
 }
 
+/**
+ * Whether a file computes WebCrypto on its own thread, with the same results. These long stories test the protocol, and the fast
+ * tests of the same folder keep the real interface.
+ */
+export function usesSynchronousCrypto(file: string): boolean {
+  return /^messaging\/conversations\/.*\.long\./.test(file)
+}
+
 /** Whether a file runs alone, after all others. */
 export function needsWholeMachine(file: string): boolean {
   return [

@@ -11,7 +11,7 @@ import { pathToFileURL } from 'node:url'
 import { countCases } from './count-cases.js'
 import { type FileReport, failureSkipAndFigureLines } from './results.js'
 import { root } from './root.js'
-import { usesIdleClock, usesNativeSignatures } from './selection.js'
+import { usesIdleClock, usesNativeSignatures, usesSynchronousCrypto } from './selection.js'
 
 const t = await importTapWithoutAsyncHooks()
 const takeCaseCounts = countCases(t.parser)
@@ -55,6 +55,7 @@ async function runFile(file: string): Promise<void> {
   const cpuMsBefore = cpuMsIncludingChildren()
   if (usesIdleClock(file)) (await import('./idle-clock.js')).installIdleClock()
   if (usesNativeSignatures(file)) teardowns.push(await useNativeSignatures())
+  if (usesSynchronousCrypto(file)) teardowns.push(await useSynchronousCrypto())
   await import(pathToFileURL(resolve(root, 'dist/test', file)).href)
   while (!t.idle) await new Promise((done) => t.once('idle', done))
   for (const teardown of teardowns.splice(0).reverse()) await teardown()
@@ -80,6 +81,21 @@ async function useNativeSignatures(): Promise<() => void> {
   const original = { ...portableSignatures }
   Object.assign(portableSignatures, nodeSignatures)
   return () => Object.assign(portableSignatures, original)
+}
+
+/** Saves the handover of each operation to another thread, which costs more than the operation. Returns a function that undoes this. */
+async function useSynchronousCrypto(): Promise<() => void> {
+  const { synchronousSubtle, synchronousHpkeOperations } = await import(
+    '../year/synchronous-webcrypto.js'
+  )
+  const { multiplyBasePointNatively } = await import('../year/fast-crypto.js')
+  const undoMultiply = multiplyBasePointNatively((await import('@noble/curves/nist.js')).p256)
+  const operations = { ...synchronousSubtle, ...synchronousHpkeOperations }
+  Object.assign(crypto.subtle, operations)
+  return () => {
+    undoMultiply()
+    for (const name of Object.keys(operations)) Reflect.deleteProperty(crypto.subtle, name)
+  }
 }
 
 /**

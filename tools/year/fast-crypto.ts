@@ -25,8 +25,8 @@ export function speedUpClientCrypto(build: ClientCrypto): void {
   multiplyBasePointNatively(build.p256)
 }
 
-/** Lets OpenSSL compute public keys and the points of signatures. The results are the same. */
-function multiplyBasePointNatively({ Point }: typeof p256): void {
+/** Lets OpenSSL compute public keys and the points of signatures. The results are the same. Returns a function that undoes this. */
+export function multiplyBasePointNatively({ Point }: typeof p256): () => void {
   type CurvePoint = typeof Point.BASE
   const { multiply } = Point.BASE
   const curve = createECDH('prime256v1')
@@ -41,6 +41,7 @@ function multiplyBasePointNatively({ Point }: typeof p256): void {
       })
     },
   })
+  return () => Object.assign(Object.getPrototypeOf(Point.BASE), { multiply })
 }
 
 const encapsulatedBytes = 65

@@ -1,9 +1,16 @@
 /**
  * Computes the part of WebCrypto that Rookery uses on this thread. Handing an operation to another thread, and through
- * the deterministic scheduler, costs far more than the operation itself. The results are the same. ECDH is missing,
- * because `fast-crypto.ts` replaces HPKE, which is its only user.
+ * the deterministic scheduler, costs far more than the operation itself. The results are the same.
  */
-import { createCipheriv, createDecipheriv, createHmac, hash } from 'node:crypto'
+import {
+  createCipheriv,
+  createDecipheriv,
+  createECDH,
+  createHmac,
+  hash,
+  hkdfSync,
+  randomBytes,
+} from 'node:crypto'
 import { nodeSignatures } from '../../node/keys/signatures.js'
 
 /** Takes the place of a `CryptoKey`. */
@@ -39,9 +46,51 @@ function expectAlgorithm(algorithm: AlgorithmIdentifier, expected: string): void
   if (name !== expected) throw new Error(`The simulation does not implement ${name}.`)
 }
 
+const curve = createECDH('prime256v1')
+
+function privateKeyOf(scalar: Uint8Array): PlainKey {
+  curve.setPrivateKey(scalar)
+  const bytes = curve.getPublicKey()
+  const [x, y] = [bytes.toString('base64url', 1, 33), bytes.toString('base64url', 33)]
+  return {
+    bytes,
+    jwk: { kty: 'EC', crv: 'P-256', x, y, d: Buffer.from(scalar).toString('base64url') },
+  }
+}
+
+/** The further operations of HPKE. The year replaces HPKE, and so does not need them. */
+export const synchronousHpkeOperations = {
+  async generateKey(
+    algorithm: AlgorithmIdentifier,
+  ): Promise<Record<'publicKey' | 'privateKey', PlainKey>> {
+    expectAlgorithm(algorithm, 'ECDH')
+    const privateKey = privateKeyOf(randomBytes(32))
+    return { publicKey: { bytes: privateKey.bytes }, privateKey }
+  },
+  async deriveBits(
+    algorithm: HkdfParams | { readonly name: string; readonly public: PlainKey },
+    key: PlainKey,
+    bits: number,
+  ): Promise<ArrayBuffer> {
+    expectAlgorithm(algorithm, 'public' in algorithm ? 'ECDH' : 'HKDF')
+    if (!('public' in algorithm))
+      return hkdfSync(
+        'sha256',
+        key.bytes,
+        bytesOf(algorithm.salt),
+        bytesOf(algorithm.info),
+        bits / 8,
+      )
+    curve.setPrivateKey(key.jwk?.d ?? '', 'base64url')
+    return bufferOf(curve.computeSecret(algorithm.public.bytes))
+  },
+}
+
 export const synchronousSubtle = {
   async importKey(format: string, data: BufferSource | JsonWebKey): Promise<PlainKey> {
     if (format === 'raw') return { bytes: Buffer.from(bytesOf(data as BufferSource)) }
+    // The HPKE library writes a fixed header, and then the scalar.
+    if (format === 'pkcs8') return privateKeyOf(bytesOf(data as BufferSource).subarray(-32))
     expectAlgorithm(format, 'jwk')
     const jwk = data as JsonWebKey
     const coordinates = [jwk.x, jwk.y].map((text = '') => Buffer.from(text, 'base64url'))

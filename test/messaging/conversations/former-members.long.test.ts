@@ -45,6 +45,7 @@ t.test('the last member continues the group, and adds a recovered name', async (
   await clock.pass(15 * day)
   await dave.open()
   await clock.pass(hour)
+  await dave.messenger.checkContact('carol')
   await dave.messenger.accept('carol')
   await clock.pass(4 * day)
   for (const [{ messenger }, other] of [
