@@ -54,8 +54,10 @@ export async function handleGroupNote(
 ): Promise<void> {
   const { group, conversation, sender } = context
   const { successor } = conversation
-  if (content.note === 'recreated' && successor !== undefined)
-    if (content.isReported || successor === bytesToHex(content.groupId)) return
+  const isRedundant =
+    content.note === 'recreated' &&
+    (content.isReported ? successor !== undefined : successor === bytesToHex(content.groupId))
+  if (isRedundant) return
   if (content.note !== 'left') putMemberNote(deps, transaction, context, content)
   // A former member may repeat this note until a commit removes it. Its text would be shown as the cause of the departure.
   else if (removedAtMs(transaction, group, sender) === undefined)

@@ -3,7 +3,7 @@
  * member of a group would otherwise wait for their help for ever.
  */
 
-import { bytesToHex, equalBytes } from '../../../../proto/basics/bytes.js'
+import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import type { RejoinRequest } from '../../content/rejoin-request.js'
 import { addSystemMessage } from '../../conversations/history.js'
 import { queueGroupChange } from '../../membership/pending-changes.js'
@@ -12,7 +12,7 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { failMessagesToLeaver } from '../../send/resend.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
-import { streamsRowOf, updateStreamsRow } from '../../streams/streams.js'
+import { findByDevice, streamsRowOf, updateStreamsRow } from '../../streams/streams.js'
 import { queueRemovalNotice } from '../own-removal.js'
 
 /** Answers a device with which we have shared a group, at most once in `timings.catchUpMs`. */
@@ -25,7 +25,7 @@ export async function reportOwnDeparture(
   const { standing, groups } = transaction.find('conversations', key) ?? {}
   if ((standing !== 'left' && standing !== 'removed') || groups?.length !== 0) return
   const { formerReaders = [] } = streamsRowOf(transaction, key)
-  const reader = formerReaders.find(({ device }) => equalBytes(device, request.deviceKey))
+  const reader = findByDevice(formerReaders, request.deviceKey)
   if (reader?.name !== request.name || !reader.isSupported || request.name === deps.name) return
   const { answeredAtMs = 0 } = reader
   if (request.sentAtMs <= answeredAtMs || deps.timeMs() - answeredAtMs < deps.timings.catchUpMs)
