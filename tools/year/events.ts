@@ -217,8 +217,11 @@ export const allEvents: readonly SimulationEvent[] = [
     describe: 'somebody moves to another home node',
     everyDays: 30,
     async perform(simulation) {
+      const { nodes, time } = simulation.town
       const person = pickOnlineUser(simulation)
-      if (person === undefined || simulation.town.nodes.some(({ isOn }) => !isOn)) return undefined
+      if (person === undefined || nodes.some(({ isOn }) => !isOn)) return undefined
+      // A user who has registered during a node's outage cannot know its address until it has announced itself again.
+      if (time.elapsedMs - simulation.stableSinceMs < minuteMs) await time.pass(minuteMs)
       await person.first.runInSimulatedTime(async (rookery) => {
         const [home] = await rookery.homeNodes.list()
         if (home !== undefined) await rookery.homeNodes.move(home.node)
