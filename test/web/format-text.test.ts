@@ -47,6 +47,8 @@ t.test('system messages are full sentences, also when they are about the reader'
   t.equal(told('joined', 'carla', ['ann']), 'carla added you.')
   t.equal(told('added', 'ann', ['bob', 'carla']), 'You added bob and carla.')
   t.equal(told('removed', 'carla', ['ann']), 'carla removed you.')
+  t.equal(told('recreated', 'bob', ['bob']), 'bob created this chat again.')
+  t.equal(told('recreated', 'bob'), 'This chat was created again, according to bob.')
   t.equal(told('messages-lost', 'ann'), 'Some messages may be missing on this device.')
   t.equal(told('messages-lost', 'bob'), 'Some messages from bob may be missing.')
   t.match(told('messages-lost', 'ann', ['ann']), /that you sent may be missing: .* restored/)
