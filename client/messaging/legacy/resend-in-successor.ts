@@ -4,12 +4,16 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { trustedDevicesOf } from '../contacts/contacts.js'
 import { type Content, decodeContent } from '../content/content.js'
 import type { StreamProgress } from '../content/content-extensions.js'
-import { hasKey, memberDevicesOf } from '../membership/group-states.js'
+import { hasKey, memberDevicesOf, peekMlsState } from '../membership/group-states.js'
+import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
+import { supportsStreams } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { encryptAndQueueContent } from '../send/outgoing-messages.js'
+import { hasHeardFrom } from '../send/invitations.js'
+import { encryptAndQueueContent, queueHistoryRow } from '../send/outgoing-messages.js'
 import { resentInSuccessor } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
+import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Reader } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { listedSinceMs, refreshReaders } from '../streams/readers.js'
@@ -100,4 +104,26 @@ export async function resendToWaitingDevices(
     }
     await resendInSuccessor(deps, transaction, { old, next }, waiting, { needsNote: false })
   }
+}
+
+/**
+ * Resends a message that an older client has fetched twice without confirming it. Such a client does not say that it has refused
+ * the Welcome of the old group. It would show a message of both groups twice, so a name that we have heard from there gets none.
+ */
+export async function resendToSilentOlderClient(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: HistoryRow,
+  name: string,
+): Promise<void> {
+  const { conversation } = row
+  const next = transaction.find('groups', latestSuccessorKeyOf(transaction, conversation))
+  if (next === undefined || next.key === conversation) return
+  if (!readerNamesOf(transaction, next).includes(name)) return
+  const state = await peekMlsState(deps, transaction, next.key)
+  const isOlder = next.members.some(
+    (leaf) => leaf.name === name && !supportsStreams(state, leaf.leafIndex),
+  )
+  if (isOlder && !(await hasHeardFrom(transaction, conversation, name)))
+    await queueHistoryRow(deps, transaction, next, row, { names: [name] })
 }

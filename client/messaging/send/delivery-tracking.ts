@@ -9,6 +9,7 @@ import type { DeliveryState as MailState } from '../../../proto/requests/message
 import { suspensionOf } from '../contacts/suspended-names.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { awaitsLateReceipt } from '../legacy/late-receipts.js'
+import { resendToSilentOlderClient } from '../legacy/resend-in-successor.js'
 import { isLargeGroup } from '../membership/group-states.js'
 import { outboxQueuedChecksMax } from '../runtime/limits.js'
 import {
@@ -252,9 +253,11 @@ async function handleFetched(
     return failAsUnreadable(transaction, row)
   // While our name is suspended, recipients fetch our messages only to hide them.
   const isHidden = suspensionOf(deps, deps.name) !== undefined
-  if (isHidden || (await isFetchedButUnreadable(deps, transaction, row)))
-    await revertToUnconfirmed(transaction, row)
+  const isUnreadable = !isHidden && (await isFetchedButUnreadable(deps, transaction, row))
+  if (isHidden || isUnreadable) await revertToUnconfirmed(transaction, row)
   else if (!isOut) await recordDelivery(transaction, row, { state: 'delivered', ...reason })
+  if (isUnreadable && isOfGroup)
+    await resendToSilentOlderClient(deps, transaction, text, row.recipient)
   const { clock, timings } = deps
   const confirmMs = (await mayHaveMissedWelcome(deps, transaction, row))
     ? Math.min(firstReceiptTimeoutMs, timings.confirmMs)

@@ -1,9 +1,11 @@
 /** Tests invitations that are read only after the inviting device was lost. */
 
-import t from 'tap'
+import t, { type Test } from 'tap'
+import { hasReceipt } from '../../../client/messaging/conversations/delivery-states.js'
 import { refusedWelcomesFollowedMax } from '../../../client/messaging/runtime/limits.js'
 import { closeAtEnd } from './hostile.js'
 import { createWorld, Device, openUser, register } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { createWalks } from './walks.js'
 
 const hourMs = 3_600_000
@@ -114,3 +116,52 @@ t.test(
     t.strictSame(await laptop.texts('@dave'), ['One', 'Two'])
   },
 )
+
+/** Carol creates a group and retires her name. Bob writes in it, and then replaces it. Alice runs 0.3.0. */
+async function writeBeforeSuccessor(t: Test, hasAliceJoined: boolean) {
+  const place = createWorld(5271)
+  const { clock, office } = place
+  const [alice] = await openReleasedDevices(place, 'alice', await loadReleasedMessenger('cc07c4f'))
+  const bob = await openUser(place, 'bob')
+  const carol = await openUser(place, 'carol')
+  const dave = await openUser(place, 'dave')
+  closeAtEnd(t, alice, bob, dave)
+  for (const name of ['bob', 'carol']) await alice.messenger.send(name, 'Hello')
+  await bob.messenger.send('carol', 'Hello')
+  await clock.pass(hourMs)
+  if (!hasAliceJoined) await alice.messenger.close()
+  const key = await carol.messenger.createGroup('Club', ['alice', 'bob'])
+  await clock.pass(hourMs)
+  if (hasAliceJoined) {
+    await alice.messenger.sendGroup(key, 'I am here')
+    await clock.pass(hourMs)
+    await alice.messenger.close()
+  }
+  const sent = await bob.messenger.sendGroup(key, 'Before the successor')
+  carol.kill()
+  office.retire('carol')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(24 * hourMs)
+  const next = bob.messenger.currentGroup(key)
+  t.not(next, key)
+  return { clock, office, alice, bob, key, next, sent }
+}
+
+t.test('a released client that has refused the old group gets its messages', async (t) => {
+  const { clock, alice, bob, key, next, sent } = await writeBeforeSuccessor(t, false)
+  await alice.open()
+  await clock.pass(48 * hourMs)
+  t.equal(alice.messenger.conversation(key), undefined)
+  t.strictSame(await alice.texts(next), ['Before the successor'])
+  const { deliveries } = await bob.memory.get('history', sent.key)
+  t.ok(hasReceipt(deliveries.alice))
+})
+
+t.test('a released client whose receipts are lost gets no second copy', async (t) => {
+  const { clock, office, alice, key, next } = await writeBeforeSuccessor(t, true)
+  office.swallowed.add('bob')
+  await alice.open()
+  await clock.pass(7 * 24 * hourMs)
+  t.strictSame(await alice.texts(key), ['I am here', 'Before the successor'])
+  t.strictSame(await alice.texts(next), [])
+})
