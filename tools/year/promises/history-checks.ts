@@ -153,7 +153,13 @@ export class HistoryChecks {
       facts.awaitsKeyDecision(one, [device.name]) || facts.awaitsKeyDecision(device, [one.name])
     if (all.some(awaitsKey)) return 'key changed'
     if (isDirect(chat) && facts.isEitherBlocked(device.name, chat.slice(1))) return 'held'
-    return all.some((one) => facts.isRequestOn(one, chat)) ? 'not accepted' : undefined
+    if (all.some((one) => facts.isRequestOn(one, chat))) return 'not accepted'
+    // A device cannot answer before it is in the group. `GroupChecks` has the deadline for that.
+    const isJoining = (one: Device): boolean =>
+      facts.chatOn(one, chat) === undefined &&
+      facts.membersOf(chat).includes(one.name) &&
+      !facts.simulation.ledger.isMembershipInDoubt(chat, one.name)
+    return !isDirect(chat) && all.some(isJoining) ? 'joining' : undefined
   }
 
   #checkNotes(
