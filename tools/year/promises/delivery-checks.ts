@@ -9,6 +9,7 @@ import { isResentInOldEpoch, lacksCommitOfReleased } from './released-faults.js'
 import {
   type Excuse,
   joinMs,
+  outboxMs,
   type Postponement,
   releasedSuccessorMs,
   repairCharactersMax,
@@ -206,6 +207,11 @@ export class DeliveryChecks {
     if (readers.some((one) => facts.arrivalsOf(text, one).length > 0)) return false
     const dueAtMs = facts.online.afterTogether([writer.id, reader.id, running], sinceMs, turnMs)
     if (!this.verdicts.isOverdue(dueAtMs)) return false
+    // A message that the mailbox has refused until its last day has expired, and has the deadline of a missed one.
+    if ((facts.fullAtMs.get(reader.name) ?? 0) > message.atMs + outboxMs - dayMs) {
+      this.verdicts.excuse('mailbox full', `${text} ${reader.id}`)
+      return false
+    }
     // The writer learns of a new device only by its next lookup. The deadline of a missed message covers that.
     const isNew = facts.viewOf(reader).sinceMs > message.atMs - hourMs
     if (!isNew || facts.viewOf(writer).knownDevices.has(keyOf(reader))) return true

@@ -3,7 +3,7 @@ import type { Device } from '../device.js'
 import { dayMs } from '../simulated-time.js'
 import type { DeviceView } from './device-view.js'
 import { type Arrival, isDirect } from './facts.js'
-import { oldKeysMs, releasedOutboxMs } from './rules.js'
+import { oldKeysMs, outboxMs } from './rules.js'
 
 /** After months away, 0.3.0 resends in the epoch that it left. Forward secrecy forbids keeping those keys. */
 export function isResentInOldEpoch(writer: Device, arrival: Arrival, reader: DeviceView): boolean {
@@ -47,7 +47,7 @@ export function hasExpiredBeforeJoining(
   }: { readonly writer: Device; readonly conversation: string; readonly atMs: number },
   reader: DeviceView,
 ): boolean {
-  return writer.isReleased && (reader.joinedAtMs(conversation) ?? 0) > atMs + releasedOutboxMs
+  return writer.isReleased && (reader.joinedAtMs(conversation) ?? 0) > atMs + outboxMs
 }
 
 /** A setting as one device of an admin shows it. */

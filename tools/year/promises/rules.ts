@@ -24,8 +24,8 @@ export const ownCopyMs = 30_000
 export const joinMs = dayMs
 /** The time online that an admin on 0.3.0 gets to replace a sequencer. */
 export const releasedSuccessorMs = 5 * dayMs
-/** The time after which 0.3.0 gives up an envelope that it could not send. */
-export const releasedOutboxMs = 14 * dayMs
+/** The time after which a client gives up an envelope that it could not send. */
+export const outboxMs = 14 * dayMs
 /** The time after the end of an epoch from which a device need not read what 0.3.0 still sends in it. */
 export const oldKeysMs = 14 * dayMs
 /** A client may hold back the messages of an unaccepted sender beyond these amounts. */
