@@ -128,6 +128,17 @@ function listStories(simulation: Simulation, laptop: Device): readonly Story[] {
   let isWritten = false
   return [
     {
+      title: 'a group has a note about a gap that does not exist',
+      expected: ['2 too many notes'],
+      fault: {
+        saves: (row, name) =>
+          name === 'bob' && row.note === 'joined'
+            ? [row, { ...row, key: `${row.key}0`, note: 'messages-lost', names: undefined }]
+            : [row],
+      },
+      play: () => createGroup(simulation, alice.first, ['bob'], { hasAdmins: false }),
+    },
+    {
       title: 'a client stores messages twice and in reverse order',
       expected: ['1 stored twice', '1 out of order'],
       fault: {
@@ -248,6 +259,12 @@ function listStories(simulation: Simulation, laptop: Device): readonly Story[] {
         await alice.first.runInSimulatedTime((rookery) => rookery.flush())
         await simulation.judge?.expectOwnCopy(head, laptop)
       },
+    },
+    {
+      title: 'a message reaches no mailbox',
+      expected: ['2 not sent'],
+      fault: { losesMailOf: 'alice' },
+      play: () => simulation.sendAndTrackMessage(bob, 'alice'),
     },
     {
       title: 'a message and its repairs do not arrive',
