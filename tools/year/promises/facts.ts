@@ -20,6 +20,7 @@ import { OnlineTimes } from './online-times.js'
 import { type Excuse, turnMs } from './rules.js'
 
 export interface JudgedSimulation extends SimulationContext {
+  readonly retired: ReadonlySet<string>
   readonly decisions: ContactDecisions
   readonly updates: MessageUpdates
   readonly lifetimes: LifetimeChecker
@@ -147,6 +148,13 @@ export class Facts {
       .map(keyOf)
     const streams = this.viewOf(reader).streams.get(this.chatOn(reader, chat)?.key ?? '') ?? []
     return streams.some((one) => former.includes(bytesToHex(one.device)) && hasExpectedGap(one))
+  }
+
+  /** Returns whether a group lists a blocked stranger, whose device is closed for good and so answers no request. */
+  hasAbandonedMember(reader: Device, chat: string): boolean {
+    const { people, retired } = this.simulation
+    const members = isDirect(chat) ? [] : (this.chatOn(reader, chat)?.members ?? [])
+    return members.some((name) => !retired.has(name) && !people.some((one) => one.name === name))
   }
 
   wasInvitedByReleasedClient(reader: Device, group: string): boolean {

@@ -197,7 +197,8 @@ export class HistoryChecks {
     const names = [device.name, ...(facts.chatOn(device, chat)?.members ?? [])]
     const devices = names.flatMap((name) => facts.devicesOf(name))
     const mayBePermanent =
-      notes === count + losses.length + 1 && facts.lacksNumbersOfFormerDevice(device, chat)
+      notes === count + losses.length + 1 &&
+      (facts.lacksNumbersOfFormerDevice(device, chat) || facts.hasAbandonedMember(device, chat))
     const excuse = mayBePermanent ? 'device gone' : this.#excuseForNote(device, chat, devices)
     if (excuse !== undefined) verdicts.excuse(excuse, `note ${scope}`)
     if (excuse !== undefined || !isOverdue('many', devices, 4 * turnMs)) return
