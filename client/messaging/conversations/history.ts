@@ -223,9 +223,12 @@ export async function addMessageToHistory(
     absence && sentAtMs <= absence.untilMs && arrivedAtMs < absence.untilMs + ageMaxMs
       ? Math.min(arrivedAtMs, Math.max(sentAtMs, absence.sinceMs))
       : arrivedAtMs
+  const excessAgeMs = dueAtMs - ageMaxMs - sentAtMs
+  const number = transaction.nextNumber()
+  // Very late messages have one position for each millisecond, so a number would move them past each other.
   const byTimes = positionBefore(
-    positionFromTimestamps(sentAtMs, dueAtMs, transaction.nextNumber()),
-    dueAtMs - ageMaxMs - sentAtMs,
+    positionFromTimestamps(sentAtMs, dueAtMs, excessAgeMs > 0 ? 0 : number),
+    excessAgeMs,
   )
   const nowMs = deps.timeMs()
   const future = (nowMs + 60_000) * 1_000

@@ -179,6 +179,29 @@ t.test('messages that are months late keep their order, however they arrive', as
   t.strictSame(await alice.texts(key), numbers.map(String))
 })
 
+t.test('a burst that is months late keeps its order, however it arrives', async (t) => {
+  const { world, clock, alice, bob, key } = await createSettledGroup(92)
+  const send = await takeOver(bob, key)
+  const arrivedAtMs = clock.nowMs()
+  const numbers = Array.from({ length: 600 }, (_, i) => i)
+  // Each message with an odd number is overtaken by the next one.
+  for (const number of numbers.map((i) => (i % 2 === 1 ? i + 1 : Math.max(0, i - 1)))) {
+    const sentAtMs = arrivedAtMs - 100 * day + number
+    await send(
+      alice,
+      { kind: 'text', id: world.random(16), text: `${number}`, sentAtMs },
+      arrivedAtMs,
+    )
+  }
+  const shown = (await alice.memory.all('history')).filter(({ kind }) => kind === 'text')
+  const inOrder = shown.sort((a, b) => a.place - b.place).map(({ text }) => Number(text))
+  t.equal(inOrder.length, 600)
+  t.strictSame(
+    inOrder,
+    inOrder.toSorted((a, b) => a - b),
+  )
+})
+
 t.test("a backdated message does not reorder another author's old ones", async (t) => {
   const { clock, alice, bob, phone, key } = await createSettledGroup(11)
   const [asAlice, asCarol] = [await takeOver(alice, key), await takeOver(phone, key)]
