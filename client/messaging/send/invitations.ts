@@ -36,10 +36,9 @@ export async function reinviteAfterExpiredWelcome(
   row: OutboxRow,
 ): Promise<void> {
   const { clock, earliestTimeMs, timings } = deps
-  const { recipient: name, invited = [], invitedAtMs = row.madeAtMs } = row
+  const { recipient: name, invitedAtMs = row.madeAtMs } = row
   const group = joinedUnreplacedGroups(transaction).find(({ key }) => key === row.group)
-  const leaves = group === undefined ? [] : memberDevicesOf(group, name)
-  const lost = invited.filter((key) => hasKey(leaves, key))
+  const lost = group === undefined ? [] : devicesWaitingForWelcome(group, row)
   if (group === undefined || lost.length === 0) return transaction.remove('outbox', row.key)
   if (earliestTimeMs() - invitedAtMs > timings.invitedMs) {
     return removeUninvitableDevices(deps, transaction, group, row)
@@ -53,16 +52,28 @@ export async function reinviteAfterExpiredWelcome(
     queueGroupChange(deps, transaction, group.key, { want: 'renew', name, deviceKey })
 }
 
+/** Returns the invited devices that are still in the group. One that has updated its leaf has joined, whatever the nodes report. */
+function devicesWaitingForWelcome(
+  group: GroupRow,
+  { recipient, invited = [] }: OutboxRow,
+): Uint8Array[] {
+  const leaves = memberDevicesOf(group, recipient)
+  return invited.filter(
+    (key) => hasKey(leaves, key) && (!group.upkeep || mayLackWelcome(group, key)),
+  )
+}
+
 /** Removes devices that cannot be invited from the group. Warns the user if that leaves the name without a device. */
 export async function removeUninvitableDevices(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
-  { key, recipient: name, invited = [] }: OutboxRow,
+  row: OutboxRow,
 ): Promise<void> {
+  const { key, recipient: name } = row
   transaction.remove('outbox', key)
   const leaves = memberDevicesOf(group, name)
-  const lost = invited.filter((one) => hasKey(leaves, one))
+  const lost = devicesWaitingForWelcome(group, row)
   for (const deviceKey of lost) {
     queueGroupChange(deps, transaction, group.key, { want: 'remove', name, deviceKey })
   }

@@ -210,6 +210,7 @@ export async function failMessagesToLeaver(
 /**
  * Resends messages to devices or names that a commit has re-added, because they cannot decrypt what was sent before.
  * Only unconfirmed, recent messages are resent, so that a message for a member who stays away is not repeated for ever.
+ * An envelope that is still to be posted is replaced at any age.
  * @param before The group before the commit.
  */
 export async function resendToRejoined(
@@ -239,7 +240,7 @@ export async function resendToRejoined(
       transaction.remove('outbox', row.key)
       const reason = explain({ code: 'recipient-away', name: row.recipient })
       await recordUndeliverable(deps, transaction, row, { state: 'expired', ...reason })
-    } else if (!isOld) {
+    } else if (!isOld || row.stage === 'waiting') {
       const { recipient, timesAgain } = row
       await queueHistoryRow(deps, transaction, group, text, {
         names: [recipient],

@@ -1,10 +1,12 @@
 /** Tests that a returning device loses no waiting message because a member adds it to the group again. */
 import t, { type Test } from 'tap'
 import type { ReceivedEnvelope } from '../../../client/messaging/mail/mail.js'
+import { hasKey } from '../../../client/messaging/membership/group-states.js'
+import type { GroupChangeRow } from '../../../client/messaging/store/rows/group-rows.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { countGapNotes, day, hour, minute } from './gaps.js'
-import { createWorld, openUser } from './people.js'
-import { closeAll } from './three-members.js'
+import { createWorld, type Device, openUser, register } from './people.js'
+import { closeAll, notesOf } from './three-members.js'
 
 async function createUsers(t: Test) {
   const world = createWorld(7202)
@@ -18,7 +20,19 @@ async function createUsers(t: Test) {
   ]
   t.teardown(() => closeAll([alice, bob, carol]))
   await clock.pass(hour)
-  return { clock, office, alice, bob, carol }
+  return { world, clock, office, alice, bob, carol }
+}
+
+/** Saves a pending change in the store of a closed device. */
+function queueChange(
+  device: Device,
+  group: string,
+  change: Pick<GroupChangeRow, 'want' | 'name' | 'deviceKey'>,
+) {
+  const { want, name, deviceKey = new Uint8Array() } = change
+  const key = `${group}/${want}/${name}/${bytesToHex(deviceKey)}`
+  const put = { ...change, key, group, shelf: group, attempts: 0, dueAtMs: 0 }
+  return device.memory.commit([{ table: 'wishes', put }])
 }
 
 /** Invites carol while she is away. Bob writes, the admin adds carol's device again, and writes too. */
@@ -32,10 +46,7 @@ async function renewDuringAbsence(t: Test, awayMs: number) {
   await bob.messenger.sendGroup(key, 'Before')
   await clock.pass(hour)
   await closeAll([alice, bob])
-  const deviceKey = carol.signer.publicKey
-  const renewal = { group: key, want: 'renew', name: 'carol', deviceKey, attempts: 0, dueAtMs: 0 }
-  const put = { ...renewal, key: `${key}/renew/carol/${bytesToHex(deviceKey)}`, shelf: key }
-  await alice.memory.commit([{ table: 'wishes', put }])
+  await queueChange(alice, key, { want: 'renew', name: 'carol', deviceKey: carol.signer.publicKey })
   await alice.open()
   await clock.pass(hour)
   await alice.messenger.sendGroup(key, 'After')
@@ -106,3 +117,57 @@ t.test('a device asks for no group whose Welcome it is about to fetch', async (t
   t.strictSame(requests, [], 'alice has handled no rejoin request')
   t.equal((await alice.memory.get('groups', key)).epoch, epoch)
 })
+
+/** Alice writes to bob and goes away for a year. He gets only the Welcome, and then replaces his owner key. */
+async function writeBeforeLongAbsence(t: Test) {
+  const { world, clock, alice, bob, carol } = await createUsers(t)
+  await bob.messenger.close()
+  await alice.messenger.send('bob', 'Hello')
+  await clock.pass(hour)
+  await alice.messenger.close()
+  await clock.pass(20 * day)
+  await bob.open()
+  await clock.pass(hour)
+  await bob.messenger.close()
+  const [{ key }] = await bob.memory.all('groups')
+  await queueChange(bob, key, { want: 'refresh', name: 'bob' })
+  await bob.open()
+  await clock.pass(5 * day)
+  await bob.messenger.close()
+  register(world, 'bob', [bob], 2, carol.signer.publicKey)
+  // The nodes forget that the Welcome was fetched.
+  await clock.pass(385 * day)
+  await bob.open()
+  await clock.pass(hour)
+  return { clock, alice, bob, key }
+}
+
+t.test('a device that has updated its leaf is not invited again', async (t) => {
+  const { clock, alice, bob } = await writeBeforeLongAbsence(t)
+  await alice.open()
+  await clock.pass(10 * minute)
+  await alice.messenger.accept('bob')
+  await clock.pass(10 * minute)
+  t.strictSame(await bob.texts('@alice'), ['Hello'])
+  t.strictSame(await notesOf(bob, '@alice'), [])
+  const [{ upkeep }] = await alice.memory.all('groups')
+  t.notOk(hasKey(upkeep.neverUpdated, bob.signer.publicKey), 'the device keeps its leaf')
+})
+
+t.test(
+  'an old message that waits in the outbox is encrypted again for a renewed device',
+  async (t) => {
+    const { clock, alice, bob, key } = await writeBeforeLongAbsence(t)
+    await alice.open()
+    await clock.pass(10 * minute)
+    await alice.messenger.close()
+    await queueChange(alice, key, { want: 'renew', name: 'bob', deviceKey: bob.signer.publicKey })
+    await alice.open()
+    await clock.pass(10 * minute)
+    const { upkeep } = await alice.memory.get('groups', key)
+    t.strictSame(upkeep.neverUpdated, [bob.signer.publicKey], 'the device has a new leaf')
+    await alice.messenger.accept('bob')
+    await clock.pass(10 * minute)
+    t.strictSame(await bob.texts('@alice'), ['Hello'])
+  },
+)
