@@ -207,8 +207,8 @@ export class DeliveryChecks {
     if (readers.some((one) => facts.arrivalsOf(text, one).length > 0)) return false
     const dueAtMs = facts.online.afterTogether([writer.id, reader.id, running], sinceMs, turnMs)
     if (!this.verdicts.isOverdue(dueAtMs)) return false
-    // A message that the mailbox has refused until its last day has expired, and has the deadline of a missed one.
-    if ((facts.fullAtMs.get(reader.name) ?? 0) > message.atMs + outboxMs - dayMs) {
+    // If the mailbox has refused the writer until a message expired, that message has the deadline of a missed one.
+    if (facts.wasRefusedInDayBefore(writer, reader.name, message.atMs + outboxMs)) {
       this.verdicts.excuse('mailbox full', `${text} ${reader.id}`)
       return false
     }

@@ -4,8 +4,8 @@ import type { Contact, Conversation, Message } from '../../../client/messaging/e
 import type { RowChange } from '../../../client/messaging/store/message-store.js'
 import type { GroupRow } from '../../../client/messaging/store/rows/group-rows.js'
 import type { HistoryRow } from '../../../client/messaging/store/rows/history-rows.js'
-import type { Stream } from '../../../client/messaging/store/rows/stream-rows.js'
-import { bytesToHex } from '../../../proto/basics/bytes.js'
+import type { Stream, StreamsRow } from '../../../client/messaging/store/rows/stream-rows.js'
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { firstLineOf, forgedPrefix } from '../traces.js'
 
 /** One message on one device. */
@@ -28,6 +28,8 @@ export class DeviceView {
   /** The keys of the unread messages. */
   readonly unread = new Set<string>()
   readonly streams = new Map<string, readonly Stream[]>()
+  /** The members whose answers the notes for unreadable messages wait for, by conversation. */
+  readonly awaitedNames = new Map<string, readonly string[]>()
   readonly groups = new Map<string, GroupRow>()
   /** The first lines of messages that were stored twice, and of those that came back after their deletion. */
   readonly doubled = new Set<string>()
@@ -99,7 +101,7 @@ export class DeviceView {
         for (const key of change.put.devices) this.knownDevices.add(bytesToHex(key))
       if (change.table === 'news') this.unread.add(change.put.key)
       if (change.table === 'pendings') this.committedAtMs.set(change.put.key, nowMs)
-      if (change.table === 'streams') this.streams.set(change.put.key, change.put.streams)
+      if (change.table === 'streams') this.#putStreams(change.put)
       if (change.table === 'groups') this.#putGroup(change.put, nowMs)
       if (change.table !== 'conversations') continue
       if (change.put.standing === 'request') this.#requests.add(change.put.key)
@@ -110,6 +112,17 @@ export class DeviceView {
       if ('remove' in change) this.#remove(change.remove)
       if ('removeBelow' in change) this.#removeBelow(change.shelf, change.removeBelow)
     }
+  }
+
+  #putStreams({ key, streams, readers, unreadable }: StreamsRow): void {
+    this.streams.set(key, streams)
+    const awaited = readers.filter(({ device }) =>
+      unreadable?.devices.some((one) => equalBytes(one, device)),
+    )
+    this.awaitedNames.set(
+      key,
+      awaited.map(({ name }) => name),
+    )
   }
 
   #putGroup(row: GroupRow, atMs: number): void {

@@ -41,6 +41,14 @@ export interface Arrival {
   excuse?: Excuse | undefined
 }
 
+/** An envelope that contains a message or a repair. */
+interface Envelope extends Pick<Arrival, 'group' | 'epoch'> {
+  readonly head: string
+  readonly sender: Device
+  /** The keys of the devices for which it was encrypted. */
+  readonly keys: readonly string[]
+}
+
 export const isDirect = (conversation: string): boolean => conversation.startsWith('@')
 export const keyOf = ({ signer }: Device): string =>
   bytesToHex(signer?.publicKey ?? new Uint8Array())
@@ -65,11 +73,9 @@ export class Facts {
   /** The messages that were among those contents, or whose edit or deletion was. */
   readonly lostUpdates = new Set<string>()
   readonly #views = new Map<Device, DeviceView>()
-  /** The message in each envelope, and the keys of the devices for which it was encrypted. */
-  readonly #envelopes = new Map<
-    string,
-    Pick<Arrival, 'group' | 'epoch'> & { readonly head: string; readonly keys: string[] }
-  >()
+  readonly #envelopes = new Map<string, Envelope>()
+  /** The times at which a full mailbox refused a message, by its sending device and the mailbox's name. */
+  readonly #refusals = new Map<string, number[]>()
   /** The senders of Welcomes with the time of their last one, by MLS group and invited device. */
   readonly #inviters = new Map<string, Map<Device, number>>()
   /** Each MLS group with each node that has been its sequencer. */
@@ -83,7 +89,7 @@ export class Facts {
     mailboxes: MailboxWatch,
   ) {
     mailboxes.onQueueChange = (change) => this.#recordQueueChange(change)
-    mailboxes.onFull = (name) => this.fullAtMs.set(name, this.nowMs)
+    mailboxes.onFull = (name, envelope) => this.#recordRefusal(name, envelope)
     simulation.town.time.beforeAdvance((leapMs) => {
       this.#recordWhoIsOnline()
       if (leapMs > 0) this.online.recordLeap(this.nowMs, leapMs)
@@ -150,11 +156,21 @@ export class Facts {
     return streams.some((one) => former.includes(bytesToHex(one.device)) && hasExpectedGap(one))
   }
 
-  /** Returns whether a group lists a blocked stranger, whose device is closed for good and so answers no request. */
-  hasAbandonedMember(reader: Device, chat: string): boolean {
+  /** Returns whether a note in a group waits for a blocked stranger, whose device is closed for good and so answers no request. */
+  waitsForAbandonedMember(reader: Device, chat: string): boolean {
     const { people, retired } = this.simulation
-    const members = isDirect(chat) ? [] : (this.chatOn(reader, chat)?.members ?? [])
-    return members.some((name) => !retired.has(name) && !people.some((one) => one.name === name))
+    const { key = '', members = [] } = (!isDirect(chat) && this.chatOn(reader, chat)) || {}
+    const awaited = this.viewOf(reader).awaitedNames.get(key) ?? []
+    return members.some(
+      (name) =>
+        awaited.includes(name) && !retired.has(name) && !people.some((one) => one.name === name),
+    )
+  }
+
+  /** Returns whether the full mailbox of a name has refused a message from `sender` in the day before `untilMs`. */
+  wasRefusedInDayBefore(sender: Device, name: string, untilMs: number): boolean {
+    const times = this.#refusals.get(`${sender.id} ${name}`) ?? []
+    return times.some((atMs) => atMs > untilMs - dayMs && atMs <= untilMs)
   }
 
   wasInvitedByReleasedClient(reader: Device, group: string): boolean {
@@ -303,6 +319,7 @@ export class Facts {
       const leaves = view.groups.get(group)?.members ?? []
       this.#envelopes.set(envelope, {
         head,
+        sender: device,
         group,
         epoch,
         keys: leaves.map((one) => bytesToHex(one.deviceKey)),
@@ -384,6 +401,15 @@ export class Facts {
     }
     for (const { directory, isOn, aheadMs } of nodes)
       this.online.record(directory, nowMs, { isOnline: isOn && aheadMs === 0 })
+  }
+
+  #recordRefusal(name: string, envelope: string): void {
+    this.fullAtMs.set(name, this.nowMs)
+    const sender = this.#envelopes.get(envelope)?.sender
+    if (sender === undefined) return
+    const times = this.#refusals.get(`${sender.id} ${name}`) ?? []
+    this.#refusals.set(`${sender.id} ${name}`, times)
+    times.push(this.nowMs)
   }
 
   #recordQueueChange({ node, envelope, deviceKey, change, expiresAtMs }: QueueChange): void {

@@ -198,7 +198,8 @@ export class HistoryChecks {
     const devices = names.flatMap((name) => facts.devicesOf(name))
     const mayBePermanent =
       notes === count + losses.length + 1 &&
-      (facts.lacksNumbersOfFormerDevice(device, chat) || facts.hasAbandonedMember(device, chat))
+      (facts.lacksNumbersOfFormerDevice(device, chat) ||
+        facts.waitsForAbandonedMember(device, chat))
     const excuse = mayBePermanent ? 'device gone' : this.#excuseForNote(device, chat, devices)
     if (excuse !== undefined) verdicts.excuse(excuse, `note ${scope}`)
     if (excuse !== undefined || !isOverdue('many', devices, 4 * turnMs)) return

@@ -5,6 +5,7 @@
 import { basename, dirname } from 'node:path'
 import Database from 'better-sqlite3'
 import { MessageStorage } from '../../../node/mailboxes/store-message.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 
 export interface QueueChange {
@@ -20,8 +21,8 @@ export interface QueueChange {
 
 export interface MailboxWatch {
   onQueueChange: (change: QueueChange) => void
-  /** Called when a node refuses an envelope because the name's mailbox is full. */
-  onFull: (name: string) => void
+  /** Called when a node refuses the envelope with that id (hex) because the name's mailbox is full. */
+  onFull: (name: string, envelope: string) => void
 }
 
 /** Watches all nodes that start later in this process. The caller sets the listeners of the result. */
@@ -42,7 +43,7 @@ export function watchMailboxes(): MailboxWatch {
       return store.call(this, message, options)
     } catch (error) {
       if (error instanceof RefusedError && error.code === 'mailbox-full')
-        watch.onFull(message.recipient)
+        watch.onFull(message.recipient, bytesToHex(message.messageId))
       throw error
     }
   }
