@@ -15,6 +15,7 @@ import {
   selectFiles,
   takeNextPreferringSameFolder,
   tiers,
+  usesSynchronousCrypto,
 } from './selection.js'
 import { TestProcess } from './test-process.js'
 
@@ -88,7 +89,8 @@ process.exitCode = failures.length > 0 || isInterrupted ? 1 : 0
 
 /** Runs the pending checks, and then files from the queue, until none is left. */
 async function runChecksThenQueuedFiles(queue: string[]): Promise<void> {
-  let shared: TestProcess | undefined
+  // Modules cache imported keys, and those of the synchronous WebCrypto do not work with the real one.
+  const sharedBySynchronousCrypto = new Map<boolean, TestProcess>()
   let file: string | undefined
   while (!isInterrupted) {
     const check = pendingChecks.shift()
@@ -101,13 +103,17 @@ async function runChecksThenQueuedFiles(queue: string[]): Promise<void> {
     running.add(file)
     if (needsOwnProcess(file)) recordAndPrintResult(await new TestProcess().runFileAndExit(file))
     else {
+      let shared = sharedBySynchronousCrypto.get(usesSynchronousCrypto(file))
       if (!shared?.isRunning) shared = new TestProcess()
+      sharedBySynchronousCrypto.set(usesSynchronousCrypto(file), shared)
       recordAndPrintResult(await shared.run(file))
     }
     running.delete(file)
   }
-  const failure = await shared?.close()
-  if (failure !== undefined) recordAndPrintResult(failure)
+  for (const shared of sharedBySynchronousCrypto.values()) {
+    const failure = await shared.close()
+    if (failure !== undefined) recordAndPrintResult(failure)
+  }
 }
 
 function recordAndPrintResult(result: FileOrCheckResult): void {
