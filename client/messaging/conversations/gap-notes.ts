@@ -9,8 +9,8 @@ import { hasKey } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
 import { isKnownUnregistered, type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs } from '../runtime/timings.js'
-import type { OwnLoss, Stream } from '../store/rows/stream-rows.js'
-import type { Transaction } from '../store/transactions.js'
+import type { OwnLoss, Reader, Stream } from '../store/rows/stream-rows.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { probeAfterSignOfLoss, scheduleRequest } from '../streams/gap-requests.js'
 import { readJournal } from '../streams/journal.js'
 import { doTagsAgree } from '../streams/number-ranges.js'
@@ -40,12 +40,9 @@ export async function reviewGaps(
   const isMissing = streams.some(hasExpectedGap)
   if (isMissing && !isNoted)
     updateStreamsRow(transaction, key, { noteDueAtMs: deps.clock.nowMs() + gapNoteDelayMs })
-  // The device of a retired name can stay in a group, but will never answer.
   const mayAnswer = (device: Uint8Array): boolean => {
     const reader = findByDevice(readers, device)
-    if (reader === undefined || isKnownUnregistered(deps, reader.name)) return false
-    const removals = transaction.find('contacts', reader.name)?.earliestRemovalMs
-    return removals?.[bytesToHex(device)] === undefined
+    return reader !== undefined && isStillListed(deps, transaction, reader)
   }
   const hasMoreToSupply = (device: Uint8Array): boolean =>
     mayAnswer(device) && hasGapOfUnknownStart(streams, findByDevice(readers, device)?.name)
@@ -68,6 +65,12 @@ export async function reviewGaps(
     transaction,
     rows.filter((row) => row !== undefined),
   )
+}
+
+/** Returns false for a removed device, and for that of a retired name. Such a device can stay in a group, but never answers. */
+function isStillListed(deps: MessengerDeps, reading: RowReader, { name, device }: Reader): boolean {
+  const removals = reading.find('contacts', name)?.earliestRemovalMs
+  return !isKnownUnregistered(deps, name) && removals?.[bytesToHex(device)] === undefined
 }
 
 /** Shows the one note that stands for all gaps in the streams of a conversation. */
@@ -108,8 +111,12 @@ export async function noteUnreadableMessage(
   arrivedAtMs: number,
   epoch = Infinity,
 ): Promise<boolean> {
-  if (transaction.find('conversations', conversation) === undefined) return false
+  const { kind } = transaction.find('conversations', conversation) ?? {}
+  if (kind === undefined) return false
   const { readers, unreadable } = streamsRowOf(transaction, conversation)
+  // The note lasts until all listed devices have answered. Without any, a former member could leave one for ever.
+  if (kind === 'group' && !readers.some((one) => isStillListed(deps, transaction, one)))
+    return false
   const authors = readers.filter(
     ({ device, reportedEpoch = 0 }) =>
       reportedEpoch <= epoch || hasKey(unreadable?.devices ?? [], device),
