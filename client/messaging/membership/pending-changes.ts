@@ -81,6 +81,15 @@ export function queueGroupChange(
     attempts: 0,
     dueAtMs: deps.clock.nowMs() + delayMs,
   })
+  if (want === 'add' && deviceKey === undefined) repeatFailedClaims(transaction, group)
+}
+
+/** Asks the sequencer again about the commits that a new invitation waits behind. After a refusal, that would take hours. */
+function repeatFailedClaims(transaction: Transaction, key: string): void {
+  const pending = transaction.find('pendingCommits', key)
+  if (pending?.attempts) transaction.put('pendingCommits', { ...pending, dueAtMs: 0 })
+  const unproven = transaction.find('unconfirmedCommits', key)
+  if (unproven?.attempts) transaction.put('unconfirmedCommits', { ...unproven, dueAtMs: 0 })
 }
 
 /** Whether this device is going to commit the removal of a whole name, which was removed or has left. */

@@ -11,6 +11,7 @@ import {
 } from './gaps.js'
 import { closeAtEnd, takeOver } from './hostile.js'
 import { Device, openUser, register } from './people.js'
+import { updateLeaf } from './three-members.js'
 import { createWalks } from './walks.js'
 
 t.test('a disappearing message does not make the rest of its answer expire', async (t) => {
@@ -73,18 +74,51 @@ t.test('a restored device learns of a departure that no admin has committed', as
   t.strictSame(Object.keys(deliveries), ['alice'])
 })
 
-t.test(
-  "an invitation waits six hours, not twelve, for a retired creator's successor",
-  async (t) => {
+for (const hasLeafUpdate of [false, true]) {
+  const title = "invitations do not wait for a retired creator's successor"
+  t.test(hasLeafUpdate ? `${title}, or for a refused leaf update` : title, async (t) => {
     const { world, clock, office, alice, bob, phone, laptop, key } = await createWalks(t)
-    closeAtEnd(t, await openUser(world, 'dave'))
+    const [dave, erin] = [await openUser(world, 'dave'), await openUser(world, 'erin')]
+    closeAtEnd(t, dave, erin)
     for (const { messenger } of [alice, bob]) await messenger.close()
     office.retire('alice')
+    if (hasLeafUpdate) {
+      await t.rejects(updateLeaf(phone), /No update was made/)
+      t.ok(await phone.memory.get('pendings', key), 'the update waits for the sequencer')
+    }
     await phone.messenger.invite(key, ['dave'])
-    await clock.pass(8 * hour)
+    await clock.pass(10 * minute)
     t.strictSame(laptop.messenger.conversation(key)?.members, ['alice', 'bob', 'dave'])
-  },
-)
+    await laptop.messenger.invite(key, ['erin'])
+    await clock.pass(10 * minute)
+    t.strictSame(phone.messenger.conversation(key)?.members, ['alice', 'bob', 'dave', 'erin'])
+    await bob.open()
+    await clock.pass(day)
+    await bob.messenger.sendGroup(key, 'Hello')
+    await clock.pass(hour)
+    for (const reader of [phone, laptop, dave, erin])
+      t.strictSame(await reader.texts(key), ['Hello'], reader.name)
+  })
+}
+
+for (const isRetired of [false, true]) {
+  const others = isRetired ? 'only a retired name' : 'nobody else'
+  t.test(`a former member cannot leave a gap note in a group with ${others}`, async (t) => {
+    const { clock, office, alice, bob, phone, laptop, key } = await createWalks(t)
+    const sendAsBob = await takeOver(bob, key)
+    await alice.messenger.remove(key, 'bob')
+    if (isRetired) {
+      for (const { messenger } of [phone, laptop]) await messenger.close()
+      office.retire('carol')
+    } else await alice.messenger.remove(key, 'carol')
+    await clock.pass(day)
+    await updateLeaf(alice, 6)
+    await clock.pass(20 * day)
+    await sendAsBob(alice, { kind: 'receipt', ids: [alice.world.random(16)] })
+    await clock.pass(day)
+    t.equal(await countGapNotes(alice, key), 0)
+  })
+}
 
 t.test('a member who was removed while recovering may not request the time outside', async (t) => {
   const { world, clock, alice, bob, phone, key } = await createWalks(t)

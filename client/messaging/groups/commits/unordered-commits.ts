@@ -13,7 +13,7 @@ import {
 import { isAdmin } from '../../membership/permissions.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { newRequestDeadline, rethrowIfFault } from '../../runtime/messenger-deps.js'
-import { adminMoveTimeoutMs } from '../../runtime/timings.js'
+import { adminMoveTimeoutMs, moveClaims } from '../../runtime/timings.js'
 import { standbyNodesOf } from '../../send/log-copies.js'
 import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import type {
@@ -61,10 +61,11 @@ export function nextClaimAtMs(deps: MessengerDeps, reading: RowReader, key: stri
 function bypassTimesOf({ timings }: MessengerDeps, reading: RowReader, group: GroupRow): number[] {
   return pendingChangesOf(reading, group.key)
     .filter(isAddition)
-    .map(
-      ({ name, dueAtMs }) =>
-        dueAtMs + adminMoveTimeoutMs + ownTurnIndex(group, name, []) * timings.catchUpMs,
-    )
+    .map(({ name, deviceKey, request, dueAtMs }) => {
+      // No admin would move the group for an invitation, so it waits only for a move that is under way.
+      if (!deviceKey && !request) return dueAtMs + moveClaims.validMs
+      return dueAtMs + adminMoveTimeoutMs + ownTurnIndex(group, name, []) * timings.catchUpMs
+    })
 }
 
 /**
