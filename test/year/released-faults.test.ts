@@ -58,6 +58,18 @@ t.test('a late receipt excuses a wrong state, but no lost message', async (t) =>
   )
 })
 
+t.test("the absence of a reader on 0.3.0 excuses 'not confirmed', but not 'expired'", async (t) => {
+  const expired = { state: 'expired', atMs: 30 * dayMs }
+  const unconfirmed = { ...expired, isShownAsUnconfirmed: true }
+  const online = { nowMs: 40 * dayMs, togetherMs: 2 * dayMs, wantedMs: Infinity, devices: [] }
+  const back = { ...online, isReleasedReaderBack: true }
+  const shown = new Map([['bob-1', 1]])
+  const fault = 'was shown, and is called expired'
+  t.equal(findDeliveryFault({ shown, told: unconfirmed }, back, 0), undefined)
+  t.equal(findDeliveryFault({ shown, told: expired }, back, 0), fault)
+  t.equal(findDeliveryFault({ shown, told: unconfirmed }, online, 0), fault)
+})
+
 t.test(
   'a missing commit excuses only a direct message of 0.3.0, until it has arrived',
   async (t) => {

@@ -42,6 +42,7 @@ export function observeDevice(
           isConfirmed: simulation.isHeldToRelease(name)
             ? undefined
             : deliveries[to]?.isConfirmed === true,
+          isShownAsUnconfirmed: state === 'expired' && deliveries[to]?.isConfirmed === false,
           atMs: simulation.town.time.elapsedMs,
         })
       }

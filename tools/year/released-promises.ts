@@ -42,6 +42,8 @@ export interface DeliveryConditions {
    * deleted its keys by then.
    */
   readonly mayLackReceipt?: boolean
+  /** Whether a reader on 0.3.0 has since been away for weeks. It sends its receipt once, in an epoch whose keys are deleted. */
+  readonly isReleasedReaderBack?: boolean
   /** The devices that may be unable to follow the message's group until a node is back. */
   readonly cutOff?: readonly string[]
 }
@@ -164,6 +166,7 @@ export function findDeliveryFault(
   // The receipt expired while the sender was offline, so the sender rightly sees the message as not confirmed.
   if (state === 'expired' && (sentAtMs < writerBackAtMs || conditions.mayLackReceipt))
     return undefined
+  if (reported?.isShownAsUnconfirmed && conditions.isReleasedReaderBack) return undefined
   // The sender has resent the message, and the node with that copy is off.
   if (state === 'stored' && sentAtMs < writerBackAtMs && conditions.isNodeOff) return undefined
   // The sender has just resent the message, because the receipt was lost with a node.
@@ -288,9 +291,10 @@ export class ReleasedAllowances {
     const { rights } = this.simulation.ledger
     // Devices of 0.3.0 do not pass on what one of them has fetched from a node that is now gone.
     const isLostWithNode = atMs < this.simulation.nodeLostAtMs && recipient?.first.isReleased
-    const isLateBetweenReleased =
-      sendingDevice?.device.isReleased === true &&
-      (recipient?.owned ?? []).some((one) => one.device.isReleased && one.returnedAtMs > atMs)
+    const isReleasedReaderBack = (recipient?.owned ?? []).some(
+      (one) => one.device.isReleased && one.returnedAtMs > atMs,
+    )
+    const isLateBetweenReleased = isReleasedReaderBack && sendingDevice?.device.isReleased === true
     const sinceMs = Math.max(
       atMs,
       this.simulation.stableSinceMs,
@@ -306,6 +310,7 @@ export class ReleasedAllowances {
       writerBackAtMs: hasSenderLeft ? Number.POSITIVE_INFINITY : sendingDevice?.returnedAtMs,
       isNodeOff: this.simulation.town.nodes.some(({ isOn, isGone }) => !isOn && !isGone),
       mayLackReceipt: this.#precedesLongOutage(atMs, nowMs) || isLateBetweenReleased,
+      isReleasedReaderBack,
       isReaderOut:
         hasRecipientLeft && rights.isRevoked(rights.membershipRightOf(tracked.conversation, name)),
       cutOff: [

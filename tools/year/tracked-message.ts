@@ -7,6 +7,8 @@ export interface ReportedState {
   readonly reason?: string | undefined
   /** Whether a receipt has arrived. Absent if the sender is held to the promises of 0.3.0. */
   readonly isConfirmed?: boolean | undefined
+  /** True if the user sees "not confirmed", for which the released API has only the state `expired`. */
+  readonly isShownAsUnconfirmed?: boolean
   readonly atMs: number
 }
 
