@@ -142,6 +142,8 @@ t.test(
     const openAt = (index: number) =>
       open({ identityStore, mayMove: true, preferredGateway: network.gateways[index]?.identity })
     const first = await openAt(0)
+    // A gateway accepts only one login per second from a client.
+    const nextLoginAtMs = Date.now() + 1_000
     await first.carrier.close()
     const second = await openAt(1)
     t.not(second.carrier.address, first.carrier.address)
@@ -149,6 +151,7 @@ t.test(
     while (!network.counters().nodes.some(({ clients }) => clients?.waitingMessages))
       await pause(20)
     await second.carrier.close()
+    while (Date.now() < nextLoginAtMs) await pause(20)
     const third = await openAt(0)
     t.equal(third.carrier.address, first.carrier.address)
     t.strictSame(third.inbox.reasons, [], 'no attempt has failed')
