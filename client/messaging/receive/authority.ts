@@ -210,13 +210,17 @@ function isInRange(
   if (content.kind !== 'group-note') return true
   if (content.note === 'renamed') return isValidTitle(content.text)
   if (content.note !== 'recreated') return true
-  // The sender must have created the successor, or report it for a creator who is gone. Otherwise a member could close a group by naming any other group.
+  // The sender must have created the successor, or report it for a creator who has lost her devices. Otherwise a member could close a group by naming any other group.
   const key = bytesToHex(content.groupId)
   const successor = reading.find('conversations', key)
   if (successor === undefined || successor.creator === sender.name) return true
   const next = reading.find('groups', key)
   const isMember = next !== undefined && memberDevicesOf(next, sender.name).length > 0
-  return content.isReported === true && isMember && needsRelayedAnnouncement(reading, group, key)
+  if (content.isReported !== true || !isMember) return false
+  const isOwnNewDevice =
+    successor.creator === deps.name &&
+    reading.find('conversations', group.conversation)?.isJoinedLate
+  return isOwnNewDevice || needsRelayedAnnouncement(reading, group, key)
 }
 
 /**

@@ -55,7 +55,7 @@ export async function repeatSuccessorAnnouncement(
     continuedIn ? latestSuccessorKeyOf(transaction, key) : successor,
   )
   if (devices.length === 0 || !old || !next || next.key === key) return
-  const announcement = await announcementToRepeat(deps, transaction, old, next)
+  const announcement = await announcementToRepeat(deps, transaction, old, next, devices)
   if (announcement === undefined) return
   await announceSuccessor(deps, transaction, old, next, announcement, {
     names: [...new Set(devices.map(({ name }) => name))],
@@ -70,11 +70,15 @@ async function announcementToRepeat(
   transaction: Transaction,
   old: GroupRow,
   next: GroupRow,
+  devices: readonly Pick<Member, 'name'>[],
 ): Promise<Announcement | undefined> {
-  const isFounder = founderOf(transaction, next) === name
+  const founder = founderOf(transaction, next)
+  const isFounder = founder === name
   if (transaction.find('conversations', old.key)?.continuedIn)
     return isFounder ? { text: sequencerGoneReason } : undefined
-  if (needsRelayedAnnouncement(transaction, old, next.key))
+  // The founder's new device has no other source, if the one that made the announcement is lost.
+  const isForFounder = !isFounder && old.upkeep && devices.some((one) => one.name === founder)
+  if (isForFounder || needsRelayedAnnouncement(transaction, old, next.key))
     return hasPermission(old, name, 'manage') ? { text: '', isReported: true } : undefined
   if (!isFounder) return undefined
   // Another member may have named an unrelated group of ours before this device knew it.

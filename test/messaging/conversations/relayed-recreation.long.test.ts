@@ -1,7 +1,7 @@
 /** Tests that a member learns of a group's recreation although the device that has made it is gone. */
 import t, { type Test } from 'tap'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
-import { day, hour } from './gaps.js'
+import { day, hour, whileLosing } from './gaps.js'
 import { takeOver } from './hostile.js'
 import { createWorld, openUser } from './people.js'
 import { recover } from './recover.js'
@@ -66,4 +66,33 @@ t.test('a relayed announcement cannot name just any group', async (t) => {
   t.equal(await announce(withoutBob), undefined, 'the sender is not in it')
   t.equal(await announce(withBob, {}), undefined, 'the sender poses as its creator')
   t.equal(await announce(withBob), withBob, 'a shared group of the former member is possible')
+})
+
+t.test("a member tells the creator's new device when it joins the old group", async (t) => {
+  const world = createWorld(7208)
+  const { clock, office } = world
+  office.keepCommitLog()
+  const [alice, bob, carol] = [
+    await openUser(world, 'alice'),
+    await openUser(world, 'bob'),
+    await openUser(world, 'carol'),
+  ]
+  t.teardown(() => closeAll([alice, bob, carol]))
+  const key = await bob.messenger.createGroup('Club', ['alice', 'carol'])
+  await clock.pass(hour)
+  for (const { messenger } of [alice, carol]) await messenger.acceptRequest(key)
+  await clock.pass(8 * hour)
+  let successor = ''
+  await whileLosing(carol, async () => {
+    successor = await alice.messenger.recreate(key, 'A fresh start')
+  })
+  const second = await recover(t, world, alice)
+  // Carol has missed the announcement, and so adds the new device to the old group.
+  for (const { messenger } of [bob, carol]) {
+    await messenger.checkContact('alice')
+    await messenger.accept('alice')
+    await clock.pass(hour)
+  }
+  t.match(second.messenger.conversation(key), { isJoinedLate: true })
+  t.equal(second.messenger.conversation(key)?.successor, successor)
 })
