@@ -274,3 +274,21 @@ t.test('a timer that came with an unaccepted key follows from another member', a
   await clock.pass(2 * hour)
   t.equal(phone.messenger.conversation(key)?.lifetimeMs, day)
 })
+
+t.test('a restored admin who repeats her lost leaf update is added again at once', async (t) => {
+  const { clock, alice, bob, key } = await createWalks(t)
+  await alice.messenger.close()
+  const group = await alice.memory.get('groups', key)
+  if (group === undefined) throw new Error('No group.')
+  const leafUpdate = { dueAtMs: clock.nowMs() + hour, isReady: true }
+  await alice.memory.commit([{ table: 'groups', put: { ...group, leafUpdate } }])
+  await alice.open()
+  const restore = await backUpWithPositions(alice)
+  await clock.pass(3 * hour)
+  t.ok(((await alice.memory.get('groups', key))?.epoch ?? 0) > group.epoch, 'she has committed')
+  await bob.messenger.sendGroup(key, 'Hello')
+  await clock.pass(hour)
+  await restore()
+  await clock.pass(3 * hour)
+  t.strictSame(await alice.texts(key), ['Hello'])
+})

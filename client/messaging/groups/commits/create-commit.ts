@@ -21,7 +21,6 @@ import type { Transaction } from '../../store/transactions.js'
 import { isOnlyUnlisted } from '../departures.js'
 import type { AddableDevice } from '../new-group.js'
 import { reviewRequestedRenewals } from '../resync/rejoin-requests.js'
-import { changesOfEarlierRuns } from '../resync/restored-changes.js'
 import {
   filterAllowedChanges,
   isRoleChange,
@@ -120,7 +119,7 @@ export async function createPendingCommit(
     createdAtMs: creationTimes.find(transaction, key)?.atMs,
     madeAtMs: Math.floor(deps.timeMs()),
   }
-  const stateBefore = changesOfEarlierRuns(deps, transaction, row).length > 0 && encodeGroup(group)
+  const stateBefore = encodeGroup(group)
   const made = await createPendingMlsCommit(deps.engine, group, contents)
   for (const { name } of added) pinOwnerKeyIfNewContact(deps, transaction, name)
   saveMlsStateAndRow(transaction, made.current, row)
@@ -129,7 +128,7 @@ export async function createPendingCommit(
     epoch: row.epoch,
     commit: made.commit,
     next: encodeGroup(made.next),
-    ...(stateBefore && { stateBefore }),
+    stateBefore,
     ...(made.welcome && { welcome: made.welcome }),
     ...(await sealForSequencer(deps, transaction, row, made.current, made.commit)),
     added: added.map(({ name, deviceKey }) => ({ name, deviceKey })),

@@ -6,7 +6,7 @@ import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 
 /** Returns the pending invitations, removals and role changes that a user has asked for before this run. */
-export function changesOfEarlierRuns(
+function changesOfEarlierRuns(
   { clock, timeMs, openedAtMs }: MessengerDeps,
   reading: RowReader,
   { key, removals = [] }: GroupRow,
