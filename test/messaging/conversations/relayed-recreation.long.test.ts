@@ -93,6 +93,6 @@ t.test("a member tells the creator's new device when it joins the old group", as
     await messenger.accept('alice')
     await clock.pass(hour)
   }
-  t.match(second.messenger.conversation(key), { isJoinedLate: true })
+  t.equal(second.messenger.conversation(key)?.isJoinedLate, true)
   t.equal(second.messenger.conversation(key)?.successor, successor)
 })
