@@ -116,7 +116,10 @@ async function markAsRead(
   if (read.length > 0) emitUnreadChanged(deps, transaction, conversation.key)
 }
 
-/** Marks a message that has just arrived as read, if another of our devices has read it already. */
+/**
+ * Marks a message that has just arrived as read, if another of our devices has read it already. The read receipt is repeated,
+ * because we could not answer a device that has asked about this message in the meantime.
+ */
 export async function applyEarlyRead(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -127,6 +130,7 @@ export async function applyEarlyRead(
   if (!row) return
   startExpiryTimer(transaction, row, readAtMs)
   transaction.remove('unread', key)
+  scheduleReadReceipt(deps, transaction, row, nextCopyDueAtMs(deps, transaction))
   emitUnreadChanged(deps, transaction, row.conversation)
 }
 

@@ -1,6 +1,6 @@
 /** Tests that a user's devices agree on deletions and marks, although they have stored different messages. */
 import t from 'tap'
-import { backUpWithPositions, day, hour } from './gaps.js'
+import { backUpWithPositions, day, hour, unreadTextsOf, whileLosing } from './gaps.js'
 import { createWalks } from './walks.js'
 
 /** Adds a direct chat of bob and carol to the group. Carol has read both chats on both devices. */
@@ -116,3 +116,26 @@ t.test(
     t.equal((await laptop.texts('@bob')).length, 14)
   },
 )
+
+t.test('a restored device learns from a returning one what it had read itself', async (t) => {
+  const { clock, bob, phone, laptop, key } = await createWalks(t)
+  const restore = await backUpWithPositions(phone)
+  let sent = { key: '' }
+  await whileLosing(laptop, async () => {
+    sent = await bob.messenger.sendGroup(key, 'Hello')
+  })
+  await laptop.messenger.close()
+  await phone.messenger.noteShown([sent.key])
+  await clock.pass(8 * hour)
+  await restore()
+  await clock.pass(day)
+  t.strictSame(await unreadTextsOf(phone), ['Hello'])
+  // The laptop finds the read receipt and the phone's list of unread messages before it has the message.
+  await laptop.open()
+  await clock.pass(hour)
+  await bob.messenger.sendGroup(key, 'Anybody?')
+  await clock.pass(day)
+  t.strictSame(await laptop.texts(key), ['Hello', 'Anybody?'])
+  t.strictSame(await unreadTextsOf(laptop), ['Anybody?'])
+  t.strictSame(await unreadTextsOf(phone), ['Anybody?'])
+})
