@@ -9,10 +9,12 @@ import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import { ClientError } from '../../../core/errors.js'
 import { decodeInner } from '../../content/inner-message.js'
 import { openEnvelope } from '../../envelope/envelope.js'
-import { dropUnsettledCommitRows } from '../../membership/group-states.js'
+import { dropUnsettledCommitRows, saveMlsStateAndRow } from '../../membership/group-states.js'
+import { possibleMembersWithoutDevice } from '../../membership/membership.js'
 import { dropPendingChanges } from '../../membership/pending-changes.js'
+import { createPendingMlsCommit, type MembershipChange } from '../../mls/committing.js'
 import { deriveEpochKeyPair } from '../../mls/epoch-key.js'
-import { decodeGroup, type MlsGroupHandle } from '../../mls/group.js'
+import { decodeGroup, encodeGroup, type MlsGroupHandle } from '../../mls/group.js'
 import { nextCommitOrder } from '../../mls/order.js'
 import type { ReceivedCommit } from '../../mls/receive-commit.js'
 import { unprovenCommitsMax } from '../../runtime/limits.js'
@@ -26,12 +28,39 @@ import type {
 } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 
+/** Creates a commit, and returns the fields that every pending commit has. The caller stores the row. */
+export async function createSealedCommit(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: GroupRow,
+  group: MlsGroupHandle,
+  change: MembershipChange,
+): Promise<Omit<PendingCommitRow, 'added' | 'dueAtMs'>> {
+  const stateBefore = encodeGroup(group)
+  const { commit, welcome, current, next } = await createPendingMlsCommit(deps.engine, group, {
+    ...change,
+    awaited: possibleMembersWithoutDevice(row),
+    madeAtMs: Math.floor(deps.timeMs()),
+  })
+  saveMlsStateAndRow(transaction, current, row)
+  return {
+    key: row.key,
+    epoch: row.epoch,
+    commit,
+    next: encodeGroup(next),
+    stateBefore,
+    ...(welcome && { welcome }),
+    ...(await sealForSequencer(deps, transaction, row, current, commit)),
+    attempts: 0,
+  }
+}
+
 /**
  * Seals a commit for the sequencer. The envelope is addressed to the group's creator, whose devices receive the commit
  * that way. It is also sealed for the epoch key, so that any member who loses the slot to this commit can open it.
  * @param group The state before the commit.
  */
-export async function sealForSequencer(
+async function sealForSequencer(
   deps: MessengerDeps,
   transaction: Transaction,
   row: GroupRow,

@@ -4,16 +4,11 @@ import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
-import { hasKey, loadMlsState, saveMlsStateAndRow } from '../../membership/group-states.js'
-import { founderOf, possibleMembersWithoutDevice } from '../../membership/membership.js'
+import { hasKey, loadMlsState } from '../../membership/group-states.js'
+import { founderOf } from '../../membership/membership.js'
 import { giveUpChange, isLeafUpdateChange } from '../../membership/pending-changes.js'
 import { isCommitAllowed } from '../../membership/permissions.js'
-import {
-  createPendingMlsCommit,
-  describeDuplicateKey,
-  type MembershipChange,
-} from '../../mls/committing.js'
-import { encodeGroup } from '../../mls/group.js'
+import { describeDuplicateKey, type MembershipChange } from '../../mls/committing.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { creationTimes } from '../../store/group-records.js'
 import type { GroupChangeRow, GroupRow, LeafRow } from '../../store/rows/group-rows.js'
@@ -27,7 +22,7 @@ import {
   isRoleChangeDone,
   roleClaimForNextCommit,
 } from '../roles/role-changes.js'
-import { hasUnconfirmedCommit, mustDeferOwnCommit, sealForSequencer } from './commit-order.js'
+import { createSealedCommit, hasUnconfirmedCommit, mustDeferOwnCommit } from './commit-order.js'
 import { moveSequencer } from './sequencer-moves.js'
 import { endBypass } from './unordered-commits.js'
 
@@ -113,29 +108,18 @@ export async function createPendingCommit(
     ...(added.length > 0 && { add: added.map((one) => one.package) }),
     ...(remove.length > 0 && { remove: removed, unlisted }),
     claim,
-    awaited: possibleMembersWithoutDevice(row),
     ended,
     founder: founderOf(transaction, row),
     createdAtMs: creationTimes.find(transaction, key)?.atMs,
-    madeAtMs: Math.floor(deps.timeMs()),
   }
-  const stateBefore = encodeGroup(group)
-  const made = await createPendingMlsCommit(deps.engine, group, contents)
+  const pending = await createSealedCommit(deps, transaction, row, group, contents)
   for (const { name } of added) pinOwnerKeyIfNewContact(deps, transaction, name)
-  saveMlsStateAndRow(transaction, made.current, row)
   transaction.put('pendingCommits', {
-    key,
-    epoch: row.epoch,
-    commit: made.commit,
-    next: encodeGroup(made.next),
-    stateBefore,
-    ...(made.welcome && { welcome: made.welcome }),
-    ...(await sealForSequencer(deps, transaction, row, made.current, made.commit)),
+    ...pending,
     added: added.map(({ name, deviceKey }) => ({ name, deviceKey })),
     ...(unlisted.length > 0 && { unlisted }),
     ...(ended.length > 0 && { ended }),
     ...(hasUnconfirmedCommit(transaction, key) && { isUnordered: true }),
-    attempts: 0,
     dueAtMs: deps.clock.nowMs(),
   })
 }

@@ -10,13 +10,10 @@ import {
   memberDevicesOf,
   memberNamesOf,
   saveGroupAfterMessage,
-  saveMlsStateAndRow,
 } from '../../membership/group-states.js'
-import { possibleMembersWithoutDevice, recipientNamesWithOwn } from '../../membership/membership.js'
+import { recipientNamesWithOwn } from '../../membership/membership.js'
 import { hasRoomForChange, queueGroupChange } from '../../membership/pending-changes.js'
 import { hasPermission, isAdmin, isCommitAllowed } from '../../membership/permissions.js'
-import { createPendingMlsCommit } from '../../mls/committing.js'
-import { encodeGroup } from '../../mls/group.js'
 import { encryptApplicationMessage } from '../../mls/messages.js'
 import { hasMovesLeft, isOnLaterBranch } from '../../mls/sequencer-move.js'
 import {
@@ -33,7 +30,7 @@ import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { announceAndQueueRemoval, recordAnnouncedRemoval } from '../announced-removals.js'
 import { pickSequencer } from '../new-group.js'
-import { commitSlotOf, sealForSequencer } from './commit-order.js'
+import { commitSlotOf, createSealedCommit } from './commit-order.js'
 
 /**
  * Makes a move our pending commit. `post-commit.ts` applies it without a slot, and then commits the changes that have waited.
@@ -47,7 +44,7 @@ export async function moveSequencer(
   { key, epoch }: GroupRow,
   { needsSlot = false } = {},
 ): Promise<boolean> {
-  const { name, engine, nameCache } = deps
+  const { name, nameCache } = deps
   const row = transaction.find('groups', key)
   const sequencer = pickSequencer(deps)
   if (row?.epoch !== epoch || !canMove(row) || sequencer === undefined) return false
@@ -65,26 +62,8 @@ export async function moveSequencer(
     nameCache.cachedRegistrationOf(row.creator) === undefined &&
     !nameCache.isUnconfirmed(row.creator)
   const state = await loadMlsState(deps, transaction, key)
-  const { commit, current, next } = await createPendingMlsCommit(engine, state, {
-    claim,
-    sequencer,
-    awaited: possibleMembersWithoutDevice(row),
-    madeAtMs: Math.floor(deps.timeMs()),
-  })
-  const sealed = await sealForSequencer(deps, transaction, row, current, commit)
-  saveMlsStateAndRow(transaction, current, row)
-  const pending = {
-    key,
-    epoch,
-    commit,
-    next: encodeGroup(next),
-    ...sealed,
-    added: [],
-    isMove: !needsSlot,
-    attempts: 0,
-    dueAtMs: 0,
-  }
-  transaction.put('pendingCommits', pending)
+  const pending = await createSealedCommit(deps, transaction, row, state, { claim, sequencer })
+  transaction.put('pendingCommits', { ...pending, added: [], isMove: !needsSlot, dueAtMs: 0 })
   transaction.remove('unconfirmedCommits', key)
   if (isRetired && hasRoomForChange(transaction, key))
     queueGroupChange(deps, transaction, key, { want: 'remove', name: row.creator })
