@@ -1,6 +1,6 @@
 /**
  * The weaker delivery promises of 0.3.0 (`cc07c4f`), with the allowances that its manual made. They apply to messages
- * from and to its clients, and with `--promises 0.3.0` to all messages. Add no allowance here.
+ * from and to its clients, and with `--promises 0.3.0` to all messages. Add no allowance for a fault of the current version.
  */
 import type { Roles } from '../../client/messaging/mls/roles.js'
 import type { RowChange } from '../../client/messaging/store/message-store.js'

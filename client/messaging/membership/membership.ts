@@ -70,17 +70,22 @@ export function founderOf(reading: RowReader, { conversation, creator, epoch }: 
 }
 
 /**
- * Whether the creator of a group can no longer announce it as the successor of `old`, because that name has lost its devices
- * there. A member of both groups then does so.
+ * Whether the creator of a group may be unable to announce it as the successor of `old`, so that a member of both groups does so.
+ * Either that name has lost its devices there, or the announcement is for the device that has replaced them.
+ * @param newcomers The names of the receivers, if their devices may have joined `old` after the announcement.
  */
-export function needsRelayedAnnouncement(reading: RowReader, old: GroupRow, key: string): boolean {
+export function needsRelayedAnnouncement(
+  reading: RowReader,
+  old: GroupRow,
+  key: string,
+  newcomers: readonly string[],
+): boolean {
   const { creator = '' } = reading.find('conversations', key) ?? {}
   const { formerMembers = [] } = reading.find('conversations', old.conversation) ?? {}
-  return (
-    old.upkeep !== undefined &&
+  const isGone =
     memberDevicesOf(old, creator).length === 0 &&
     [...formerMembers, ...possibleMembersWithoutDevice(old)].includes(creator)
-  )
+  return old.upkeep !== undefined && (isGone || newcomers.includes(creator))
 }
 
 /** Returns the groups from which the group `key` has automatically taken over. They are shown as one chat with it. */

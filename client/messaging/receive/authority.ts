@@ -217,10 +217,8 @@ function isInRange(
   const next = reading.find('groups', key)
   const isMember = next !== undefined && memberDevicesOf(next, sender.name).length > 0
   if (content.isReported !== true || !isMember) return false
-  const isOwnNewDevice =
-    successor.creator === deps.name &&
-    reading.find('conversations', group.conversation)?.isJoinedLate
-  return isOwnNewDevice || needsRelayedAnnouncement(reading, group, key)
+  const { isJoinedLate } = reading.find('conversations', group.conversation) ?? {}
+  return needsRelayedAnnouncement(reading, group, key, isJoinedLate ? [deps.name] : [])
 }
 
 /**

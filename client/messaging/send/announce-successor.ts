@@ -72,13 +72,11 @@ async function announcementToRepeat(
   next: GroupRow,
   devices: readonly Pick<Member, 'name'>[],
 ): Promise<Announcement | undefined> {
-  const founder = founderOf(transaction, next)
-  const isFounder = founder === name
+  const isFounder = founderOf(transaction, next) === name
   if (transaction.find('conversations', old.key)?.continuedIn)
     return isFounder ? { text: sequencerGoneReason } : undefined
-  // The founder's new device has no other source, if the one that made the announcement is lost.
-  const isForFounder = !isFounder && old.upkeep && devices.some((one) => one.name === founder)
-  if (isForFounder || needsRelayedAnnouncement(transaction, old, next.key))
+  const newcomers = isFounder ? [] : devices.map((one) => one.name)
+  if (needsRelayedAnnouncement(transaction, old, next.key, newcomers))
     return hasPermission(old, name, 'manage') ? { text: '', isReported: true } : undefined
   if (!isFounder) return undefined
   // Another member may have named an unrelated group of ours before this device knew it.
