@@ -78,6 +78,12 @@ export class ChatUser {
   async open(title: string): Promise<void> {
     await this.page.getByRole('link', { name: new RegExp(`^${title}`) }).click()
     await this.page.getByRole('heading', { name: title, level: 2, exact: true }).waitFor()
+    await this.hasLoadedMessages()
+  }
+
+  /** Waits until the open chat has loaded its messages, which appear later than its heading. */
+  private async hasLoadedMessages(): Promise<void> {
+    await this.page.locator('.log[aria-busy=true]').waitFor({ state: 'detached' })
   }
 
   /**
@@ -162,8 +168,9 @@ export class ChatUser {
     }
   }
 
-  /** Returns the texts of the open chat, oldest first. */
-  texts(): Promise<string[]> {
+  /** Returns the texts of the open chat, oldest first, once the page has loaded them. */
+  async texts(): Promise<string[]> {
+    await this.hasLoadedMessages()
     return this.page.locator('.message .text').allTextContents()
   }
 

@@ -131,6 +131,7 @@ export function MessageLog(props: MessageLogProps) {
         ref={log}
         class={selectedKeys ? 'log selecting' : 'log'}
         role="log"
+        aria-busy={!open.isRead.value}
         aria-label={talk.log(title)}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
         tabIndex={0}
