@@ -128,6 +128,8 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
     matches(t, message, { text: 'For today', file: { name: 'notes.txt', type: 'text/plain' } })
     t.equal((await contentOf(message)).toString(), 'milk, bread')
     await fay.isSaved()
+    await fay.page.locator('.chats').getByText('For today').waitFor()
+    await fay.hears('For today')
     t.equal(await fay.page.getByText('For today').count(), 2, 'once, and in the list of chats')
   })
 
@@ -185,7 +187,8 @@ export async function files(t: Test, { cluster, browser, site, register }: Stage
       await fred.deleteForAll(key)
       await row.waitFor({ state: 'detached' })
       t.equal(await fay.page.locator('dialog.viewer').count(), 0)
-      t.equal(await results.count(), 0)
+      // The page repeats the search, so the result goes later than the message.
+      await results.waitFor({ state: 'detached' })
       await search.fill('')
     },
   )
