@@ -73,14 +73,18 @@ async function announcementToRepeat(
   devices: readonly Pick<Member, 'name'>[],
 ): Promise<Announcement | undefined> {
   const isFounder = founderOf(transaction, next) === name
-  if (transaction.find('conversations', old.key)?.continuedIn)
-    return isFounder ? { text: sequencerGoneReason } : undefined
-  const newcomers = isFounder ? [] : devices.map((one) => one.name)
-  if (needsRelayedAnnouncement(transaction, old, next.key, newcomers))
-    return hasPermission(old, name, 'manage') ? { text: '', isReported: true } : undefined
-  if (!isFounder) return undefined
-  // Another member may have named an unrelated group of ours before this device knew it.
-  const history = await transaction.readNewestHistory(old.key)
-  const first = history.find(({ note }) => note === 'recreated')
-  return first?.sender === name ? { text: first.text } : undefined
+  const { continuedIn, isJoinedLate } = transaction.find('conversations', old.key) ?? {}
+  if (continuedIn) return isFounder ? { text: sequencerGoneReason } : undefined
+  if (isFounder) {
+    // Another member may have named an unrelated group of ours before this device knew it.
+    const history = await transaction.readNewestHistory(old.key)
+    const first = history.find(({ note }) => note === 'recreated')
+    if (first?.sender === name) return { text: first.text }
+  }
+  // The founder's new device passes on what was relayed to it, because the members accept no other relay while it is there.
+  const newcomers = isFounder ? (isJoinedLate ? [name] : []) : devices.map((one) => one.name)
+  return needsRelayedAnnouncement(transaction, old, next.key, newcomers) &&
+    hasPermission(old, name, 'manage')
+    ? { text: '', isReported: true }
+    : undefined
 }

@@ -95,4 +95,8 @@ t.test("a member tells the creator's new device when it joins the old group", as
   }
   t.equal(second.messenger.conversation(key)?.isJoinedLate, true)
   t.equal(second.messenger.conversation(key)?.successor, successor)
+  await second.messenger.acceptRequest(key)
+  await carol.messenger.sendGroup(key, 'Anybody here?')
+  await clock.pass(day)
+  t.equal(carol.messenger.conversation(key)?.successor, successor, 'that device tells the others')
 })
