@@ -3,6 +3,7 @@ import t from 'tap'
 import { DeviceView } from '../../tools/year/promises/device-view.js'
 import {
   hasExpiredBeforeJoining,
+  isLostInFullMailbox,
   isResentInOldEpoch,
   lacksCommitOfReleased,
   mayBeResentToNewDevice,
@@ -35,6 +36,21 @@ t.test(
     t.notOk(mayBeResentToNewDevice({ ...message, writer: current }, addedOn(0, 12)))
   },
 )
+
+t.test('a full mailbox excuses a reader on 0.3.0 only for what it has dropped', async (t) => {
+  const view = new DeviceView(0)
+  view.apply([{ table: 'groups', put: { key: 'ab', epoch: 4 } }], 0)
+  const readable = { group: 'ab', epoch: 4, atMs: 20 * dayMs }
+  const later = { ...readable, epoch: 5 }
+  t.ok(isLostInFullMailbox(released, view, { ...readable, isEvicted: true }))
+  t.notOk(isLostInFullMailbox(current, view, { ...readable, isEvicted: true }))
+  t.notOk(isLostInFullMailbox(released, view, readable, 19 * dayMs))
+  t.ok(isLostInFullMailbox(released, view, later, 19 * dayMs), 'the commit was dropped')
+  t.notOk(isLostInFullMailbox(released, view, later), 'nothing was dropped')
+  t.notOk(isLostInFullMailbox(released, view, later, dayMs), 'that was weeks earlier')
+  view.apply([{ table: 'groups', put: { key: 'ab', epoch: 5 } }], 20 * dayMs)
+  t.notOk(isLostInFullMailbox(released, view, later, 19 * dayMs), 'the commit has arrived')
+})
 
 t.test('a setting is excused only while no newer admin has it', async (t) => {
   const old = { ...released, value: 'Walks', setAtMs: 2 }

@@ -5,6 +5,8 @@
 import type { Roles } from '../../client/messaging/mls/roles.js'
 import type { RowChange } from '../../client/messaging/store/message-store.js'
 import type { Device } from './device.js'
+import { type Facts, keyOf } from './promises/facts.js'
+import { isLostInFullMailbox } from './promises/released-faults.js'
 import { SkippedKeys } from './promises/skipped-keys.js'
 import type { RightsLedger } from './rights.js'
 import { dayMs } from './simulated-time.js'
@@ -218,6 +220,7 @@ interface AllowanceContext {
     readonly rights: RightsLedger
     isGone(conversation: string, name: string): boolean
   }
+  readonly judge: { readonly facts: Facts } | undefined
   readonly decisions: { acceptedDurationMs(message: TrackedMessage, name: string): number }
 }
 
@@ -329,7 +332,17 @@ export class ReleasedAllowances {
     return devicesExpecting(user, tracked.atMs)
       .filter(({ openedAtMs = nowMs }) => nowMs - openedAtMs > deliveryDeadlineMs)
       .filter((device) => !this.#skippedKeys.mayBeDeleted(tracked, device))
+      .filter((device) => !this.#isLostInFullMailbox(tracked, device))
       .map(({ id }) => id)
+  }
+
+  #isLostInFullMailbox({ text }: TrackedMessage, device: Device): boolean {
+    const facts = this.simulation.judge?.facts
+    if (facts === undefined) return false
+    const evictedAtMs = facts.evictedAtMs.get(keyOf(device))
+    return facts
+      .arrivalsOf(text, device)
+      .some((arrival) => isLostInFullMailbox(device, facts.viewOf(device), arrival, evictedAtMs))
   }
 
   #precedesLongOutage(sentAtMs: number, nowMs: number): boolean {

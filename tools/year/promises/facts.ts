@@ -37,6 +37,8 @@ export interface Arrival {
   /** The time at which the node dropped the envelope, although the device had not fetched it. */
   droppedAtMs: number
   isWaiting: boolean
+  /** True if a full mailbox has dropped the envelope, because another device of the name had fetched it. */
+  isEvicted?: boolean
   /** Why the device could not use the envelope in time. */
   excuse?: Excuse | undefined
 }
@@ -62,6 +64,8 @@ export class Facts {
   readonly online = new OnlineTimes()
   /** The time at which a node last refused an envelope for a name whose mailbox was full. */
   readonly fullAtMs = new Map<string, number>()
+  /** The time at which a full mailbox last dropped an envelope without a message, such as a commit, by device key. */
+  readonly evictedAtMs = new Map<string, number>()
   /** The names in the group when each message was first encrypted, by the message's first line. */
   readonly firstAudiences = new Map<string, readonly string[]>()
   /** The time at which any device last changed its history. */
@@ -414,6 +418,7 @@ export class Facts {
 
   #recordQueueChange({ node, envelope, deviceKey, change, expiresAtMs }: QueueChange): void {
     const content = this.#envelopes.get(envelope)
+    if (change === 'evicted' && content === undefined) this.evictedAtMs.set(deviceKey, this.nowMs)
     if (!content?.keys.includes(deviceKey)) return
     const key = `${content.head} ${deviceKey}`
     const arrivals = this.#arrivals.get(key) ?? []
@@ -434,6 +439,7 @@ export class Facts {
     const arrival = arrivals.find((one) => one.node === node && one.isWaiting)
     if (arrival === undefined) return
     arrival.isWaiting = false
+    arrival.isEvicted = change === 'evicted'
     // A device sends its last acknowledgements while it closes.
     const id = this.devices.find((device) => keyOf(device) === deviceKey)?.id ?? ''
     const wasOnline = this.online.afterTogether([id], this.nowMs - minuteMs, 1) <= this.nowMs

@@ -4,6 +4,7 @@
  */
 import { basename, dirname } from 'node:path'
 import Database from 'better-sqlite3'
+import { FinishedMessages } from '../../../node/mailboxes/finished-messages.js'
 import { MessageStorage } from '../../../node/mailboxes/store-message.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
@@ -14,7 +15,7 @@ export interface QueueChange {
   /** The id of the envelope and the key of the device, both in hex. */
   readonly envelope: string
   readonly deviceKey: string
-  readonly change: 'added' | 'removed'
+  readonly change: 'added' | 'removed' | 'evicted'
   /** The time at which the envelope expires, in ms since 1970. */
   readonly expiresAtMs: number
 }
@@ -28,12 +29,24 @@ export interface MailboxWatch {
 /** Watches all nodes that start later in this process. The caller sets the listeners of the result. */
 export function watchMailboxes(): MailboxWatch {
   const watch: MailboxWatch = { onQueueChange: () => {}, onFull: () => {} }
+  let isEvicting = false
+  const report = (one: QueueChange): void =>
+    watch.onQueueChange(isEvicting ? { ...one, change: 'evicted' } : one)
+  const { evictFromAllQueues } = FinishedMessages.prototype
+  FinishedMessages.prototype.evictFromAllQueues = function (row) {
+    isEvicting = true
+    try {
+      evictFromAllQueues.call(this, row)
+    } finally {
+      isEvicting = false
+    }
+  }
   const { prepare } = Database.prototype
   Object.assign(Database.prototype, {
     prepare(this: Database.Database, sql: string): unknown {
       // A node prepares this statement once, after it has created its tables.
       if (sql.startsWith('INSERT INTO waiting ') && basename(this.name) === 'messages.sqlite')
-        addTriggers(this, watch)
+        addTriggers(this, report)
       return prepare.call(this, sql)
     },
   })
@@ -50,10 +63,10 @@ export function watchMailboxes(): MailboxWatch {
   return watch
 }
 
-function addTriggers(database: Database.Database, watch: MailboxWatch): void {
+function addTriggers(database: Database.Database, report: MailboxWatch['onQueueChange']): void {
   const node = dirname(database.name)
   database.function('report_change', (change, envelope, deviceKey, expiresAtMs) =>
-    watch.onQueueChange({ node, change, envelope, deviceKey, expiresAtMs }),
+    report({ node, change, envelope, deviceKey, expiresAtMs }),
   )
   for (const [change, when, row] of [
     ['added', 'AFTER INSERT', 'NEW'],

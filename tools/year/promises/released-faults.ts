@@ -50,6 +50,23 @@ export function hasExpiredBeforeJoining(
   return writer.isReleased && (reader.joinedAtMs(conversation) ?? 0) > atMs + outboxMs
 }
 
+/**
+ * Whether a full mailbox has cost a reader on 0.3.0 a message, or the commit that it needs. That version's manual, "Limits": a
+ * device that was away for three days, "in a full mailbox, it loses what the name's other devices have fetched".
+ * @param evictedAtMs When a node last dropped an envelope for the reader that may have been a commit.
+ */
+export function isLostInFullMailbox(
+  { isReleased }: Pick<Device, 'isReleased'>,
+  view: DeviceView,
+  { group, epoch, atMs, isEvicted = false }: Arrival,
+  evictedAtMs: number = Number.NEGATIVE_INFINITY,
+): boolean {
+  const lacksCommit =
+    Math.abs(atMs - evictedAtMs) < outboxMs &&
+    view.epochEndedAtMs(group, epoch - 1) > Math.max(atMs, evictedAtMs) + dayMs
+  return isReleased && (isEvicted || lacksCommit)
+}
+
 /** A setting as one device of an admin shows it. */
 export interface AdminSetting {
   readonly isReleased: boolean
