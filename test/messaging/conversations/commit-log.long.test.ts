@@ -2,8 +2,9 @@
 import t, { type Test } from 'tap'
 import { keptUpdatesMax } from '../../../client/messaging/runtime/limits.js'
 import { closeAtEnd } from './hostile.js'
-import { createWorld, openUser } from './people.js'
+import { createWorld, openUser, register } from './people.js'
 import { closeAll, createGroupOfThree, epochOf, updateLeaf } from './three-members.js'
+import { createWalks } from './walks.js'
 
 const minuteMs = 60_000
 const dayMs = 86_400_000
@@ -102,6 +103,30 @@ for (const [node, withinMinutes] of [
       t.strictSame(await carol.texts(key), ['News'])
       const probes = (await epochOf(carol)) - (await epochOf(alice))
       t.equal(probes, node === 'current' ? 0 : 1)
+    },
+  )
+}
+
+for (const change of ['has retired', 'has left the sequencer']) {
+  t.test(
+    `a returning device reads a conditional commit although the creator ${change}`,
+    async (t) => {
+      const { world, clock, office, alice, bob, phone, laptop, key } = await createWalks(t)
+      await closeAll([alice, bob, laptop])
+      // A member may remove a device only while its name does not list it.
+      const { sequence, ownerKey } = office.registered('carol')
+      register(world, 'carol', [phone], sequence + 1, ownerKey)
+      await clock.pass(dayMs)
+      await updateLeaf(phone)
+      await clock.pass(20 * dayMs)
+      await phone.messenger.sendGroup(key, 'Hello')
+      await clock.pass(minuteMs)
+      await phone.messenger.close()
+      if (change === 'has retired') office.retire('alice')
+      else office.setHomeNodes('alice', [new Uint8Array(32).fill(9)])
+      await bob.open()
+      await clock.pass(5 * minuteMs)
+      t.strictSame(await bob.texts(key), ['Hello'])
     },
   )
 }

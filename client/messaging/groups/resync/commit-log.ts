@@ -40,7 +40,7 @@ import { askSequencer } from '../commits/ask-sequencer.js'
 import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order.js'
 import { nextSlot } from '../commits/commit-slots.js'
 import { applyCommit } from '../commits/incoming-commits.js'
-import { isLogLost, silenceAfter } from '../commits/sequencer-failover.js'
+import { isLogLost, isUnknownName, silenceAfter } from '../commits/sequencer-failover.js'
 import { dueAfterFetch, isAboutToBeRead } from './fetch-progress.js'
 import { isMissingCommits } from './missed-commits.js'
 import { isCommitInMailbox, releaseEarlierMessages } from './missed-removals.js'
@@ -158,6 +158,12 @@ async function readNextCommit(
 ): Promise<LogVerdict | undefined> {
   const read = async (slot: CommitOrder, node: Uint8Array): Promise<SlotContent> =>
     deps.mail.readCommit?.(group.creator, slot, node, newRequestDeadline(deps)) ?? 'unsupported'
+  // Once the creator has retired, the sequencer refuses instead of reporting a free slot.
+  const isFree = (slot: CommitOrder): Promise<boolean> =>
+    askSequencer(deps, group, (node) => read(slot, node)).then(
+      (content) => content === 'free',
+      (error: unknown) => isUnknownName(error) || Promise.reject(error),
+    )
   const first = await firstSlotOf(deps, group)
   if (first === undefined) return undefined
   for (let slot = first, count = 0; count < commitSlotsMax; slot = nextSlot(slot), count++) {
@@ -190,7 +196,7 @@ async function readNextCommit(
       )
     let outcome = await apply({ isLastSlot: false })
     // The log has no times of arrival. A conditional commit may have been premature, and then the members have used the next slot.
-    if (outcome === 'conditional' && (await read(nextSlot(slot), node)) === 'free')
+    if (outcome === 'conditional' && (await isFree(nextSlot(slot))))
       outcome = await apply({ isLastSlot: true })
     if (outcome === 'conditional') return 'incomplete'
     if (outcome !== 'forbidden') return outcome
