@@ -25,6 +25,8 @@ export interface RemovalNotice {
   readonly deviceKey: Uint8Array
   /** Set if it is the sender's name that is no longer in the group. */
   readonly isOwn?: true
+  /** Set if the requester's name has left the group, and no commit has removed its devices yet. */
+  readonly hasLeft?: true
 }
 
 export function encodeRemovalNotice(
@@ -69,5 +71,6 @@ export function decodeRemovalNotice(
     groupId: expectLength(claim.groupId ?? new Uint8Array(), groupIdBytes, 'Group'),
     deviceKey,
     ...(claim.isOwn && { isOwn: true }),
+    ...(claim.hasLeft && { hasLeft: true }),
   }
 }

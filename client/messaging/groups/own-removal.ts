@@ -21,6 +21,7 @@ import { hasPermission, isResyncUnanswered } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
 import { flushReceipts } from '../send/receipts.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { removeMlsGroupRows } from './group-removal.js'
@@ -75,7 +76,7 @@ export function queueRemovalNotice(
   transaction: Transaction,
   { key, conversation }: Pick<GroupRow, 'key' | 'conversation'>,
   request: RejoinClaim,
-  subject: Pick<RemovalNotice, 'isOwn'> = {},
+  subject: Pick<RemovalNotice, 'isOwn' | 'hasLeft'> = {},
 ): Promise<void> {
   const { federationId, engine } = deps
   return sealAndQueueEnvelopes(deps, transaction, {
@@ -93,7 +94,12 @@ export function queueRemovalNotice(
   })
 }
 
-export async function handleRemovalNotice(deps: MessengerDeps, message: Uint8Array): Promise<void> {
+/** @param leave Leaves the group again, because a restore has erased our departure. */
+export async function handleRemovalNotice(
+  deps: MessengerDeps,
+  message: Uint8Array,
+  leave: (deps: MessengerDeps, transaction: Transaction, row: ConversationRow) => Promise<void>,
+): Promise<void> {
   const { transactions, federationId, engine } = deps
   let notice: RemovalNotice
   try {
@@ -122,12 +128,20 @@ export async function handleRemovalNotice(deps: MessengerDeps, message: Uint8Arr
       const departed = [...new Set([...(doubt.departed ?? []), member.name])]
       return transaction.put('resyncs', { ...doubt, departed })
     }
-    if (
-      !hasPermission(group, member.name, 'manage') &&
-      !mayHaveMissedTakeover(deps, transaction, group.key)
-    )
-      return
-    await applyOwnRemoval(deps, transaction, group, member.name)
+    const mayRemove = hasPermission(group, member.name, 'manage')
+    if (notice.hasLeft) {
+      const row = transaction.find('conversations', group.conversation)
+      const isBelieved =
+        mayRemove ||
+        (wasRestoredAround(deps, transaction, doubt.sinceMs) &&
+          isResyncUnanswered(deps, transaction, group.key))
+      // The resync of a group that we have left only serves to deliver the leave note.
+      if (row === undefined || !(row.standing === 'left' || isBelieved)) return
+      await leave(deps, transaction, row)
+      return transaction.remove('resyncs', group.key)
+    }
+    if (mayRemove || mayHaveMissedTakeover(deps, transaction, group.key))
+      await applyOwnRemoval(deps, transaction, group, member.name)
   })
 }
 

@@ -11,6 +11,7 @@ import { decodeInner } from '../content/inner-message.js'
 import { noteUnreadableMessage } from '../conversations/gap-notes.js'
 import { clampedArrivalTimeMs } from '../conversations/history.js'
 import { openEnvelope } from '../envelope/envelope.js'
+import { leaveGroupAndPredecessors } from '../groups/change-group.js'
 import {
   appendUnconfirmedCommit,
   mustDeferNextCommit,
@@ -75,7 +76,8 @@ import {
 const handlersOutsideMls = {
   rejoin: (deps: MessengerDeps, message: Uint8Array) =>
     handleRejoinRequest(deps, message, supplyFormerStreams),
-  removal: handleRemovalNotice,
+  removal: (deps: MessengerDeps, message: Uint8Array) =>
+    handleRemovalNotice(deps, message, leaveGroupAndPredecessors),
   knock: handleJoinRequest,
   'knock-refusal': handleJoinRefusal,
 } as const

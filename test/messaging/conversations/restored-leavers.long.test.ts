@@ -32,19 +32,32 @@ t.test('the only admin learns that her successor has removed her', async (t) => 
   t.equal(alice.messenger.conversation(key)?.standing, 'removed')
 })
 
-t.test('an only device learns of its departure when the admin returns', async (t) => {
-  const { clock, alice, bob, phone, key, expectAllRead } = await createWalks(t)
-  await alice.messenger.close()
-  const restore = await backUpWithPositions(bob)
-  await expectAllRead('Hello', phone, bob)
-  await bob.messenger.leave(key)
-  await clock.pass(hour)
-  await restore()
-  await clock.pass(hour)
-  await bob.messenger.sendGroup(key, 'Anybody?')
-  await clock.pass(day)
-  await alice.open()
-  await clock.pass(hour)
-  t.equal(bob.messenger.conversation(key)?.standing, 'removed')
-  t.strictSame(await phone.texts(key), ['Hello'])
-})
+for (const [name, absent] of [
+  ['bob', 'alice'],
+  ['alice', 'bob'],
+] as const) {
+  t.test(
+    `${name} learns of a departure while ${absent}, who would commit it, is away`,
+    async (t) => {
+      const walks = await createWalks(t)
+      const { clock, phone, key, expectAllRead } = walks
+      const leaver = walks[name]
+      await walks[absent].messenger.close()
+      const restore = await backUpWithPositions(leaver)
+      await expectAllRead('Hello', phone, leaver)
+      await leaver.messenger.leave(key)
+      await clock.pass(hour)
+      await restore()
+      await clock.pass(hour)
+      await leaver.messenger.sendGroup(key, 'Anybody?')
+      await clock.pass(12 * hour)
+      t.equal(leaver.messenger.conversation(key)?.standing, 'open', 'one member could be lying')
+      await clock.pass(12 * hour)
+      t.equal(leaver.messenger.conversation(key)?.standing, 'left')
+      await walks[absent].open()
+      await clock.pass(hour)
+      t.strictSame(phone.messenger.conversation(key)?.members, [absent])
+      t.strictSame(await phone.texts(key), ['Hello'])
+    },
+  )
+}

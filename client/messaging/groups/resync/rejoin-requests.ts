@@ -20,6 +20,7 @@ import {
   queueGroupChange,
 } from '../../membership/pending-changes.js'
 import { hasPermission } from '../../membership/permissions.js'
+import { departedNamesOf } from '../../membership/removed-senders.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
@@ -107,6 +108,8 @@ async function answerRejoinRequest(
     return
   }
   handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
+  if (isSame && row.upkeep && departedNamesOf(transaction, row).includes(name))
+    return queueRemovalNotice(deps, transaction, row, request, { hasLeft: true })
   if (isSame) {
     const { conversation } = row
     // The join link may have changed while the device was away, and that message may have expired.

@@ -341,7 +341,9 @@ async function awaitMemberAnswer(
   if (resync.asked.length === 0 && seemsReplaced(transaction, group))
     return askMembersIfStateIsCurrent(deps, transaction, group, resync)
   if (isMissingCommits(deps, transaction, key)) return seekCommitsWithoutLog(deps, transaction, key)
-  if (resync.isAfterGap && isStateCurrent(transaction, key))
+  // A restore can erase our own departure, which the log lacks until an admin has committed it.
+  const mayHaveLeft = group.roles !== undefined && group.upkeep !== undefined
+  if (resync.isAfterGap && isStateCurrent(transaction, key) && !mayHaveLeft)
     return finishResync(deps, transaction, key)
   // Waiting messages are read first. They may show that commits are missing, and would be unreadable once a member
   // re-adds this device.
