@@ -287,8 +287,8 @@ export const recreateTurnMs = 1_800_000
 /** The pause between the devices that find a move due at the same moment, and the number of such turns. */
 export const moveTurns = { intervalMs: 10_000, count: 5 } as const
 
-/** The time in which a device that has claimed the turn is expected to move, and the number of such claims in an epoch. */
-export const moveClaims = { validMs: 120_000, rounds: 3 } as const
+/** The time in which a device that has claimed the turn is expected to move, and the number of such claims in each period of an epoch. */
+export const moveClaims = { validMs: 120_000, rounds: 3, periodMs: 3_600_000 } as const
 
 /** How often, and for how long, a move is offered to the sequencer that the group has left. Few nodes return later. */
 export const moveRecordIntervalMs = 3 * 3_600_000

@@ -1,7 +1,9 @@
 /** Tests that a group stays one chat when its sequencer is gone. */
+
 import t, { type Test } from 'tap'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
+import { backUp } from './gaps.js'
 import { forgeCommit, forgeGroup } from './hostile.js'
 import { createWorld, type Device, openUser } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
@@ -118,19 +120,35 @@ t.test('two admins who find a move due at the same moment make only one', async 
   t.strictSame(carol.messenger.conversation(key)?.members, ['bob', 'dave', 'erin'])
 })
 
-t.test('two admins make only one move although it takes 90 seconds to arrive', async (t) => {
-  const { clock, office, bob, carol, key, retireAlice } = await walks(t, ['bob', 'carol'])
-  await retireAlice()
-  for (const { name } of [bob, carol]) office.relayed.add(name)
-  await Promise.all([bob.messenger.invite(key, ['dave']), carol.messenger.invite(key, ['erin'])])
-  await clock.pass(90_000)
-  office.relayed.clear()
-  office.relay()
-  await clock.pass(30_000)
-  t.strictSame(bob.messenger.conversation(key)?.members, ['carol', 'dave', 'erin'])
-  t.strictSame(carol.messenger.conversation(key)?.members, ['bob', 'dave', 'erin'])
-  t.strictSame([...bob.warnings(), ...carol.warnings()], [])
-})
+for (const lostMoves of [0, 3])
+  t.test(
+    `two admins make only one move although it takes 90 seconds to arrive, after ${lostMoves} unused turns`,
+    async (t) => {
+      const { clock, office, bob, carol, key, retireAlice } = await walks(t, ['bob', 'carol'])
+      await retireAlice()
+      for (let count = 0; count < lostMoves; count++) {
+        const restore = await backUp(bob)
+        for (const name of ['bob', 'carol', 'dave']) office.swallowed.add(name)
+        await bob.messenger.invite(key, ['dave'])
+        await clock.pass(10 * 60_000)
+        await restore()
+        office.swallowed.clear()
+      }
+      await clock.pass(hourMs)
+      for (const { name } of [bob, carol]) office.relayed.add(name)
+      await Promise.all([
+        bob.messenger.invite(key, ['dave']),
+        carol.messenger.invite(key, ['erin']),
+      ])
+      await clock.pass(90_000)
+      office.relayed.clear()
+      office.relay()
+      await clock.pass(30_000)
+      t.strictSame(bob.messenger.conversation(key)?.members, ['carol', 'dave', 'erin'])
+      t.strictSame(carol.messenger.conversation(key)?.members, ['bob', 'dave', 'erin'])
+      t.strictSame([...bob.warnings(), ...carol.warnings()], [])
+    },
+  )
 
 t.test(
   'an admin adds a device of a lost branch although a member has tried that first',

@@ -3,6 +3,7 @@
  * would fork the group. So they ask another node, the arbiter. Its verdict only delays a device, because a member can fake a claim.
  */
 
+import { uint32BigEndianBytes } from '../../../../proto/basics/bytes.js'
 import { sha256OfParts } from '../../../../proto/signatures/sha256.js'
 import { sleep } from '../../../core/deadlines.js'
 import { loadMlsState, memberNamesOf } from '../../membership/group-states.js'
@@ -39,11 +40,18 @@ export async function waitForTurnToMove(deps: MessengerDeps, group: GroupRow): P
       await sleep(moveTurns.intervalMs, deps)
   }
   await wait((mayMove ? index : moveTurns.count + index) * moveTurns.intervalMs)
-  for (let round = 0; round < moveClaims.rounds; round++) {
-    const rivalAtMs = await claimTurn(deps, group, round)
-    if (rivalAtMs === undefined) return
-    await wait(moveClaims.validMs - Math.abs(deps.timeMs() - rivalAtMs))
-  }
+  for (const period of periodsWithValidClaims(deps.timeMs()))
+    for (let round = 0; round < moveClaims.rounds; round++) {
+      const rivalAtMs = await claimTurn(deps, group, period, round)
+      if (rivalAtMs === undefined) break
+      await wait(moveClaims.validMs - Math.abs(deps.timeMs() - rivalAtMs))
+    }
+}
+
+/** Each period has its own rounds. Otherwise claims that led to no commit would use them up for the rest of the epoch. */
+function periodsWithValidClaims(nowMs: number): Set<number> {
+  const { validMs, periodMs } = moveClaims
+  return new Set([nowMs - validMs, nowMs].map((atMs) => Math.floor(atMs / periodMs)))
 }
 
 /**
@@ -53,6 +61,7 @@ export async function waitForTurnToMove(deps: MessengerDeps, group: GroupRow): P
 async function claimTurn(
   deps: MessengerDeps,
   group: GroupRow,
+  period: number,
   round: number,
 ): Promise<number | undefined> {
   const { engine, transactions, mail } = deps
@@ -63,7 +72,13 @@ async function claimTurn(
   )
   if (!state) return undefined
   const slot = await nextCommitOrder(engine, state)
-  const order = { ...slot, group: sha256OfParts(turnDomain, slot.group, Uint8Array.of(round)) }
+  const id = sha256OfParts(
+    turnDomain,
+    slot.group,
+    uint32BigEndianBytes(period),
+    Uint8Array.of(round),
+  )
+  const order = { ...slot, group: id }
   const { publicKey } = await deriveEpochKeyPair(engine, state)
   for (const { name, node } of await arbitersOf(deps, group)) {
     const text = `${group.ownLeaf} ${Math.floor(deps.timeMs())}`
