@@ -5,8 +5,6 @@
 import type { Roles } from '../../client/messaging/mls/roles.js'
 import type { RowChange } from '../../client/messaging/store/message-store.js'
 import type { Device } from './device.js'
-import { type Facts, keyOf } from './promises/facts.js'
-import { isLostInFullMailbox } from './promises/released-faults.js'
 import { SkippedKeys } from './promises/skipped-keys.js'
 import type { RightsLedger } from './rights.js'
 import { dayMs } from './simulated-time.js'
@@ -220,7 +218,7 @@ interface AllowanceContext {
     readonly rights: RightsLedger
     isGone(conversation: string, name: string): boolean
   }
-  readonly judge: { readonly facts: Facts } | undefined
+  readonly judge: { isLostInFullMailbox(text: string, reader: Device): boolean } | undefined
   readonly decisions: { acceptedDurationMs(message: TrackedMessage, name: string): number }
 }
 
@@ -332,17 +330,8 @@ export class ReleasedAllowances {
     return devicesExpecting(user, tracked.atMs)
       .filter(({ openedAtMs = nowMs }) => nowMs - openedAtMs > deliveryDeadlineMs)
       .filter((device) => !this.#skippedKeys.mayBeDeleted(tracked, device))
-      .filter((device) => !this.#isLostInFullMailbox(tracked, device))
+      .filter((device) => !this.simulation.judge?.isLostInFullMailbox(tracked.text, device))
       .map(({ id }) => id)
-  }
-
-  #isLostInFullMailbox({ text }: TrackedMessage, device: Device): boolean {
-    const facts = this.simulation.judge?.facts
-    if (facts === undefined) return false
-    const evictedAtMs = facts.evictedAtMs.get(keyOf(device))
-    return facts
-      .arrivalsOf(text, device)
-      .some((arrival) => isLostInFullMailbox(device, facts.viewOf(device), arrival, evictedAtMs))
   }
 
   #precedesLongOutage(sentAtMs: number, nowMs: number): boolean {

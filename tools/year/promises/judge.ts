@@ -6,12 +6,13 @@ import type { TrackedMessage } from '../ledger.js'
 import { hourMs, minuteMs } from '../simulated-time.js'
 import { AgreementChecks } from './agreement-checks.js'
 import { DeliveryChecks } from './delivery-checks.js'
-import { Facts, isDirect, type JudgedSimulation } from './facts.js'
+import { Facts, isDirect, type JudgedSimulation, keyOf } from './facts.js'
 import { GroupChecks } from './group-checks.js'
 import { HistoryChecks } from './history-checks.js'
 import type { MailboxWatch } from './mailbox-watch.js'
 import { countedLeapMs } from './online-times.js'
 import { ReceiptChecks } from './receipt-checks.js'
+import { isLostInFullMailbox } from './released-faults.js'
 import { ownCopyMs, showMs } from './rules.js'
 import { type Expectation, Verdicts } from './verdicts.js'
 
@@ -49,6 +50,15 @@ export class Judge {
     readonly receipts: readonly Expectation[]
   } {
     return { messages: this.#deliveries.open, receipts: this.#receipts.open }
+  }
+
+  /** Whether a full mailbox has cost a reader on 0.3.0 the message with that first line. */
+  isLostInFullMailbox(text: string, reader: Device): boolean {
+    const { facts } = this
+    const evictedAtMs = facts.evictedAtMs.get(keyOf(reader))
+    return facts
+      .arrivalsOf(text, reader)
+      .some((arrival) => isLostInFullMailbox(reader, facts.viewOf(reader), arrival, evictedAtMs))
   }
 
   recordWritten(tracked: TrackedMessage, writer: Device, characters: number): void {
