@@ -65,9 +65,13 @@ export class Driver {
     return this.waitFor(isShown, selector, text)
   }
 
-  /** Waits for the last enabled element that matches, and clicks it. */
+  /** Waits for the last enabled element that matches, and clicks it. A click that misses a moving element is repeated. */
   click(selector: string, label?: string): Promise<void> {
-    return this.#act(selector, label, (marked) => this.#commands.click(marked))
+    return this.#act(selector, label, async (marked) => {
+      await this.evaluate(cancelMissedClick, marked)
+      await this.#commands.click(marked)
+      if (await this.evaluate(endClick, marked)) throw new Error('element click intercepted')
+    })
   }
 
   /** Waits for a field, and types into it. For a file input, `text` is the path of a file. */
@@ -122,6 +126,26 @@ function markElement(selector: string, label: string | null, mark: string): bool
   )
   found.at(-1)?.setAttribute('data-driven', mark)
   return found.length > 0
+}
+
+/** Runs in the page. WebDriver clicks at the coordinates that an element had a moment ago, and reports no miss. */
+function cancelMissedClick(marked: string): void {
+  const { dataset } = document.documentElement
+  dataset.aimed = marked
+  const check = (event: Event) => {
+    if (dataset.aimed !== marked || (event.target as Element).closest(marked)) return
+    dataset.missed = marked
+    event.preventDefault()
+    event.stopImmediatePropagation()
+  }
+  addEventListener('click', check, { capture: true, once: true })
+}
+
+/** Runs in the page, and returns whether the click has missed. */
+function endClick(marked: string): boolean {
+  const { dataset } = document.documentElement
+  delete dataset.aimed
+  return dataset.missed === marked
 }
 
 /** Drives a page of Playwright's Chromium. */

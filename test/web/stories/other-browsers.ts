@@ -187,6 +187,7 @@ async function sendCameraFiles(
   }
   await driver.see('dialog[open]', 'Reduced from 12')
   await driver.click('dialog[open] button', 'Send')
+  await driver.see('.message.out .video', 'clip.mp4')
   const { facts, colours } = await playLastVideo(peer.driver, 'clip.mp4')
   t.strictSame(facts, { size: [180, 320], seconds: scrambles ? 3 : 4, hasSound: true })
   t.strictSame(differences(colours, turned), [], 'the video')
