@@ -72,9 +72,13 @@ export class AgreementChecks {
       const devices = [...views.keys()]
       const admins = [...views.values()].flatMap(({ roles }) => roles?.admins ?? [])
       const [{ key } = { key: '' }] = views.values()
+      // A closed device may still list admins who have lost that role, and so can no longer state a setting.
+      const presentAdmins = [...views].flatMap(([one, { roles }]) =>
+        one.isOpen ? (roles?.admins ?? []) : [],
+      )
       const sources =
         admins.length > 0
-          ? admins.filter((name) => !facts.simulation.ledger.isForgingMember(key, name))
+          ? presentAdmins.filter((name) => !facts.simulation.ledger.isForgingMember(key, name))
           : undefined
       const authors = [...views.values()].flatMap(({ members }) => members)
       const chatOn = (device: Device): Conversation => views.get(device) as Conversation
