@@ -1,6 +1,7 @@
 /** Tests that a user's devices agree on deletions and marks, although they have stored different messages. */
 import t from 'tap'
 import { backUpWithPositions, day, hour, unreadTextsOf, whileLosing } from './gaps.js'
+import { register } from './people.js'
 import { createWalks } from './walks.js'
 
 /** Adds a direct chat of bob and carol to the group. Carol has read both chats on both devices. */
@@ -138,4 +139,24 @@ t.test('a restored device learns from a returning one what it had read itself', 
   t.strictSame(await laptop.texts(key), ['Hello', 'Anybody?'])
   t.strictSame(await unreadTextsOf(laptop), ['Anybody?'])
   t.strictSame(await unreadTextsOf(phone), ['Anybody?'])
+})
+
+t.test('a device without the keys of a chat asks an own device that is added later', async (t) => {
+  const { world, clock, office, bob, phone, laptop, addDevice } = await createWalks(t)
+  await laptop.messenger.close()
+  await phone.messenger.send('bob', 'One')
+  await clock.pass(hour)
+  await bob.messenger.acceptRequest('@carol')
+  await phone.messenger.close()
+  // The laptop refuses the Welcome of the phone, which is no longer listed.
+  const { sequence, ownerKey } = office.registered('carol')
+  register(world, 'carol', [laptop], sequence + 1, ownerKey)
+  await laptop.open()
+  await clock.pass(12 * day)
+  const tablet = await addDevice('carol', laptop)
+  await bob.messenger.checkContact('carol')
+  await clock.pass(3 * hour)
+  await tablet.messenger.send('bob', 'Two')
+  await clock.pass(3 * hour)
+  t.equal((await laptop.texts('@bob')).at(-1), 'Two')
 })

@@ -32,7 +32,10 @@ export async function requestRejoinFromOwnDevices(
   if (isAwaitingDecision(transaction, group)) return
   const { engine, name } = deps
   const waiting = transaction.list('waiting').filter((row) => row.group === group)
-  const [oldest] = waiting.sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
+  waiting.sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
+  // A device that was added since has not been asked yet, so the first message after that starts the attempts again.
+  const { devicesSinceMs = 0 } = transaction.find('contacts', name) ?? {}
+  const oldest = waiting.find(({ arrivedAtMs }) => arrivedAtMs >= devicesSinceMs) ?? waiting[0]
   if (!tried.some(({ key }) => key === oldest?.key && askedAfterAttempts.includes(oldest.attempts)))
     return
   const devices: Uint8Array[] = []
