@@ -70,7 +70,7 @@ export async function applyOwnRemoval(
   })
 }
 
-/** Answers a rejoin request with a removal notice, because the requester's name is no longer in the group, or with `isOwn` ours. */
+/** Answers a rejoin request with a removal notice, because the requester's name is no longer in the group or has left it, or with `isOwn` ours. */
 export function queueRemovalNotice(
   deps: MessengerDeps,
   transaction: Transaction,

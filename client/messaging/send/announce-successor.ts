@@ -75,16 +75,16 @@ async function announcementToRepeat(
   const isFounder = founderOf(transaction, next) === name
   const { continuedIn, isJoinedLate } = transaction.find('conversations', old.key) ?? {}
   if (continuedIn) return isFounder ? { text: sequencerGoneReason } : undefined
-  if (isFounder) {
-    // Another member may have named an unrelated group of ours before this device knew it.
-    const history = await transaction.readNewestHistory(old.key)
-    const first = history.find(({ note }) => note === 'recreated')
-    if (first?.sender === name) return { text: first.text }
-  }
-  // The founder's new device passes on what was relayed to it, because the members accept no other relay while it is there.
-  const newcomers = isFounder ? (isJoinedLate ? [name] : []) : devices.map((one) => one.name)
-  return needsRelayedAnnouncement(transaction, old, next.key, newcomers) &&
+  const relayFor = (newcomers: readonly string[]): Announcement | undefined =>
+    needsRelayedAnnouncement(transaction, old, next.key, newcomers) &&
     hasPermission(old, name, 'manage')
-    ? { text: '', isReported: true }
-    : undefined
+      ? { text: '', isReported: true }
+      : undefined
+  if (!isFounder) return relayFor(devices.map((one) => one.name))
+  // Another member may have named an unrelated group of ours before this device knew it.
+  const history = await transaction.readNewestHistory(old.key)
+  const first = history.find(({ note }) => note === 'recreated')
+  if (first?.sender === name) return { text: first.text }
+  // The founder's new device passes on what was relayed to it, because the members accept no other relay while it is there.
+  return relayFor(isJoinedLate ? [name] : [])
 }

@@ -20,7 +20,7 @@ import {
   queueGroupChange,
 } from '../../membership/pending-changes.js'
 import { hasPermission } from '../../membership/permissions.js'
-import { departedNamesOf } from '../../membership/removed-senders.js'
+import { hasLeftWithoutCommit } from '../../membership/removed-senders.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
@@ -108,9 +108,9 @@ async function answerRejoinRequest(
     return
   }
   handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
-  if (isSame && row.upkeep && departedNamesOf(transaction, row).includes(name))
-    return queueRemovalNotice(deps, transaction, row, request, { hasLeft: true })
   if (isSame) {
+    if (row.upkeep && row.roles && hasLeftWithoutCommit(transaction, row, name))
+      return queueRemovalNotice(deps, transaction, row, request, { hasLeft: true })
     const { conversation } = row
     // The join link may have changed while the device was away, and that message may have expired.
     await sendSharedSettings(deps, transaction, key, [request], (setting) => setting === 'manage')
