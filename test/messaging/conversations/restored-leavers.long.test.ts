@@ -61,3 +61,20 @@ for (const [name, absent] of [
     },
   )
 }
+
+t.test('an admin who cannot commit a departure is believed at once', async (t) => {
+  const { clock, office, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+  await alice.messenger.changeRoles(key, { promote: ['bob'] })
+  await clock.pass(hour)
+  await alice.messenger.close()
+  await laptop.messenger.close()
+  const restore = await backUpWithPositions(phone)
+  await expectAllRead('Hello', bob, phone)
+  office.silent.add('alice')
+  await phone.messenger.leave(key)
+  await clock.pass(hour)
+  await restore()
+  t.equal(phone.messenger.conversation(key)?.standing, 'open')
+  await clock.pass(4 * hour)
+  t.equal(phone.messenger.conversation(key)?.standing, 'left')
+})

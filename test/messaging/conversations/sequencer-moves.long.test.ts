@@ -1,5 +1,4 @@
 /** Tests that a group stays one chat when its sequencer is gone. */
-
 import t, { type Test } from 'tap'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
@@ -120,9 +119,13 @@ t.test('two admins who find a move due at the same moment make only one', async 
   t.strictSame(carol.messenger.conversation(key)?.members, ['bob', 'dave', 'erin'])
 })
 
-for (const lostMoves of [0, 3])
+for (const [when, lostMoves, msPastHour] of [
+  ['within one hour', 0, hourMs / 2],
+  ['after three unused turns', 3, hourMs / 2],
+  ['when a new hour begins between their claims', 0, hourMs - 15_000],
+] as const)
   t.test(
-    `two admins make only one move although it takes 90 seconds to arrive, after ${lostMoves} unused turns`,
+    `two admins make only one move although it takes 90 seconds to arrive, ${when}`,
     async (t) => {
       const { clock, office, bob, carol, key, retireAlice } = await walks(t, ['bob', 'carol'])
       await retireAlice()
@@ -134,7 +137,7 @@ for (const lostMoves of [0, 3])
         await restore()
         office.swallowed.clear()
       }
-      await clock.pass(hourMs)
+      await clock.pass(hourMs - (clock.nowMs() % hourMs) + msPastHour)
       for (const { name } of [bob, carol]) office.relayed.add(name)
       await Promise.all([
         bob.messenger.invite(key, ['dave']),
