@@ -78,6 +78,12 @@ function epochsSinceOlderClientAt(reading: RowReader, group: string, epoch: numb
   return update === undefined ? Infinity : (update.epochsSinceOlderClient ?? 0)
 }
 
+/** Whether a group has an older client, or had one in a recent epoch that this device has ended after `sinceMs`. */
+export function hasHadOlderClient(reading: RowReader, group: GroupRow, sinceMs: number): boolean {
+  const endedEpoch = group.epoch - 1 - epochsSinceOlderClientAt(reading, group.key, group.epoch - 1)
+  return !group.upkeep || (keptUpdates.find(reading, group.key, endedEpoch)?.atMs ?? 0) > sinceMs
+}
+
 /** Returns the updates of our own name that lead to `epoch` and that no other name has confirmed, oldest first. */
 function unconfirmedOwnLeafUpdates(
   reading: RowReader,

@@ -4,7 +4,7 @@
  * is derived from the request's. Older clients find no message with that id.
  */
 
-import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { bytesToHex, equalBytes, hexToBytes } from '../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
@@ -15,20 +15,39 @@ import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-stat
 import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
+import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { repeatSuccessorAnnouncement } from '../send/announce-successor.js'
 import { scheduleReceipt } from '../send/receipts.js'
 import { unansweredAbsences } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../streams/streams.js'
-import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
+import { hasHadOlderClient, sendMissedLeafUpdates } from './missed-leaf-updates.js'
 import { resendInSuccessor } from './resend-in-successor.js'
 import { recordSuccessorOffer } from './successors.js'
 
 export function groupReplacedReceiptIdOf(request: Uint8Array): Uint8Array {
   const label = new TextEncoder().encode(`replaced ${bytesToHex(request)}`)
   return sha256(label).slice(0, messageIdBytes)
+}
+
+/**
+ * Names the successor to devices that have joined or used the group `key`. Only the successor's founder may announce it, and may be
+ * gone. So our own devices also get an answer, in which the group's id stands for a request.
+ */
+export async function nameSuccessorTo(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  devices: readonly Pick<Member, 'name' | 'deviceKey'>[],
+): Promise<void> {
+  await repeatSuccessorAnnouncement(deps, transaction, key, devices)
+  const conversation = latestSuccessorKeyOf(transaction, key)
+  if (conversation === key || !devices.some(({ name }) => name === deps.name)) return
+  const id = groupReplacedReceiptIdOf(hexToBytes(key))
+  scheduleReceipt(deps, transaction, { conversation, sender: deps.name, id, isUrgent: true })
 }
 
 /** Answers the request of a device in `old`, which a successor has replaced. */
@@ -86,6 +105,7 @@ function wasRemovedInSuccessor(transaction: Transaction, next: GroupRow, name: s
 
 /** Handles a receipt in `next`. Its sender needs the same trust as the sender of a Welcome that replaces the old group's state. */
 export async function takeSuccessorAnswer(
+  deps: MessengerDeps,
   transaction: Transaction,
   next: GroupRow,
   sender: string,
@@ -97,14 +117,17 @@ export async function takeSuccessorAnswer(
   }
   for (const old of joinedUnreplacedGroups(transaction)) {
     const { key } = old
+    const isRelayed = sender !== next.creator
+    const offer = { key: next.key, by: sender, isRelayed }
+    if (sender === deps.name && isAnswered(hexToBytes(key)))
+      recordSuccessorOffer(transaction, key, offer)
     const { asked } =
       transaction.find('resyncs', key) ?? unansweredAbsences.find(transaction, key) ?? {}
     if (!asked?.some(isAnswered)) continue
     if (!isUnconfirmedAfterAbsence(transaction, key) && !hasPermission(old, sender, 'manage'))
       continue
-    const isRelayed = sender !== next.creator
     if (!isRelayed || (await hasJoinedSinceAbsence(transaction, old, next)))
-      recordSuccessorOffer(transaction, key, { key: next.key, by: sender, isRelayed })
+      recordSuccessorOffer(transaction, key, offer)
   }
 }
 
@@ -116,7 +139,7 @@ async function hasJoinedSinceAbsence(
 ): Promise<boolean> {
   const { absence } = streamsRowOf(transaction, old.conversation)
   // Only a group with an older client gets a successor.
-  if (absence === undefined || old.upkeep) return false
+  if (!absence || !hasHadOlderClient(transaction, old, absence.sinceMs)) return false
   const before = positionFromTimestamps(absence.sinceMs, absence.sinceMs, 0)
   return (await transaction.readHistoryPage(next.conversation, before, 1)).length === 0
 }

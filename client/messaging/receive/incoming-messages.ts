@@ -45,7 +45,7 @@ import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
 import { isSenderVerified } from '../groups/unchecked-members.js'
 import { forwardLeaveNote, recordLeaveNote } from '../legacy/forwarded-leave-notes.js'
 import { confirmLeafUpdates } from '../legacy/missed-leaf-updates.js'
-import { takeSuccessorAnswer } from '../legacy/missed-successors.js'
+import { nameSuccessorTo, takeSuccessorAnswer } from '../legacy/missed-successors.js'
 import { sequencerGoneReason } from '../legacy/recreation-reasons.js'
 import { isWinningRival, recordSuccessorOffer } from '../legacy/successors.js'
 import { recordUnnumberedContent } from '../legacy/unnumbered-contents.js'
@@ -67,7 +67,6 @@ import {
 import type { ReceiveResult } from '../mls/messages.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { attendedMs } from '../runtime/timings.js'
-import { repeatSuccessorAnnouncement } from '../send/announce-successor.js'
 import { scheduleRefusedReceipt, withholdMessage } from '../send/receipts.js'
 import { copyRequest } from '../send/request-copies.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
@@ -149,7 +148,7 @@ export async function handleApplicationMessage(
     recordUnnumberedContent(deps, transaction, context, content)
   if (!(position || report || content.kind === 'gap-answer')) return
   if (outcome === 'accepted' && ['text', 'gap-request'].includes(content.kind))
-    await repeatSuccessorAnnouncement(deps, transaction, group.key, [sender])
+    await nameSuccessorTo(deps, transaction, group.key, [sender])
   if (outcome === 'ignored' || checkSenderOfUnreadable(deps, transaction, context) !== 'accepted') {
     // The device may have come and gone while we were away. Those who were there can vouch for what it has written.
     const hasWaited = deps.timeMs() - arrivedAtMs > deps.timings.catchUpMs
@@ -311,7 +310,7 @@ async function applyContent(
     arrivedAtMs,
   })
   if (content.kind === 'receipt')
-    await takeSuccessorAnswer(transaction, group, sender.name, content.ids)
+    await takeSuccessorAnswer(deps, transaction, group, sender.name, content.ids)
   if (sender.name !== deps.name) {
     releaseLeafUpdate(deps, transaction, group.key)
     confirmLeafUpdates(transaction, group.key, epoch)

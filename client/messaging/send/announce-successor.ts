@@ -35,7 +35,7 @@ export async function announceSuccessor(
     ...announcement,
     groupId: hexToBytes(next.key),
   } as const
-  await encryptAndQueueContent(deps, transaction, old, note, addressing)
+  await encryptAndQueueContent(deps, transaction, old, note, { ...addressing, isLasting: true })
 }
 
 /**

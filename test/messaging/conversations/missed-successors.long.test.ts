@@ -1,12 +1,13 @@
 /** Tests members who return to a group with a released client after its sequencer has gone. */
 
-import t from 'tap'
+import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/missed-successors.js'
+import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
 import { countGapNotes, unreadTextsOf } from './gaps.js'
 import { takeOver } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
-import { createWorld, openDevices } from './people.js'
+import { createWorld, Device, openDevices, register } from './people.js'
 import { closeAll, createGroupOfThree, notesOf } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
@@ -112,6 +113,50 @@ for (const days of [0, 4]) {
     t.equal(current(carol), current(dave))
   })
 }
+
+/** Returns a group that bob has replaced while carol is away. She gets the invitation, but the note in the old group has expired. */
+async function replaceDuringAbsence(t: Test, { leavesOlderClient = false } = {}) {
+  const group = await createMixedGroup(t, 5394)
+  const { clock, office, alice, bob, carol, dave, key } = group
+  office.keepCommitLog()
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(hourMs)
+  await dave.messenger.acceptRequest(key)
+  await carol.messenger.close()
+  const next = await bob.messenger.recreate(key, sequencerGoneReason)
+  await clock.pass(hourMs)
+  if (leavesOlderClient) await alice.messenger.leave(next)
+  await clock.pass(16 * dayMs)
+  await closeAll([alice, bob])
+  return { ...group, next }
+}
+
+t.test('any member names the successor after the older client has left', async (t) => {
+  const { clock, carol, key, next, current } = await replaceDuringAbsence(t, {
+    leavesOlderClient: true,
+  })
+  await carol.open()
+  await clock.pass(hourMs)
+  t.ok((await carol.memory.get('groups', key))?.upkeep, 'the log has shown the departure')
+  t.equal(current(carol), next)
+})
+
+t.test('a new device that is added to a replaced group is told by its own name', async (t) => {
+  const { place, clock, office, carol, dave, key, next, current } = await replaceDuringAbsence(t)
+  const laptop = new Device(place, 'dave')
+  const { sequence, ownerKey } = office.registered('dave')
+  register(place, 'dave', [dave, laptop], sequence + 1, ownerKey)
+  await laptop.open()
+  t.teardown(() => closeAll([laptop]))
+  await clock.pass(8 * hourMs)
+  await closeAll([dave, laptop])
+  await carol.open()
+  await clock.pass(dayMs)
+  for (const device of [dave, laptop]) await device.open()
+  await clock.pass(hourMs)
+  t.ok(laptop.messenger.conversation(key), 'carol has added the device to the old group')
+  t.equal(current(laptop), next)
+})
 
 t.test('a member cannot name a group from before the absence as the successor', async (t) => {
   const { clock, alice, bob, carol, key, current } = await createMixedGroup(t, 5392)

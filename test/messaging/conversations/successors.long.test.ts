@@ -173,25 +173,37 @@ t.test('a name that was removed from the successor cannot replace it', async (t)
   }
 })
 
-t.test('a member who never joined the old group learns which successor counts', async (t) => {
-  const { clock, office, bob, carol, dave, key, current } = await createMixedGroup(t, 5039)
-  office.swallowed.add('dave')
-  await bob.messenger.invite(key, ['dave'])
-  await clock.pass(hourMs)
-  office.swallowed.clear()
-  for (const { name } of [bob, carol]) office.relayed.add(name)
-  const [winner, loser] = [
-    await bob.messenger.recreate(key, sequencerGoneReason),
-    await carol.messenger.recreate(key, sequencerGoneReason),
-  ].sort()
-  await clock.pass(60_000)
-  office.relayed.clear()
-  office.relay()
-  await clock.pass(hourMs)
-  t.equal(dave.messenger.conversation(key), undefined)
-  t.equal(current(bob), winner)
-  t.equal(dave.messenger.currentGroup(loser ?? ''), winner)
-})
+for (const days of [0, 20])
+  t.test(
+    `a member who never joined the old group learns which successor counts, after ${days} days`,
+    async (t) => {
+      const { clock, office, bob, carol, dave, key, current } = await createMixedGroup(t, 5039)
+      office.keepsWelcomes = days > 0
+      office.swallowed.add('dave')
+      await bob.messenger.invite(key, ['dave'])
+      await clock.pass(hourMs)
+      office.swallowed.clear()
+      if (days > 0) await dave.messenger.close()
+      for (const { name } of [bob, carol]) office.relayed.add(name)
+      const [winner, loser] = [
+        await bob.messenger.recreate(key, sequencerGoneReason),
+        await carol.messenger.recreate(key, sequencerGoneReason),
+      ].sort()
+      await clock.pass(60_000)
+      office.relayed.clear()
+      office.relay()
+      await clock.pass(hourMs)
+      t.equal(current(bob), winner)
+      if (days > 0) {
+        for (const { messenger } of [bob, carol]) await messenger.close()
+        await clock.pass(days * 24 * hourMs)
+        await dave.open()
+        await clock.pass(hourMs)
+      }
+      t.equal(dave.messenger.conversation(key), undefined)
+      t.equal(dave.messenger.currentGroup(loser ?? ''), winner)
+    },
+  )
 
 t.test(
   'a member who is added to a group that was just replaced learns of its successor',

@@ -3,7 +3,7 @@ import type { Conversation } from '../../../client/messaging/events.js'
 import type { Device } from '../device.js'
 import { type Facts, isDirect } from './facts.js'
 import { running } from './online-times.js'
-import { joinMs, turnMs } from './rules.js'
+import { joinMs, outboxMs, turnMs } from './rules.js'
 import type { Expectation, Verdicts } from './verdicts.js'
 
 const settings = ['title', 'lifetimeMs', 'entry', 'isMuted', 'isPinned'] as const
@@ -17,6 +17,7 @@ export class GroupChecks {
   readonly #lastSeen = new Map<string, Conversation>()
   /** The members of each group and successor when it first appeared, in that order. */
   readonly #founders = new Map<string, readonly string[]>()
+  readonly #firstSeenAtMs = new Map<string, number>()
 
   constructor(
     private readonly facts: Facts,
@@ -30,6 +31,7 @@ export class GroupChecks {
     const keys = facts.devices.flatMap((device) => facts.chatsOn(device)).map(({ key }) => key)
     const { pending } = facts.simulation.ledger.changes
     for (const key of new Set(keys)) {
+      if (!this.#firstSeenAtMs.has(key)) this.#firstSeenAtMs.set(key, facts.nowMs)
       if (isDirect(key) || this.#founders.get(key)?.length) continue
       // An invitation that waits for the sequencer is made only in the successor.
       const invited = pending
@@ -133,10 +135,25 @@ export class GroupChecks {
     }
     if (faults.length > 0) {
       const { sinceMs } = this.#expectationOf(subject)
-      if (!verdicts.isOverdue(facts.online.afterTurns([device.id], sinceMs, turnMs))) return
+      const parties = this.#partiesToFindSuccessor(device, group, sinceMs)
+      const deadlines = parties.map((ids) => facts.online.afterTurns(ids, sinceMs, turnMs))
+      if (!verdicts.isOverdue(Math.min(...deadlines))) return
       verdicts.report(5, 'group split', group, `${subject} ${faults.join(', ')}`)
     }
     this.#lastSeen.set(`${device.id} ${group}`, chat)
+  }
+
+  /** Returns who must be online for a device to learn of a successor. Another member is needed once the announcement may have expired. */
+  #partiesToFindSuccessor(device: Device, group: string, sinceMs: number): string[][] {
+    const { facts } = this
+    const keys = [...this.#firstSeenAtMs.keys()].filter((key) => facts.originOf(key) === group)
+    const replacedAtMs = Math.max(...keys.map((key) => this.#firstSeenAtMs.get(key) ?? 0))
+    if (sinceMs - replacedAtMs < outboxMs) return [[device.id]]
+    return facts
+      .membersOf(group)
+      .flatMap((name) => facts.devicesOf(name))
+      .filter((one) => one !== device && facts.chatOn(one, group))
+      .map((one) => [device.id, one.id, device.id])
   }
 
   /** Returns the groups before the last successor that was created while a name was no member. 0.3.0 announces it to members only. */

@@ -7,6 +7,7 @@ import { reviewGaps } from '../../conversations/gap-notes.js'
 import { addSystemMessage } from '../../conversations/history.js'
 import { noteGapsOfLateMembers } from '../../legacy/late-successor-members.js'
 import { keepCommitForResend } from '../../legacy/missed-leaf-updates.js'
+import { nameSuccessorTo } from '../../legacy/missed-successors.js'
 import { resendToNewDevices } from '../../legacy/resend-to-new-devices.js'
 import { shareSettingsAfterGainingRight } from '../../legacy/unprovable-settings.js'
 import { mayLackWelcome } from '../../membership/device-upkeep.js'
@@ -23,7 +24,6 @@ import { describeGroup, type Member, type MlsGroupHandle } from '../../mls/group
 import { nextCommitOrder } from '../../mls/order.js'
 import { endedEpochsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
-import { repeatSuccessorAnnouncement } from '../../send/announce-successor.js'
 import { resendToRejoined } from '../../send/resend.js'
 import {
   abandonedCommits,
@@ -143,7 +143,7 @@ export async function runStepsAfterCommit(
   markRejoinRequestsDone(deps, transaction, before, added, committer.name)
   dropRequestedRenewal(transaction, key, committer)
   recordAddedDevices(transaction, commit)
-  await repeatSuccessorAnnouncement(deps, transaction, key, added)
+  await nameSuccessorTo(deps, transaction, key, added)
   await sendLeaveNoteToNewDevices(deps, transaction, key, added)
   await repeatAnnouncements(deps, transaction, key)
   retryWaitingMessages(transaction, key)
