@@ -2,6 +2,7 @@
 
 import {
   countDeviceRows,
+  countNewEnvelopes,
   countNodeRows,
   countOverdueEpochs,
   type DailyWork,
@@ -34,6 +35,8 @@ export async function checkRowCounts(simulation: SimulationState, isQuiet = fals
       ? 0
       : simulation.ledger.countInFlight(id) + simulation.updates.countInFlight(id)
     const rows = await countDeviceRows(device)
+    // The check follows the night's leap, after which all overdue work begins at once.
+    const outbox = (rows.outbox ?? 0) - (isQuiet ? 0 : await countNewEnvelopes(device))
     // The keys of old epochs may stay only until every home node has been read.
     const keepsOldKeys =
       isQuiet &&
@@ -41,7 +44,7 @@ export async function checkRowCounts(simulation: SimulationState, isQuiet = fals
       simulation.town.nodes.every(({ isOn }) => isOn)
     const excess = keepsOldKeys
       ? `the keys of ${rows.retainedEpochs} old epochs`
-      : describeExcessRows(rows, inFlight)
+      : describeExcessRows({ ...rows, outbox }, inFlight)
     if (excess === undefined) continue
     const sentence = `${device.id} keeps ${excess}, when ${inFlight} texts of it are on their way`
     simulation.reportFault({ kind: 'rows left', sentence, about: `rows ${device.id}` })

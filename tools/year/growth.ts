@@ -29,6 +29,12 @@ export async function countDeviceRows({ memory }: Device): Promise<RowCounts> {
   return { ...rows, states: (rows.states ?? 0) - retainedEpochs, retainedEpochs }
 }
 
+/** Counts the envelopes that a device has queued within the last minute, and may not have had the time to send. */
+export async function countNewEnvelopes({ memory }: Device): Promise<number> {
+  const rows = (await memory?.all('outbox')) ?? []
+  return rows.filter(({ madeAtMs }) => Math.abs(Date.now() - madeAtMs) < 60_000).length
+}
+
 /** Counts the old epochs whose keys a device keeps, except those that a commit has ended within the last hour. */
 export async function countOverdueEpochs({ memory }: Device): Promise<number> {
   const recent =

@@ -183,17 +183,20 @@ export class Simulation {
     device: id,
     group: origin,
     atMs,
+    isMade,
   }: RequestedChange): Promise<ChangeProgress | undefined> {
     const device = this.here.flatMap(({ open }) => open).find((one) => one.id === id)
     if (device === undefined) return undefined
     const groups = await device.runInSimulatedTime((rookery) => rookery.groups.list())
-    const group = groups.find(({ key, standing, successor }) => {
+    const listed = groups.filter(({ key, standing, successor }) => {
       return (
         standing === 'open' &&
         !successor &&
         this.ledger.rights.firstGroupInSuccessorChain(key) === origin
       )
     })
+    // 0.3.0 also lists a replaced group if it has missed the successor after that one.
+    const group = (device.isReleased && listed.find(isMade)) || listed[0]
     const isNodeOff =
       this.judge?.facts.isPresentSequencerOff(device, origin) ??
       this.town.nodes.some(({ isOn }) => !isOn)
