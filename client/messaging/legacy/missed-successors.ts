@@ -115,10 +115,10 @@ export async function takeSuccessorAnswer(
     const expected = groupReplacedReceiptIdOf(request)
     return ids.some((id) => equalBytes(id, expected))
   }
+  const isRelayed = sender !== next.creator
+  const offer = { key: next.key, by: sender, isRelayed }
   for (const old of joinedUnreplacedGroups(transaction)) {
     const { key } = old
-    const isRelayed = sender !== next.creator
-    const offer = { key: next.key, by: sender, isRelayed }
     if (sender === deps.name && isAnswered(hexToBytes(key)))
       recordSuccessorOffer(transaction, key, offer)
     const { asked } =

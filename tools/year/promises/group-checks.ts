@@ -135,7 +135,10 @@ export class GroupChecks {
     }
     if (faults.length > 0) {
       const { sinceMs } = this.#expectationOf(subject)
-      const parties = this.#partiesToFindSuccessor(device, group, sinceMs)
+      const isOnlyListedTwice = other !== undefined && faults.length === 1
+      const parties = isOnlyListedTwice
+        ? this.#partiesToFindSuccessor(device, group, sinceMs)
+        : [[device.id]]
       const deadlines = parties.map((ids) => facts.online.afterTurns(ids, sinceMs, turnMs))
       if (!verdicts.isOverdue(Math.min(...deadlines))) return
       verdicts.report(5, 'group split', group, `${subject} ${faults.join(', ')}`)
