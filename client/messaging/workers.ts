@@ -16,7 +16,12 @@ import { joinRequestDueTimes, runJoinRequest } from './groups/join-links/incomin
 import { joinTimeoutDueTimes, runJoinTimeout } from './groups/join-links/outgoing-join-requests.js'
 import { draftDueTimes, ensureGroupAndEncryptDrafts } from './groups/new-direct-conversation.js'
 import { commitLogDueTimes, runCommitLogRead } from './groups/resync/commit-log.js'
-import { dueAfterCatchingUp, dueAfterFetch, isCatchingUp } from './groups/resync/fetch-progress.js'
+import {
+  dueAfterCatchingUp,
+  dueAfterFetch,
+  dueAfterFirstReads,
+  isCatchingUp,
+} from './groups/resync/fetch-progress.js'
 import { resyncDueTimes, runResync } from './groups/resync/stale-groups.js'
 import { adminSuccessionDueTimes, runAdminSuccession } from './groups/roles/role-changes.js'
 import { acceptJoinedSuccessors, successorOfferDueTimes } from './legacy/successors.js'
@@ -61,7 +66,11 @@ const workKinds: readonly WorkKind[] = [
   { runningMax: 1, due: moveRecordDueTimes, run: recordMoveAtOldSequencer },
   { runningMax: 1, due: leafUpdateDueTimes, run: runLeafUpdate },
   { runningMax: 1, due: resyncDueTimes, run: runResync },
-  { runningMax: 1, due: (deps) => dueAfterCatchingUp(deps, syncDueTimes(deps)), run: runSync },
+  {
+    runningMax: 1,
+    due: (deps) => dueAfterFirstReads(deps, dueAfterCatchingUp(deps, syncDueTimes(deps))),
+    run: runSync,
+  },
   {
     runningMax: 1,
     due: (deps) => dueAfterCatchingUp(deps, receiptDueTimes(deps)),

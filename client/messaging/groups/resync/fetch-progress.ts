@@ -71,6 +71,17 @@ export function dueAfterCatchingUp(deps: MessengerDeps, queues: readonly WorkQue
   }))
 }
 
+/**
+ * Postpones gap requests and answers until this run has read its mailboxes. These may hold answers or a later request, and a
+ * day's bytes would be spent on contents that have arrived. A program that logs in only briefly cannot wait for that.
+ */
+export function dueAfterFirstReads(deps: MessengerDeps, queues: WorkQueue[]): WorkQueue[] {
+  const { clock, timings } = deps
+  if (timings.loginPatienceMs > 0 || !(isStartingUp(deps) || isBeforeFirstRead(deps))) return queues
+  const soonMs = clock.nowMs() + timings.repeatFromMs
+  return queues.map(({ queue, dueAtMs }) => ({ queue, dueAtMs: Math.max(dueAtMs, soonMs) }))
+}
+
 /** Whether the commits of a group are being fetched. */
 export function isCatchingUp(deps: MessengerDeps, key: string): boolean {
   const { transactions, clock } = deps
