@@ -12,12 +12,13 @@ import { root } from './root.js'
 import {
   needsOwnProcess,
   needsWholeMachine,
+  runsInBackground,
   selectFiles,
   takeNextPreferringSameFolder,
   tiers,
   usesSynchronousCrypto,
 } from './selection.js'
-import { TestProcess } from './test-process.js'
+import { type Options, TestProcess } from './test-process.js'
 
 const summaryLinesMax = 20
 
@@ -66,11 +67,16 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal
 // A closed pipe, as in `npm test | head`, ends the run like Ctrl-C.
 process.stdout.on('error', () => interrupt('SIGTERM'))
 
-const parallelFiles = files.filter((file) => !needsWholeMachine(file))
-await Promise.all(
-  Array.from({ length: options.jobs }, () => runChecksThenQueuedFiles(parallelFiles)),
+const soleFiles = files.filter(needsWholeMachine)
+const backgroundFiles = soleFiles.length > 0 ? files.filter(runsInBackground) : []
+await runJobs(
+  options.jobs,
+  files.filter((file) => !soleFiles.includes(file) && !backgroundFiles.includes(file)),
 )
-await runChecksThenQueuedFiles(files.filter(needsWholeMachine))
+await Promise.all([
+  runJobs(1, soleFiles),
+  runJobs(Math.min(options.jobs, availableParallelism()), backgroundFiles, { isBackground: true }),
+])
 if (process.platform === 'win32') {
   rmSync(join(root, '.tap/fixtures'), { recursive: true, force: true, maxRetries: 5 })
 }
@@ -87,8 +93,12 @@ print(`Finished in ${Math.round((performance.now() - startedMs) / 1_000)} s.`)
 print(formatTotals(results))
 process.exitCode = failures.length > 0 || isInterrupted ? 1 : 0
 
+async function runJobs(count: number, queue: string[], how: Partial<Options> = {}): Promise<void> {
+  await Promise.all(Array.from({ length: count }, () => runChecksThenQueuedFiles(queue, how)))
+}
+
 /** Runs the pending checks, and then files from the queue, until none is left. */
-async function runChecksThenQueuedFiles(queue: string[]): Promise<void> {
+async function runChecksThenQueuedFiles(queue: string[], how: Partial<Options>): Promise<void> {
   // Modules cache imported keys, and those of the synchronous WebCrypto do not work with the real one.
   const sharedBySynchronousCrypto = new Map<boolean, TestProcess>()
   let file: string | undefined
@@ -101,10 +111,10 @@ async function runChecksThenQueuedFiles(queue: string[]): Promise<void> {
     file = takeNextPreferringSameFolder(queue, file, [...running])
     if (file === undefined) break
     running.add(file)
-    if (needsOwnProcess(file)) recordAndPrintResult(await new TestProcess().runFileAndExit(file))
+    if (needsOwnProcess(file)) recordAndPrintResult(await new TestProcess(how).runFileAndExit(file))
     else {
       let shared = sharedBySynchronousCrypto.get(usesSynchronousCrypto(file))
-      if (!shared?.isRunning) shared = new TestProcess()
+      if (!shared?.isRunning) shared = new TestProcess(how)
       sharedBySynchronousCrypto.set(usesSynchronousCrypto(file), shared)
       recordAndPrintResult(await shared.run(file))
     }

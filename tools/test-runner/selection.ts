@@ -63,7 +63,15 @@ export function usesSynchronousCrypto(file: string): boolean {
   return /^messaging\/conversations\/.*\.long\./.test(file)
 }
 
-/** Whether a file runs alone, after all others. */
+/**
+ * Whether a file only computes, on a virtual clock. Such files run last and at the lowest priority, so they use the time in
+ * which a file that needs the whole machine waits.
+ */
+export function runsInBackground(file: string): boolean {
+  return usesSynchronousCrypto(file)
+}
+
+/** Whether a file runs after the others, with only background files beside it. */
 export function needsWholeMachine(file: string): boolean {
   return [
     // Some thirty Nym clients.

@@ -1,6 +1,7 @@
 /** A child process that runs test files one after another. worker.ts is its program. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
+import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { type FileOrCheckResult, type FileReport, failureSkipAndFigureLines } from './results.js'
@@ -13,9 +14,16 @@ export interface Options {
   readonly exitMs: number
   /** Where the process prints anything that is not TAP, such as the stack of a crash. */
   readonly output: 'inherit' | 'ignore'
+  /** Whether the process has the lowest priority. */
+  readonly isBackground: boolean
 }
 
-const defaultOptions: Options = { fileMs: 1_500_000, exitMs: 120_000, output: 'inherit' }
+const defaultOptions: Options = {
+  fileMs: 1_500_000,
+  exitMs: 120_000,
+  output: 'inherit',
+  isBackground: false,
+}
 
 /** The time that a timed-out process gets to report what hangs, before it is killed. */
 const reportMs = 5_000
@@ -37,7 +45,7 @@ export class TestProcess {
 
   constructor(options: Partial<Options> = {}) {
     this.#options = { ...defaultOptions, ...options }
-    const { output } = this.#options
+    const { output, isBackground } = this.#options
     TestProcess.#started += 1
     // tap names the directories of `t.testdir()` after the arguments, so each process gets its own.
     const id = `${process.pid}-${TestProcess.#started}`
@@ -62,6 +70,7 @@ export class TestProcess {
       },
       stdio: ['ignore', output, output, 'ipc'],
     })
+    if (isBackground && child.pid) setPriority(child.pid, constants.priority.PRIORITY_LOW)
     this.#child = child
     TestProcess.#running.add(child)
     this.#ended = once(child, 'exit').then(([code, signal]) => {
