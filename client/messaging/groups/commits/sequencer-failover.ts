@@ -7,7 +7,7 @@
 
 import { ClientError } from '../../../core/errors.js'
 import { isNodeUnresponsive } from '../../../core/requests/failures.js'
-import { isSuccessorLockedOut } from '../../legacy/locked-out-successor.js'
+import { mustAddWithoutSlot } from '../../legacy/absent-recreator.js'
 import { leavesThatRepeatCommits, shouldAvoidRenewal } from '../../legacy/missed-leaf-updates.js'
 import { sequencerGoneReason } from '../../legacy/recreation-reasons.js'
 import { dayMs } from '../../mail/timings.js'
@@ -100,13 +100,18 @@ export async function replaceSequencerIfGone(
   const isPair = row?.kind === 'pair'
   const hasSuccessor = transactions.find('conversations', row?.successor ?? '') !== undefined
   try {
-    const mustRecreate = isPair ? mustRecreateDirect : mustRecreateGroup
     const hasEnded =
       row?.continuedIn !== undefined || (isPair && (await isCreatorRetired(deps, group, error)))
     if (hasEnded && isPair && (await readdOwnDeviceWithoutSlot(deps, key))) return true
-    if (!hasEnded && !(await mustRecreate(deps, group, error, sinceMs))) return false
-    const isOpen = !hasEnded && !hasSuccessor
-    if (isOpen && (canMove(group) || (await isSuccessorLockedOut(deps, group)))) {
+    const keepsMlsGroup =
+      !hasEnded && !hasSuccessor && (canMove(group) || (await mustAddWithoutSlot(deps, group)))
+    const isGone =
+      hasEnded ||
+      (isPair
+        ? await mustRecreateDirect(deps, group, error, sinceMs)
+        : await mustRecreateGroup(deps, group, error, sinceMs, keepsMlsGroup))
+    if (!isGone) return false
+    if (keepsMlsGroup) {
       await waitForTurnToMove(deps, group)
       return await stepWithLookups(deps, async (transaction) => {
         if (!hasCurrentMemberList(deps, group)) return false
@@ -207,6 +212,7 @@ async function mustRecreateGroup(
   group: GroupRow,
   error: unknown,
   sinceMs: number | undefined,
+  keepsMlsGroup: boolean,
 ): Promise<boolean> {
   const { transactions, timings, nameCache } = deps
   if (!hasCurrentMemberList(deps, group)) return false
@@ -227,7 +233,7 @@ async function mustRecreateGroup(
     }
   }
   const timeouts = pendingChangesOf(transactions, group.key).map((change) =>
-    sequencerTimeoutMs(deps, group, change),
+    sequencerTimeoutMs(deps, group, change, keepsMlsGroup),
   )
   return (
     sinceMs !== undefined &&
@@ -240,9 +246,10 @@ function sequencerTimeoutMs(
   { timings }: MessengerDeps,
   group: GroupRow,
   { want, name, deviceKey, request }: GroupChangeRow,
+  keepsMlsGroup: boolean,
 ): number {
   // A member's device cannot read the group meanwhile. All members want to add it, so they take turns.
-  if (group.upkeep && deviceKey && (want === 'add' || request))
+  if ((group.upkeep || keepsMlsGroup) && deviceKey && (want === 'add' || request))
     return Math.min(
       timings.goneMs,
       goneForDevicesMs + ownTurnIndex(group, name, []) * timings.catchUpMs,
