@@ -2,6 +2,8 @@
  * The weaker delivery promises of 0.3.0 (`cc07c4f`), with the allowances that its manual made. They apply to messages
  * from and to its clients, and with `--promises 0.3.0` to all messages. Add no allowance for a fault of the current version.
  */
+
+import { hasKey } from '../../client/messaging/membership/group-states.js'
 import type { Roles } from '../../client/messaging/mls/roles.js'
 import type { RowChange } from '../../client/messaging/store/message-store.js'
 import type { Device } from './device.js'
@@ -226,8 +228,11 @@ interface AllowanceContext {
 export class ReleasedAllowances {
   /** The name of each group's creator, by group key. */
   readonly #creators = new Map<string, string>()
-  /** The roles of each group with admins, from the latest epoch that a device has saved. */
-  readonly #roles = new Map<string, Roles & { readonly epoch: number }>()
+  /** The roles and device keys of each group with admins, from the latest epoch that a device has saved. */
+  readonly #roles = new Map<
+    string,
+    Roles & { readonly epoch: number; readonly keys: Uint8Array[] }
+  >()
   /** Each entry is a device and the key of a group that it has ever joined. */
   readonly #joined = new Set<string>()
   /** The times of the messages that a name has written in a group with admins, by name and group key. */
@@ -258,10 +263,10 @@ export class ReleasedAllowances {
         )
       }
       if (change.table !== 'groups' || !('put' in change)) continue
-      const { key, roles, epoch } = change.put
+      const { key, roles, epoch, members } = change.put
       this.#joined.add(`${id} ${key}`)
       if (roles !== undefined && epoch >= (this.#roles.get(key)?.epoch ?? 0))
-        this.#roles.set(key, { ...roles, epoch })
+        this.#roles.set(key, { ...roles, epoch, keys: members.map(({ deviceKey }) => deviceKey) })
     }
   }
 
@@ -355,11 +360,17 @@ export class ReleasedAllowances {
     if (roles === undefined || recipient === undefined) return []
     const hasJoined = ({ owned }: SimulatedUser) =>
       owned.some(({ device }) => this.#joined.has(`${device.id} ${conversation}`))
+    // A member who was invited while away has a leaf, and so comes before later members.
+    const isInvitedWhileAway = ({ owned, isHere }: SimulatedUser) =>
+      !isHere &&
+      owned.some(({ device: { signer } }) => signer && hasKey(roles.keys, signer.publicKey))
     const { rights } = this.simulation.ledger
     const members = roles.seniority
       .filter((name) => !rights.isRevoked(rights.membershipRightOf(conversation, name)))
       .flatMap((name) =>
-        this.simulation.people.filter((one) => one.name === name && hasJoined(one)),
+        this.simulation.people.filter(
+          (one) => one.name === name && (hasJoined(one) || isInvitedWhileAway(one)),
+        ),
       )
     const admins = members.filter(({ name }) => roles.admins.includes(name))
     const inCharge = admins.length > 0 ? admins : members.slice(0, 1)

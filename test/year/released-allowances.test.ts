@@ -1,0 +1,41 @@
+/** Tests when the year lets a new device in a group with 0.3.0 wait for the member who takes over from the admins. */
+import t from 'tap'
+import { ReleasedAllowances } from '../../tools/year/released-promises.js'
+
+/** Returns the devices of bob that may wait. The only admin has left, and alice has not opened her invitation. */
+function waitingDevices({ isAliceHere = false, hasAliceLeaf = true }) {
+  const names = ['alice', 'bob', 'carol']
+  const keyOf = (name) => new TextEncoder().encode(name)
+  const people = names.map((name) => {
+    const device = { id: `${name}-1`, signer: { publicKey: keyOf(name) } }
+    const isHere = name !== 'alice' || isAliceHere
+    return { name, isHere, first: device, owned: [{ device, returnedAtMs: 0 }] }
+  })
+  const allowances = new ReleasedAllowances({
+    town: { nodes: [], time: { elapsedMs: 0 } },
+    people,
+    stableSinceMs: 0,
+    nodeLostAtMs: 0,
+    ledger: {
+      isGone: () => false,
+      rights: { membershipRightOf: () => '', isRevoked: () => false },
+    },
+    decisions: { acceptedDurationMs: () => 0 },
+  })
+  const leaves = hasAliceLeaf ? ['alice', 'carol'] : ['carol']
+  const put = {
+    key: 'group',
+    epoch: 1,
+    roles: { admins: ['frank'], seniority: names },
+    members: leaves.map((name) => ({ name, deviceKey: keyOf(name) })),
+  }
+  allowances.recordSaved('carol-1', [{ table: 'groups', put }])
+  const message = { conversation: 'group', from: 'carol', device: 'carol-1', atMs: 1 }
+  return allowances.deliveryConditionsOf(message, 'bob', 2).cutOff
+}
+
+t.test('a new device may wait only while the next admin is away', async (t) => {
+  t.strictSame(waitingDevices({}), ['bob-1'])
+  t.strictSame(waitingDevices({ isAliceHere: true }), [])
+  t.strictSame(waitingDevices({ hasAliceLeaf: false }), [])
+})
