@@ -257,6 +257,12 @@ t.test('the ledger reports each fault once, even for messages that were settled 
   ledger.write({ ...written, text: 'six' }, ['bob'])
   ledger.recordRestore({ id: 'alice-1', name: 'alice' })
   t.equal(ledger.countInFlight('alice-1'), 1, 'a restored device keeps sending')
+  ledger.write({ ...written, text: 'seven' }, ['bob'])
+  ledger.recordRestore({ id: 'alice-2', name: 'alice' })
+  t.equal(ledger.countInFlight('alice-1'), 2, "so does the user's other device")
+  ledger.write({ ...written, text: 'eight' }, ['bob'])
+  ledger.recordAllDevicesLost('bob')
+  t.equal(ledger.countInFlight('alice-1'), 3, 'and a device whose recipient has lost his')
   t.end()
 })
 

@@ -75,8 +75,8 @@ export class DeliveryLedger {
   readonly deletedForAll = new Set<string>()
   /** Each entry is a name and a message that it has deleted for itself, or that one of its devices has shown. */
   readonly #ownDeletions = new Set<string>()
-  /** The deliveries that a restore has settled, although the restored outbox may still have them. */
-  readonly #inRestoredOutbox = new Set<DeliveryRecord>()
+  /** The deliveries that a restore or a loss of devices has settled, although an outbox may still have them. */
+  readonly #settledEarly = new Set<DeliveryRecord>()
   readonly #everShown = new Set<string>()
   readonly #doubtfulMemberships = new Set<RevocableRight>()
   readonly #forgingMembers = new Set<RevocableRight>()
@@ -201,8 +201,11 @@ export class DeliveryLedger {
    */
   recordAllDevicesLost(name: string): void {
     for (const message of this.#unsettledAndLateMessages()) {
-      for (const [recipient, delivery] of message.fates)
-        if (recipient === name || message.from === name) markDeliverySettled(delivery)
+      for (const [recipient, delivery] of message.fates) {
+        if (recipient !== name && message.from !== name) continue
+        if (!delivery.isSettled) this.#settledEarly.add(delivery)
+        markDeliverySettled(delivery)
+      }
     }
   }
 
@@ -270,9 +273,6 @@ export class DeliveryLedger {
 
   /** Records that a device's folder was restored, so that it may show messages and delivery states a second time. */
   recordRestore({ id, name }: { readonly id: string; readonly name: string }): void {
-    for (const { device, fates } of this.#unsettled.values())
-      for (const delivery of device === id ? fates.values() : [])
-        if (!delivery.isSettled) this.#inRestoredOutbox.add(delivery)
     this.recordAllDevicesLost(name)
     this.rights.forgetNotices(id)
     for (const { group } of this.changes.pending) this.recordChangesGivenUp(id, group)
@@ -331,7 +331,7 @@ export class DeliveryLedger {
     for (const message of [...this.#unsettled.values(), ...this.#settled.values()]) {
       if (message.device !== device) continue
       for (const delivery of message.fates.values()) {
-        const mayBeQueued = this.#inRestoredOutbox.has(delivery) && delivery.shown.size === 0
+        const mayBeQueued = this.#settledEarly.has(delivery) && delivery.shown.size === 0
         if (!delivery.isSettled || mayBeQueued || delivery.told?.state === 'held') count++
       }
     }
