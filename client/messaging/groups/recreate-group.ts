@@ -18,6 +18,7 @@ import {
 import { latestSuccessorKeyOf, recipientNamesWithOwn } from '../membership/membership.js'
 import { isRemovalQueued } from '../membership/pending-changes.js'
 import { assertPermission, isAdmin, mayRecreateGroup } from '../membership/permissions.js'
+import { readerNamesOf } from '../membership/removed-senders.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { isRetryable, newRequestDeadline } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
@@ -139,7 +140,7 @@ export async function continueInNewMlsGroup(
 
 /** Returns the names that belong in a successor, including our own. */
 function namesForSuccessorGroup(reading: RowReader, group: GroupRow): string[] {
-  const names = [...recipientNamesWithOwn(group), ...(group.awaited ?? [])]
+  const names = [...readerNamesOf(reading, group), ...(group.awaited ?? [])]
   return names.filter((name) => !isRemovalQueued(reading, group.key, name))
 }
 

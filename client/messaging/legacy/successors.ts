@@ -16,6 +16,7 @@ import {
   notifyNameOfRemoval,
   recordAnnouncedRemoval,
 } from '../groups/announced-removals.js'
+import { leaveGroupAndPredecessors } from '../groups/change-group.js'
 import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
 import { isUnconfirmedAfterAbsence } from '../groups/resync/resync-state.js'
 import {
@@ -139,7 +140,11 @@ async function switchToSuccessorGroup(
     keepsLink && (row.door?.setAtMs ?? 0) > (successor.door?.setAtMs ?? 0) ? row : successor
   const marks = winningMarks(successor, marksOf(row), deps.timeMs())
   const marked = Object.keys(marks).length > 0 ? withMarks(successor, marks) : successor
-  putConversationAndEmit(deps, transaction, { ...marked, ...(door && { door }) })
+  const continued = { ...marked, ...(door && { door }) }
+  putConversationAndEmit(deps, transaction, continued)
+  // The creator has included us although we have left. A later commit would be a new invitation.
+  if (row.standing === 'left' && next.epoch <= 1)
+    await leaveGroupAndPredecessors(deps, transaction, continued)
 }
 
 /** Moves the changes that waited for the old sequencer to the successor. */
