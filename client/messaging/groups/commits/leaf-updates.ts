@@ -26,7 +26,7 @@ import type { WorkQueue } from '../../runtime/work-queues.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { updateReaders } from '../../streams/readers.js'
-import { isUpToDate } from '../resync/fetch-progress.js'
+import { hasMessagesAboutToBeRead, isUpToDate } from '../resync/fetch-progress.js'
 
 type Schedule = NonNullable<GroupRow['leafUpdate']>
 
@@ -121,6 +121,8 @@ function mayUpdateOwnLeaf(reading: RowReader, group: GroupRow): boolean {
   if (peer !== undefined && reading.find('contacts', peer)?.isBlocked) return false
   if (reading.find('resyncs', group.key) !== undefined) return false
   if (activeGroupOf(reading, conversation)?.key !== group.key) return false
+  // A fetched message may be a commit. A sequencer that has missed it would give us its slot, and so fork the group.
+  if (hasMessagesAboutToBeRead(reading, group.key)) return false
   // Another pending change goes first, because its commit may replace the leaf too.
   return pendingChangesOf(reading, group.key).length === 0
 }
