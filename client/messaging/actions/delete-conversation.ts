@@ -12,7 +12,7 @@ import {
 import type { DecisionContent } from '../content/content.js'
 import { rememberDeletedMessages } from '../conversations/early-message-updates.js'
 import { requireConversation } from '../conversations/hidden-conversations.js'
-import { positionFromTimestamps } from '../conversations/history.js'
+import { positionFromTimestamps } from '../conversations/message-positions.js'
 import { clearHistory } from '../conversations/message-removal.js'
 import {
   knownUntilMs,

@@ -23,7 +23,8 @@ import {
   streamsRowOf,
   updateStreamsRow,
 } from '../streams/streams.js'
-import { addSystemMessage, positionFromTimestamps } from './history.js'
+import { addSystemMessage } from './history.js'
+import { positionFromTimestamps } from './message-positions.js'
 import { removeMessages } from './message-removal.js'
 
 /** The number of notes for unreadable messages that are removed once their gaps are filled. Earlier ones stay. */

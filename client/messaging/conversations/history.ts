@@ -1,5 +1,5 @@
 /**
- * Stores messages and notes (system messages) as history rows, orders them, and converts them to the public `Message`.
+ * Stores messages and notes (system messages) as history rows, and converts them to the public `Message`.
  */
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
@@ -12,7 +12,6 @@ import type { EditedText, Message } from '../events.js'
 import { absentSinceMs } from '../membership/own-absence.js'
 import { historyPageMax } from '../runtime/limits.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
-import { reorderingMs } from '../runtime/timings.js'
 import { lastEdit } from '../store/message-versions.js'
 import type {
   Delivery,
@@ -26,35 +25,17 @@ import { deliveryAfterReport, deliveryFieldsOf, type Reporter } from './delivery
 import { consumeEarlyUpdates } from './early-message-updates.js'
 import { isDeletedGroup, unhideConversation } from './hidden-conversations.js'
 import { copyExpiryMs, putWithExpiry, unreadExpiryMs } from './message-expiry.js'
+import {
+  ageMaxMs,
+  chooseMessagePosition,
+  clockAheadMsMax,
+  positionFromTimestamps,
+} from './message-positions.js'
 import { nonEmptyReactionsSorted } from './reactions.js'
 import { unreadRowOf } from './unread-messages.js'
 
-/**
- * The limit on how long before its arrival a message was written, and on how long ago it arrived. No mailbox keeps a
- * message this long.
- */
-const ageMaxMs = 30 * 86_400_000
-
-/** The latest time, in the year 2255, that positions can encode. Later ones would not be exact integers. */
-const positionTimeMsMax = 9_000_000_000_000
-
-/** The most that a sender's clock may be ahead. Beyond that, our next message is dated by the arrival time instead. */
-const clockAheadMsMax = 86_400_000
-
-/** Messages that are older than a Welcome by more than this were sent again. They arrive in any order, and need their own times. */
-const welcomeTransitMsMax = 120_000
-
-/** The age up to which late messages keep their distances. In positions, that is less than ten hours. */
-const orderedAgeMsMax = 400 * 86_400_000
-
 /** The number of recent messages that a new message of ours is dated after. */
 const recentMessagesMax = 20
-
-/** The maximum number of rows that are read to find the position of a message. */
-const neighboursMax = 200
-
-/** The most rows that are searched for the author's later messages. One that is months late can be far behind them. */
-const overtakingRowsMax = 5_000
 
 /**
  * Returns the arrival time of a message, limited to the last 30 days, or to a longer absence that has just ended.
@@ -69,20 +50,6 @@ export function clampedArrivalTimeMs(
     absentSinceMs(deps, deps.transactions),
   )
   return Math.max(earliestMs, Math.min(storedAtMs, deps.timeMs()))
-}
-
-/**
- * Returns the history position that a message's times give it. It is sorted by the sender's clock, but never after its
- * arrival, and at most 30 days before it, where the user would not see it. `number` keeps messages of the same
- * millisecond in their order of arrival.
- */
-export function positionFromTimestamps(
-  sentAtMs: number,
-  arrivedAtMs: number,
-  number: number,
-): number {
-  const timeMs = Math.max(0, arrivedAtMs - ageMaxMs, Math.min(sentAtMs, arrivedAtMs))
-  return Math.floor(Math.min(timeMs, positionTimeMsMax)) * 1_000 + (number % 1_000)
 }
 
 /**
@@ -109,71 +76,6 @@ export async function nextSendTimeMs(
   const nextMs = Math.max(deps.timeMs(), deletedUntilMs + 1, ...recentTimesMs.map((ms) => ms + 1))
   // A received message may carry the largest valid time, which must not be exceeded.
   return Math.min(nextMs, timeMsMax)
-}
-
-/**
- * Returns the position of a new message: the one that its times give it, but after every message that its author had
- * seen. A position never changes afterwards. Those from `future` on stem from a wrong clock.
- */
-async function positionAfterSeenMessages(
-  transaction: Transaction,
-  conversation: string,
-  { byTimes, future }: { readonly byTimes: number; readonly future: number },
-  wasSeenByAuthor: (row: HistoryRow) => boolean,
-): Promise<number> {
-  const below: number[] = []
-  let place = byTimes
-  let before = Number.MAX_SAFE_INTEGER
-  for (let rows = 1; rows > 0; rows = Math.min(4 * rows, neighboursMax - below.length)) {
-    const page = await transaction.readHistoryPage(conversation, before, rows)
-    const end = page.findIndex((row) => (row.place ?? 0) < byTimes || wasSeenByAuthor(row))
-    below.push(...page.slice(0, end === -1 ? page.length : end).map((row) => row.place ?? 0))
-    const last = page[end]
-    if (last?.place !== undefined) {
-      // After a row from a wrong clock, times no longer space the rows. So room is left for messages that arrive late.
-      const room =
-        last.place < future ? 0 : Math.min(2 ** 24, (below.at(-1) ?? Infinity) - last.place)
-      place = Math.max(byTimes, last.place + 1 + Math.floor(room / 16))
-    }
-    if (last !== undefined || page.length < rows) break
-    before = below.at(-1) ?? 0
-  }
-  // No two rows may share a position.
-  for (const taken of below.reverse()) if (taken === place) place += 1
-  return place
-}
-
-/**
- * Returns the first row up to a position that the same author has written later, if any. If the author's clock is ahead, such
- * rows are sorted by their arrival, which can precede the date of a message that they have overtaken.
- */
-async function findOvertakingRow(
-  transaction: Transaction,
-  { conversation, sender, sentAtMs, arrivedAtMs }: NewMessage,
-  byTimes: number,
-): Promise<HistoryRow | undefined> {
-  // Only for a late message is it worth reading past the earlier rows of other authors.
-  const isPrompt = arrivedAtMs >= sentAtMs && arrivedAtMs < sentAtMs + reorderingMs
-  let found: HistoryRow | undefined
-  for (let before = byTimes + 1, read = 0; read < overtakingRowsMax; ) {
-    const rows = Math.min(read + 1, historyPageMax)
-    read += rows
-    const page = await transaction.readHistoryPage(conversation, before, rows)
-    for (const row of page) {
-      const isLater = row.sentAtMs > sentAtMs && row.sentAtMs <= row.arrivedAtMs + clockAheadMsMax
-      const isByAuthor = row.sender === sender
-      if (isLater && isByAuthor) found = row
-      if (!isLater && (isPrompt || (isByAuthor && row.kind === 'text'))) return found
-      before = row.place ?? 0
-    }
-    if (page.length < rows || before < (sentAtMs - clockAheadMsMax) * 1_000) break
-  }
-  return found
-}
-
-/** Steps back by one position for each millisecond, which leaves room for every message that was written in between. */
-function positionBefore(place: number, earlierMs: number): number {
-  return Math.max(0, place - Math.ceil(Math.min(Math.max(0, earlierMs), orderedAgeMsMax)))
 }
 
 export interface NewMessage extends Presentation {
@@ -216,51 +118,12 @@ export async function addMessageToHistory(
     isWrittenHere,
     ...others
   } = input
-  const { sentAtMs, arrivedAtMs } = input
-  // A missed message gets the same position whether it is resent or requested, and however long our absence was.
-  const { absence } = transaction.find('streams', conversation) ?? {}
-  const dueAtMs =
-    absence && sentAtMs <= absence.untilMs && arrivedAtMs < absence.untilMs + ageMaxMs
-      ? Math.min(arrivedAtMs, Math.max(sentAtMs, absence.sinceMs))
-      : arrivedAtMs
-  const excessAgeMs = dueAtMs - ageMaxMs - sentAtMs
-  const number = transaction.nextNumber()
-  // Very late messages have one position for each millisecond, so a number would move them past each other.
-  const byTimes = positionBefore(
-    positionFromTimestamps(sentAtMs, dueAtMs, excessAgeMs > 0 ? 0 : number),
-    excessAgeMs,
-  )
-  const nowMs = deps.timeMs()
-  const future = (nowMs + 60_000) * 1_000
-  const isLaterOfAuthor = (row: HistoryRow): boolean =>
-    row.kind === 'text' && row.sender === sender && row.sentAtMs > sentAtMs && row.sentAtMs <= nowMs
-  // A row that is dated too far back stands later than its date, and must not pull another author's messages along.
-  const isEarlier = (row: HistoryRow): boolean =>
-    row.sentAtMs < sentAtMs && (row.sender === sender || row.sentAtMs >= row.arrivedAtMs - ageMaxMs)
-  // A join note precedes the messages that were written while the Welcome was on its way. A row dated in the future got its
-  // position from a wrong clock, and also precedes this message.
-  const wasSeenByAuthor = (row: HistoryRow) =>
-    isWrittenHere ||
-    ((row.note === 'joined' || row.note === 'unknown-members') &&
-      row.sentAtMs < sentAtMs + welcomeTransitMsMax) ||
-    isEarlier(row) ||
-    ((row.place ?? 0) >= (nowMs + 1) * 1_000 && !isLaterOfAuthor(row))
-  const overtaking = isWrittenHere
-    ? undefined
-    : await findOvertakingRow(transaction, input, byTimes)
-  const ceiling = overtaking?.place ?? Infinity
-  const wanted = overtaking ? positionBefore(ceiling, overtaking.sentAtMs - sentAtMs) : byTimes
   const key = messageKeyOf(conversation, sender, id)
   const { reactions } = isWrittenHere ? {} : await consumeEarlyUpdates(transaction, key)
   const row: HistoryRow = {
     key,
     shelf: conversation,
-    place: await positionAfterSeenMessages(
-      transaction,
-      conversation,
-      { byTimes: wanted, future },
-      (row) => (row.place ?? 0) < ceiling && wasSeenByAuthor(row),
-    ),
+    place: await chooseMessagePosition(deps, transaction, input),
     kind: 'text',
     direction: sender === deps.name ? 'out' : 'in',
     conversation,

@@ -11,8 +11,8 @@ import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { Delivery, HistoryRow, UpdateTarget } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { updatesPartitionOf } from '../store/update-rows.js'
-import { positionFromTimestamps } from './history.js'
 import { putWithExpiry } from './message-expiry.js'
+import { positionFromTimestamps } from './message-positions.js'
 
 export interface MessageUpdate extends Presentation {
   readonly conversation: string

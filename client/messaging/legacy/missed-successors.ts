@@ -8,7 +8,7 @@ import { bytesToHex, equalBytes, hexToBytes } from '../../../proto/basics/bytes.
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
-import { positionFromTimestamps } from '../conversations/history.js'
+import { positionFromTimestamps } from '../conversations/message-positions.js'
 import { queueRemovalNotice } from '../groups/own-removal.js'
 import { isUnconfirmedAfterAbsence, logVerdictOf } from '../groups/resync/resync-state.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'

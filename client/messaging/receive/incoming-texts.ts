@@ -16,12 +16,9 @@ import { presentationOf } from '../content/message-presentation.js'
 import { sanitizeFileName } from '../content/safe-file-name.js'
 import { findEarlyUpdates, storeEarlyUpdates } from '../conversations/early-message-updates.js'
 import { deliveryFromEarlyReceipt } from '../conversations/early-receipts.js'
-import {
-  addMessageToHistory,
-  positionFromTimestamps,
-  putChangedMessage,
-} from '../conversations/history.js'
+import { addMessageToHistory, putChangedMessage } from '../conversations/history.js'
 import { copyExpiryMs } from '../conversations/message-expiry.js'
+import { positionFromTimestamps } from '../conversations/message-positions.js'
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
 import { findMessageKey } from '../legacy/message-keys.js'
 import { startExpiryOnReply } from '../legacy/read-by-reply.js'

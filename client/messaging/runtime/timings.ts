@@ -235,8 +235,8 @@ export const lookupJustAskedMs = 1_000
 
 // Deletion and expiry
 
-/** The longest time by which a message's position in the history can precede its arrival. */
-export const deletionLateMsMax = 30 * 86_400_000
+/** How far before its arrival a late message is sorted: 30 days, and the room that keeps still older ones in order. */
+export const deletionLateMsMax = 37 * 86_400_000
 
 /** The allowed difference between the times at which two of our devices date the same message. */
 export const deletionClockToleranceMs = 2_000

@@ -1,7 +1,7 @@
 /** Tests that the delivery state of each message is accurate, and gives a reason if the message cannot be sent. */
 import t from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
-import { positionFromTimestamps } from '../../../client/messaging/conversations/history.js'
+import { positionFromTimestamps } from '../../../client/messaging/conversations/message-positions.js'
 import { NothingSavedError } from '../../../client/messaging/store/message-store.js'
 import { createInMemoryMessageStore } from '../../../client/messaging/store/store-in-memory.js'
 import { matches } from '../../support/matches.js'

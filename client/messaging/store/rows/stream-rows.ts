@@ -109,6 +109,8 @@ export interface StreamsRow extends Row {
   readonly first: number
   /** The date of our last message. The next one is dated later, even if that one has disappeared. */
   readonly lastSentAtMs?: number
+  /** The highest position of a message that came so late that it stands after its date. */
+  readonly lastDisplaced?: number
   /** When this device last changed each setting, and the epoch in which it has sent the change. */
   readonly ownChanges?: Partial<Record<Setting, { readonly atMs: number; readonly epoch: number }>>
   /** When the note about the current gap is due, and the key of its history row once it is shown. */
