@@ -17,7 +17,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Setting } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { scheduleRequest } from '../streams/gap-requests.js'
-import { streamsRowOf, updateStreamsRow } from '../streams/streams.js'
+import { streamsRowOf, supportingDevicesOf, updateStreamsRow } from '../streams/streams.js'
 import { reportedPictureOf } from './group-picture.js'
 import { reportedTitleOf } from './group-title.js'
 
@@ -141,16 +141,22 @@ export async function resendOutdatedSettings(
   }
 }
 
-/** Asks a few more members, admins first, for the settings of a group that we have joined, because the inviter may have missed or withheld one. */
+/**
+ * Asks a few more members, admins first, for the settings of a group that we have joined, because the inviter may have missed or withheld
+ * one. An inviter with an older client may send none. Then all members are asked, because any few of them may be away.
+ */
 export function requestFurtherSnapshots(
   deps: MessengerDeps,
   transaction: Transaction,
   group: GroupRow,
   inviter: string,
 ): void {
+  const row = streamsRowOf(transaction, group.conversation)
+  const isInviterOlder = row.readers.some((one) => one.name === inviter && !one.isSupported)
   const names = readerNamesOf(transaction, group)
     .filter((one) => one !== deps.name && one !== inviter)
+    .filter((one) => supportingDevicesOf(row, one).length > 0)
     .sort((a, b) => Number(isAdmin(group, b)) - Number(isAdmin(group, a)))
-  for (const name of names.slice(0, snapshotSourcesMax))
+  for (const name of isInviterOlder ? names : names.slice(0, snapshotSourcesMax))
     scheduleRequest(deps, transaction, group.conversation, name, { isProbe: true })
 }

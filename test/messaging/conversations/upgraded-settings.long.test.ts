@@ -1,4 +1,4 @@
-/** Tests that a device still passes on the settings that it has changed with 0.3.0. */
+/** Tests that a newcomer gets the settings of a group whose members run 0.3.0, or did when they changed them. */
 import t from 'tap'
 import { hour, minute, whileLosing } from './gaps.js'
 import { createWorld, type Device, openUser } from './people.js'
@@ -36,3 +36,39 @@ t.test(
     t.equal((await dave.memory.get('conversations', key))?.door?.link?.entry, 'anybody')
   },
 )
+
+for (const { inviter, older, absent } of [
+  { inviter: 'bob', older: ['bob'], absent: ['alice', 'carol', 'dave'] },
+  { inviter: 'alice', older: ['bob', 'carol', 'dave'], absent: [] },
+]) {
+  const situation = absent.length > 0 ? 'are away and its inviter runs 0.3.0' : 'run 0.3.0'
+  t.test(`a newcomer gets the title if the first three members ${situation}`, async (t) => {
+    const world = createWorld(2)
+    const { clock } = world
+    const released = await loadReleasedMessenger('cc07c4f')
+    const names = ['alice', 'bob', 'carol', 'dave', 'erin', 'frank']
+    const devices = new Map<string, Device>()
+    const device = (name: string) => devices.get(name) as Device
+    for (const name of names) {
+      const [old] = older.includes(name) ? await openReleasedDevices(world, name, released) : []
+      devices.set(name, old ?? (await openUser(world, name)))
+    }
+    const key = await device('alice').messenger.createGroup('Walks', names.slice(1))
+    await clock.pass(minute)
+    for (const name of names.slice(1)) await device(name).messenger.acceptRequest(key)
+    await clock.pass(2 * hour)
+    await whileLosing(device('alice'), async () => {
+      await device('frank').messenger.rename(key, 'Runs')
+      await clock.pass(minute)
+      for (const name of ['frank', ...absent.slice(1)]) await device(name).messenger.close()
+    })
+    if (absent.length > 0) await device('alice').messenger.close()
+
+    const grace = await openUser(world, 'grace')
+    await device(inviter).messenger.invite(key, ['grace'])
+    await clock.pass(minute)
+    await grace.messenger.acceptRequest(key)
+    await clock.pass(hour)
+    t.equal(grace.messenger.conversation(key)?.title, 'Runs')
+  })
+}
