@@ -1,4 +1,5 @@
 /** Tells whether the mailboxes may still bring a commit or a Welcome, so that other work on a group should wait. */
+import { isBackAfterAbsence } from '../../membership/own-absence.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { firstReadsWaitMs, loginAfterOpeningMs, logReadIntervalMs } from '../../runtime/timings.js'
 import type { WorkQueue } from '../../runtime/work-queues.js'
@@ -18,11 +19,23 @@ export function isUpToDate(deps: MessengerDeps): boolean {
   return timeMs() - Math.max(...readAtMs, 0) <= timings.awayMs
 }
 
-function isBeforeFirstRead({ homes }: MessengerDeps): boolean {
-  const present = homes()
+/** Whether a home node is about to be read for the first time in this run, or since a long absence. */
+function isBeforeFirstRead(deps: MessengerDeps): boolean {
+  const present = deps.homes()
   return (
-    present.every(({ readAtMs }) => readAtMs === undefined) &&
-    present.some(({ state }) => state === 'live' || state === 'connecting')
+    present.some(({ state }) => state === 'live' || state === 'connecting') &&
+    (present.every(({ readAtMs }) => readAtMs === undefined) || isAbsenceUnrecorded(deps))
+  )
+}
+
+/** Whether a long absence has yet to start its resyncs, because the device has just woken up or is still storing its first read. */
+function isAbsenceUnrecorded(deps: MessengerDeps): boolean {
+  const { transactions, clock, timings } = deps
+  return (
+    isBackAfterAbsence(deps, transactions) &&
+    transactions
+      .list('homeNodes')
+      .every(({ readAtMs, readAtOwnMs = readAtMs }) => clock.nowMs() - readAtOwnMs > timings.awayMs)
   )
 }
 
