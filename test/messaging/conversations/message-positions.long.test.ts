@@ -1,5 +1,6 @@
 /** Tests that an author's messages keep their order, whatever their times of arrival and the order in which they are stored. */
 import t from 'tap'
+import { shuffled } from '../../../client/core/shuffled.js'
 import {
   addMessageToHistory,
   addSystemMessage,
@@ -38,11 +39,7 @@ async function openHistory(seed: number) {
   const below = (limit: number) => Buffer.from(random(6)).readUIntBE(0, 6) % limit
   return {
     below,
-    shuffled: (arrivals: readonly Arrival[]) =>
-      arrivals
-        .map((arrival) => ({ arrival, rank: below(2 ** 40) }))
-        .sort((a, b) => a.rank - b.rank)
-        .map(({ arrival }) => arrival),
+    shuffled: (arrivals: readonly Arrival[]) => shuffled(arrivals, random),
     join: (atMs: number) =>
       transactions.step(async (transaction) =>
         addSystemMessage(deps, transaction, { conversation, note: 'joined', sender: 'dave', atMs }),
