@@ -285,6 +285,31 @@ t.test('a delivery state counts from the time at which it was first reported', (
   t.end()
 })
 
+t.test('a name that declines a group and joins later is owed only the later messages', (t) => {
+  const ledger = new DeliveryLedger(({ sentence }) => t.fail(sentence))
+  const write = (text: string): void =>
+    ledger.write({ text, from: 'alice', device: 'alice-1', conversation: 'group', atMs: 0 }, [
+      'bob',
+      'carol',
+    ])
+  const waiverOf = (text: string, name: string) => {
+    const message = ledger.find(text)
+    return message === undefined ? 'untracked' : ledger.waiverOf(message, name)
+  }
+  write('before')
+  ledger.doubtMembership('group', 'bob')
+  t.equal(waiverOf('before', 'bob'), 'declined')
+  for (const name of ['bob', 'carol']) {
+    ledger.invite('group', name)
+    ledger.confirmMembership('group', name)
+  }
+  write('after')
+  t.equal(waiverOf('before', 'bob'), 'reader left')
+  t.equal(waiverOf('after', 'bob'), undefined)
+  t.equal(waiverOf('before', 'carol'), undefined, 'an invitation alone excuses nothing')
+  t.end()
+})
+
 t.test('devices that show a message differently are named', async (t) => {
   t.equal(
     describeDifferingDeviceViews(

@@ -182,7 +182,7 @@ export const groupEvents: readonly SimulationEvent[] = [
         nonStrangerNamesExcept(simulation, [device.name, ...group.members]),
       )
       if (name === undefined) return undefined
-      simulation.ledger.rights.recordMembersAdded(group.key, [name])
+      simulation.ledger.invite(group.key, name)
       const description = `${device.name} adds ${name} to ${group.title}`
       const isMade = ({ members }: Conversation) => members.includes(name)
       return makeGroupChange(

@@ -188,6 +188,15 @@ export class DeliveryLedger {
     }
   }
 
+  /**
+   * Records the invitation of a name that the inviter does not list. If the name may have declined an earlier invitation,
+   * this shows that it has, and declining is leaving.
+   */
+  invite(group: string, name: string): void {
+    if (this.isMembershipInDoubt(group, name)) this.leave(group, name)
+    this.rights.recordMembersAdded(group, [name])
+  }
+
   /** Records that a name has left a group or was removed. After that it must neither read nor change anything there. */
   remove(group: string, name: string, atMs: number): void {
     this.leave(group, name)
