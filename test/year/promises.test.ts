@@ -3,6 +3,7 @@ import t from 'tap'
 import type { RowChange } from '../../client/messaging/store/message-store.js'
 import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import { DeliveryLedger, isValidTransition, type TrackedMessage } from '../../tools/year/ledger.js'
+import { DeliveryChecks } from '../../tools/year/promises/delivery-checks.js'
 import { DeviceView } from '../../tools/year/promises/device-view.js'
 import { Facts } from '../../tools/year/promises/facts.js'
 import { awake, OnlineTimes, running } from '../../tools/year/promises/online-times.js'
@@ -130,6 +131,41 @@ t.test('the limit of a request counts what all writers have in that chat now', a
   t.equal(view.countShownIn('ab'), 2)
   view.apply([{ table: 'history', remove: 'bob' }], 0)
   t.equal(view.countShownIn('ab'), 1)
+})
+
+t.test('an edit may wait only if its message has just come in a large gap', async (t) => {
+  const copies = new Map()
+  const facts = {
+    nowMs: 30 * dayMs,
+    simulation: {},
+    viewOf: () => ({ copies }),
+    chatKeyFor: () => 'ab',
+    chatOn: () => ({ standing: 'open' }),
+    arrivalsOf: () => [],
+  }
+  const checks = new DeliveryChecks(facts, {})
+  const reader = { id: 'bob-1', name: 'bob' }
+  const show = (text: string, characters: number, shownAtMs: number) => {
+    const message = {
+      text,
+      characters,
+      from: 'alice',
+      conversation: 'ab',
+      atMs: 0,
+      readers: [reader],
+    }
+    copies.set(text, { shownAtMs })
+    checks.recordWritten(message)
+    checks.check()
+    return message
+  }
+  const [prompt, late] = [show('prompt', 10, minuteMs), show('late', 10, facts.nowMs)]
+  t.notOk(checks.isInLargeGap(late, reader), 'the gap is small')
+  show('long', 350_000, facts.nowMs)
+  t.ok(checks.isInLargeGap(late, reader))
+  t.notOk(checks.isInLargeGap(prompt, reader), 'the reader had the message before the gap')
+  facts.nowMs += 2 * dayMs
+  t.notOk(checks.isInLargeGap(late, reader), 'the author has had time to go on')
 })
 
 t.test('findings are grouped by promise', async (t) => {

@@ -26,6 +26,8 @@ interface Comparison {
   readonly authors?: readonly string[]
   /** Set if a device has to ask other users for the value, which it does only in an accepted chat. */
   readonly isRequestOn?: (device: Device) => boolean
+  /** Set if the value may reach a device as part of a large gap. */
+  readonly isInLargeGapOn?: (device: Device) => boolean
 }
 
 const settings = {
@@ -41,6 +43,7 @@ export class AgreementChecks {
   constructor(
     private readonly facts: Facts,
     private readonly verdicts: Verdicts,
+    private readonly isInLargeGap: (message: WrittenMessage, reader: Device) => boolean,
   ) {}
 
   check(messages: readonly WrittenMessage[]): void {
@@ -158,6 +161,7 @@ export class AgreementChecks {
         facts.lostUpdates.has(text) ||
         !message.readers.some((one) => one.name === from && facts.isOwned(one)),
       isRequestOn: (device) => facts.isRequestOn(device, facts.chatKeyFor(device, message)),
+      isInLargeGapOn: (device) => this.isInLargeGap(message, device),
       valueOn: (device) => {
         const copy = facts.viewOf(device).copies.get(text)
         if (copy === undefined || copy.isRemoved) return undefined
@@ -230,12 +234,9 @@ export class AgreementChecks {
   }
 
   /** Two devices must agree once they have been online for four turns, together with a source of the value. */
-  #isOverdue(
-    { property, subject, sources, authors = [], isRequestOn, isLostAtSource }: Comparison,
-    pair: readonly Device[],
-    difference: Expectation,
-  ): boolean {
+  #isOverdue(comparison: Comparison, pair: readonly Device[], difference: Expectation): boolean {
     const { facts, verdicts } = this
+    const { property, subject, sources, isLostAtSource } = comparison
     const key = `${property} ${subject}`
     if (pair.some(({ isOpen }) => !isOpen)) return false
     if (isLostAtSource && pair[0]?.name !== pair[1]?.name) {
@@ -252,10 +253,7 @@ export class AgreementChecks {
       sources?.flatMap((name) => facts.devicesOf(name)).filter((one) => !isNewAndAlone(one)) ?? pair
     const current = all.filter(({ isReleased }) => !isReleased)
     if (current.length === 0) verdicts.excuse(all.length > 0 ? '0.3.0' : 'writer left', key)
-    const excuse =
-      isRequestOn && pair.some(isRequestOn)
-        ? 'not accepted'
-        : this.#postponementOf(pair, current, authors)
+    const excuse = this.#postponementOf(comparison, pair, current)
     if (verdicts.postpone(difference, excuse, key)) return false
     const parties = [running, ...pair.map(({ id }) => id)]
     const deadlines = current.map(({ id }) =>
@@ -265,11 +263,13 @@ export class AgreementChecks {
   }
 
   #postponementOf(
+    { authors = [], isRequestOn, isInLargeGapOn }: Comparison,
     pair: readonly Device[],
     sources: readonly Device[],
-    authors: readonly string[],
   ): Postponement | undefined {
     const { facts } = this
+    if (isRequestOn && pair.some(isRequestOn)) return 'not accepted'
+    if (isInLargeGapOn && pair.some(isInLargeGapOn)) return 'large gap'
     const devices = [...pair, ...sources]
     const names = devices.map(({ name }) => name)
     if (devices.some((device) => facts.awaitsKeyDecision(device, names))) return 'key changed'

@@ -103,6 +103,12 @@ export class DeliveryChecks {
     return messages > requestLimits.messages || characters > requestLimits.characters
   }
 
+  /** Returns whether a message has come late, in a gap so large that its edit may still wait for the author's daily limit. */
+  isInLargeGap(message: WrittenMessage, reader: Device): boolean {
+    const { shownAtMs = 0 } = this.facts.viewOf(reader).copies.get(message.text) ?? {}
+    return shownAtMs - message.atMs > dayMs && this.#mayAuthorPause(message, reader)
+  }
+
   #isDecided(expected: ExpectedMessage, subject: string): boolean {
     const { facts, verdicts } = this
     const { message, reader } = expected
@@ -115,7 +121,10 @@ export class DeliveryChecks {
       shownAtMs - message.atMs > dayMs &&
       !this.#wasFetched(expected, shownAtMs)
     )
-      this.#recentRepairsOf(expected).push({ atMs: shownAtMs, characters: message.characters })
+      this.#recentRepairsOf(message, reader).push({
+        atMs: shownAtMs,
+        characters: message.characters,
+      })
     if (shownAtMs !== undefined && shownAtMs <= fetchDueAtMs) return true
     const waiver = this.#waiverOf(expected) ?? this.#repairWaiverOf(expected, fetchDueAtMs)
     if (waiver !== undefined) {
@@ -149,7 +158,12 @@ export class DeliveryChecks {
       )
   }
 
-  #recentRepairsOf({ message, reader }: ExpectedMessage): Repair[] {
+  #mayAuthorPause(message: WrittenMessage, reader: Device): boolean {
+    const repairs = this.#recentRepairsOf(message, reader)
+    return repairs.reduce((sum, one) => sum + one.characters, 0) > repairCharactersMax
+  }
+
+  #recentRepairsOf(message: WrittenMessage, reader: Device): Repair[] {
     const key = `${reader.id} ${message.from} ${message.conversation}`
     const recent = (this.#repairs.get(key) ?? []).filter(
       ({ atMs }) => this.facts.nowMs - atMs < 2 * dayMs,
@@ -333,8 +347,7 @@ export class DeliveryChecks {
     const needsLog = facts.hasJustReturned(reader, facts.nowMs)
     if (needsLog && facts.arrivalsOf(text, reader).some(({ group }) => facts.isSequencerOff(group)))
       return 'log off'
-    const repaired = this.#recentRepairsOf(expected).reduce((sum, one) => sum + one.characters, 0)
-    if (repaired > repairCharactersMax) return 'large gap'
+    if (this.#mayAuthorPause(message, reader)) return 'large gap'
     const isFull = facts.nowMs - (facts.fullAtMs.get(reader.name) ?? -Infinity) < hourMs
     return isFull && waiting.length === 0 ? 'mailbox full' : undefined
   }

@@ -40,7 +40,9 @@ export class Judge {
     this.#histories = new HistoryChecks(facts, verdicts, (message, reader) =>
       this.#deliveries.isHeld(message, reader),
     )
-    this.#agreement = new AgreementChecks(facts, verdicts)
+    this.#agreement = new AgreementChecks(facts, verdicts, (message, reader) =>
+      this.#deliveries.isInLargeGap(message, reader),
+    )
     this.#groups = new GroupChecks(facts, verdicts)
   }
 
