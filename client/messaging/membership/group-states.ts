@@ -234,6 +234,15 @@ export function groupForSendingReceipts(
   return groups.findLast((group) => !group.isSuperseded)
 }
 
+/**
+ * Returns the MLS group whose devices are a conversation's readers, and in which its gaps are filled. Our own devices still read
+ * a direct conversation whose other name has lost all its devices there.
+ */
+export function groupForSyncing(reading: RowReader, conversation: string): GroupRow | undefined {
+  const latest = reading.find('conversations', conversation)?.groups.at(-1)
+  return groupForSendingReceipts(reading, conversation) ?? reading.find('groups', latest ?? '')
+}
+
 /** Returns the sorted names of a group's members, including our own. */
 export function memberNamesOf(group: Pick<GroupRow, 'members'>): string[] {
   return [...new Set(group.members.map(({ name }) => name))].sort()

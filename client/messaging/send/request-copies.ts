@@ -5,12 +5,13 @@
 
 import type { TextStateContent } from '../content/content.js'
 import { hasKey, loadMlsState } from '../membership/group-states.js'
-import { supportsMessageStates, supportsStreams } from '../mls/leaf-capabilities.js'
+import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import { requestCopyGroupsSearchedMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { attendedMs } from '../runtime/timings.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { streamsRowOf, supportingDevicesOf } from '../streams/streams.js'
 import { encryptAndQueueContent } from './outgoing-messages.js'
 import { groupsForOwnDevices, otherOwnDevices } from './sync-own-devices.js'
 
@@ -27,14 +28,10 @@ export async function requestCopiesFromOwnDevices(
   const expiresAtMs = Math.floor(deps.timeMs()) + attendedMs
   // A program that ends soon would not receive anything at its address.
   const isReachable = address !== '' && deps.timings.loginPatienceMs === 0
-  const listed = otherOwnDevices(deps, transaction)
-  // The leaves decide, because a conversation whose other name is retired has no current list of readers.
-  const state = await loadMlsState(deps, transaction, group.key)
-  const direct = group.members
-    .filter(({ leafIndex }) => isReachable && supportsStreams(state, leafIndex))
-    .map(({ deviceKey }) => deviceKey)
-    .filter((key) => hasKey(listed, key))
-  const others = listed.filter((key) => !hasKey(direct, key))
+  const direct = isReachable
+    ? supportingDevicesOf(streamsRowOf(transaction, group.conversation), deps.name)
+    : []
+  const others = otherOwnDevices(deps, transaction).filter((key) => !hasKey(direct, key))
   for (const [devices, content] of [
     [direct, { kind: 'direct-address', address, expiresAtMs }],
     [others, copyRequest],

@@ -3,7 +3,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { streamsMax } from '../content/content-extensions.js'
 import {
-  groupForSendingReceipts,
+  groupForSyncing,
   hasKey,
   isUnlistedByContact,
   peekMlsState,
@@ -37,7 +37,7 @@ export function updateReaders(
   group: GroupRow,
   state: MlsGroupHandle,
 ): void {
-  if (groupForSendingReceipts(transaction, group.conversation)?.key !== group.key) return
+  if (groupForSyncing(transaction, group.conversation)?.key !== group.key) return
   const row = streamsRowOf(transaction, group.conversation)
   const leaves = group.members.filter(({ leafIndex }) => leafIndex !== group.ownLeaf)
   const { recoveringNames: recovering = [] } = row

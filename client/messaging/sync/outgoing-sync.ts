@@ -12,7 +12,7 @@ import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
 import { isStateCurrent, resyncStateOf } from '../groups/resync/resync-state.js'
 import { sharedSettingsOf } from '../groups/shared-settings.js'
 import { repeatLastCommitIfReplaced } from '../legacy/missed-leaf-updates.js'
-import { activeGroupOf, hasKey } from '../membership/group-states.js'
+import { activeGroupOf, groupForSyncing, hasKey } from '../membership/group-states.js'
 import { departedNamesOf, readerNamesOf } from '../membership/removed-senders.js'
 import {
   answerBytesMax,
@@ -98,8 +98,7 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
     tasks.push({ dueAtMs, run: (transaction) => showGapNote(deps, transaction, key) })
   }
   const active = activeGroupOf(reading, conversation)
-  // Our own devices still read a direct conversation whose other name has lost all its devices there.
-  const group = active ?? reading.find('groups', conversation?.groups.at(-1) ?? '')
+  const group = conversation && groupForSyncing(reading, key)
   if (
     group === undefined ||
     conversation?.standing === 'left' ||

@@ -152,6 +152,31 @@ t.test('a device in use gets copies at once, and no node sees them', async (t) =
   await close([laptop, phone, bob])
 })
 
+t.test(
+  'a returning device gets the messages of a chat that it joins after the other name has retired',
+  async (t) => {
+    const { place, laptop, phone, bob } = await acquainted(68)
+    const { clock } = place
+    const carol = await openUser(place, 'carol')
+    await phone.messenger.createGroup('Walks', ['carol'])
+    await clock.pass(minuteMs)
+    await close([phone, carol])
+    const recovered = new Device(place, 'carol')
+    register(place, 'carol', [recovered], 2, carol.signer.publicKey)
+    await recovered.open()
+    await clock.pass(60 * minuteMs)
+    await laptop.messenger.send('carol', 'expired')
+    await clock.pass(minuteMs)
+    await close([recovered])
+    place.office.retire('carol')
+    await clock.pass(16 * 24 * 60 * minuteMs)
+    await phone.open()
+    await clock.pass(180 * minuteMs)
+    t.strictSame(await phone.texts('@carol'), ['expired'])
+    await close([laptop, phone, bob])
+  },
+)
+
 t.test('copies come at once although the latest chat has lost its other name', async (t) => {
   const { place, laptop, phone, bob } = await acquainted(67)
   const { clock } = place
