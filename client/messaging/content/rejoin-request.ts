@@ -41,6 +41,8 @@ export interface RejoinClaim {
   readonly deviceKey: Uint8Array
   /** The time of sending by the nodes' clocks, in ms since 1970. */
   readonly sentAtMs: number
+  /** Set if the device knows the group's successor. Only devices with the capability 0xF534 can read such a request. */
+  readonly isReplaced?: true
 }
 
 export interface RejoinRequest extends RejoinClaim {
@@ -99,6 +101,7 @@ export function decodeRejoinRequest(
     name,
     deviceKey,
     sentAtMs: expectTimestampMs(claim.sentAtMs, 'Sent at'),
+    ...(claim.isReplaced && { isReplaced: true }),
     turn,
   }
 }

@@ -71,12 +71,18 @@ export async function answerInSuccessor(
   if (isOut || !hasKey(memberDevicesOf(next, name), deviceKey)) return
   const { readers, nextIndex } = streamsRowOf(transaction, old.key)
   const reader = findByDevice(readers, deviceKey)
-  if (request.epoch === 0 && reader && reader.fromIndex < nextIndex) {
-    // Older clients resend nothing. The user's other device says so, if there is one.
-    const needsNote = name === deps.name || memberDevicesOf(old, name).length === 1
+  const getsCommits = await sendMissedLeafUpdates(deps, transaction, old, request)
+  const hasNeverJoined = request.epoch === 0
+  // A device that does not know the successor yet would show a message of both groups twice.
+  const staysBehind =
+    hasNeverJoined || (request.isReplaced && request.epoch < old.epoch && !getsCommits)
+  if (staysBehind && reader && reader.fromIndex < nextIndex) {
+    // Older clients resend nothing. The user's other device says so, if there is one. A device with a state adds its own note.
+    const needsNote =
+      hasNeverJoined && (name === deps.name || memberDevicesOf(old, name).length === 1)
     await resendInSuccessor(deps, transaction, { old, next }, reader, { needsNote })
   }
-  await sendMissedLeafUpdates(deps, transaction, old, request)
+  if (request.isReplaced) return
   const id = groupReplacedReceiptIdOf(request.id)
   const { conversation } = next
   scheduleReceipt(deps, transaction, { conversation, sender: name, id, isUrgent: true })

@@ -1,4 +1,4 @@
-/** Sends the messages of a replaced group to a device that has never joined it, and so cannot request them. It stores them in the successor. */
+/** Sends the messages of a replaced group to a device that has never joined it or cannot catch up, and so cannot request them. It stores them in the successor. */
 
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { trustedDevicesOf } from '../contacts/contacts.js'

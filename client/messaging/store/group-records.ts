@@ -64,7 +64,7 @@ export const removedDevices: GroupRecords<{ readonly name?: string } & RemovalDo
 export const earlierRemovals: GroupRecords<{ readonly rejoinedEpoch: number }> =
   recordsOfKind('earlier-removal')
 
-/** When the messages of a replaced group were resent to a device that had never joined it. The id is its key (hex). */
+/** When the messages of a replaced group were resent to a device that could not read them there. The id is its key (hex). */
 export const resentInSuccessor: GroupRecords = recordsOfKind('resent-in-successor')
 
 /** Our commit that had no answer when a successor replaced the group. It is kept until its epoch ends. */

@@ -8,6 +8,7 @@ import type { Content } from '../content/content.js'
 import { encodeContent } from '../content/content.js'
 import { answerDepartedMax } from '../content/sync-content.js'
 import { showGapNote } from '../conversations/gap-notes.js'
+import { askOutsideReplacedGroup } from '../groups/resync/ask-members.js'
 import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
 import { isStateCurrent, resyncStateOf } from '../groups/resync/resync-state.js'
 import { sharedSettingsOf } from '../groups/shared-settings.js'
@@ -224,8 +225,10 @@ async function sendRequest(
   // Two users may be away for weeks in turn, so the first request waits as long as a Welcome.
   const hasReturned = hasJustReturned(deps, row)
   const isLasting = (attempts === 0 || request.isHastened === true) && (hasReturned || isMissing)
-  if (hasReturned || isMissing)
+  if (hasReturned || isMissing) {
     await repeatLastCommitIfReplaced(deps, transaction, group, name, devices)
+    await askOutsideReplacedGroup(deps, transaction, group, name, devices)
+  }
   await queueContents(
     deps,
     transaction,

@@ -6,7 +6,7 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { countGapNotes } from './gaps.js'
 import { takeOver } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
-import { openDevices } from './people.js'
+import { openDevices, openUser } from './people.js'
 import { closeAll, updateLeaf } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
@@ -40,20 +40,54 @@ t.test(
   },
 )
 
-t.test('a member who has missed more commits than are kept sees a note', async (t) => {
-  const { clock, office, bob, carol, key, current } = await missedByCarol(
-    t,
-    5035,
-    keptUpdatesMax + 2,
+t.test(
+  'a member who has missed more commits than are kept gets the messages and a note',
+  async (t) => {
+    const { clock, office, bob, carol, key, current } = await missedByCarol(
+      t,
+      5035,
+      keptUpdatesMax + 2,
+    )
+    await clock.pass(15 * dayMs)
+    office.silent.add('alice')
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(2 * dayMs)
+    await carol.open()
+    await clock.pass(3 * hourMs)
+    t.not(current(carol), key)
+    t.strictSame(await carol.texts(current(bob)), ['Hello', 'Hello', 'Hello', 'Last'])
+    t.equal(await countGapNotes(carol, current(bob)), 1, 'the older client resends nothing')
+  },
+)
+
+t.test('an author who returns later still supplies a member who cannot catch up', async (t) => {
+  const { place, clock, office, bob, carol, dave, key, current } = await createMixedGroup(t, 5036)
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(hourMs)
+  await dave.messenger.acceptRequest(key)
+  await carol.messenger.deleteForMe(
+    (await carol.messenger.history(key))
+      .filter(({ sender, text }) => sender === 'bob' && text === 'Hello')
+      .map((one) => one.key),
   )
+  await carol.messenger.close()
+  await openUser(place, 'erin').then(({ messenger }) => messenger.close())
+  for (let i = 0; i < keptUpdatesMax + 2; i++) {
+    await (i % 2 ? bob.messenger.remove(key, 'erin') : bob.messenger.invite(key, ['erin']))
+    await clock.pass(60_000)
+  }
+  await dave.messenger.sendGroup(key, 'From dave')
   await clock.pass(15 * dayMs)
   office.silent.add('alice')
-  await bob.messenger.invite(key, ['dave'])
+  await bob.messenger.remove(key, 'alice')
   await clock.pass(2 * dayMs)
+  await dave.messenger.close()
   await carol.open()
-  await clock.pass(3 * hourMs)
+  await clock.pass(20 * dayMs)
   t.not(current(carol), key)
-  t.equal(await countGapNotes(carol, current(bob)), 1)
+  await dave.open()
+  await clock.pass(14 * dayMs)
+  t.strictSame(await carol.texts(current(bob)), ['Hello', 'Hello', 'From dave'])
 })
 
 t.test('a returning member who writes does not wait a day for a silent sequencer', async (t) => {

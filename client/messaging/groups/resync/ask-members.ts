@@ -4,7 +4,11 @@ import { hexToBytes } from '../../../../proto/basics/bytes.js'
 import { messageIdBytes } from '../../../../proto/limits.js'
 import { trustedDevicesOf } from '../../contacts/contacts.js'
 import { suspensionOf } from '../../contacts/suspended-names.js'
-import { encodeRejoinRequest, type RejoinClaim } from '../../content/rejoin-request.js'
+import {
+  encodeRejoinRequest,
+  type RejoinClaim,
+  type RejoinRequest,
+} from '../../content/rejoin-request.js'
 import { leavesThatRepeatCommits, shouldAvoidRenewal } from '../../legacy/missed-leaf-updates.js'
 import { hasKey, loadMlsState } from '../../membership/group-states.js'
 import { epochAuthenticator } from '../../mls/epoch-key.js'
@@ -73,16 +77,8 @@ async function sendRejoinRequests(
   resync: ResyncRow,
   able: readonly LeafRow[],
 ): Promise<void> {
-  const { engine, federationId, random, name, timeMs } = deps
-  const claim: RejoinClaim = {
-    id: random(messageIdBytes),
-    groupId: hexToBytes(row.key),
-    epoch: row.epoch,
-    epochAuthenticator: epochAuthenticator(await loadMlsState(deps, transaction, row.key)),
-    name,
-    deviceKey: engine.deviceKey,
-    sentAtMs: timeMs(),
-  }
+  const { name } = deps
+  const claim = await claimOf(deps, transaction, row)
   const devices = deviceKeysByName(able)
   if (!devices.has(name) && hasOtherOwnDevices(deps, transaction, row)) devices.set(name, [])
   // A suspended member cannot answer, and the others would wait for its turn.
@@ -92,18 +88,61 @@ async function sendRejoinRequests(
     // The member may have changed its devices in the commits that we have missed.
     const listed = row.upkeep ? trustedDevicesOf(transaction, recipient) : []
     const known = (devices.get(recipient) ?? []).filter((one) => !hasKey(listed, one))
-    await sealAndQueueEnvelopes(deps, transaction, {
-      conversation: row.conversation,
-      group: row.key,
-      message: encodeRejoinRequest(federationId, engine.signer, { ...claim, turn }),
-      messageKind: 'rejoin',
-      recipients: new Map([[recipient, [...listed, ...known]]]),
-      isExpendable: true,
-    })
+    await queueRequest(deps, transaction, row, { ...claim, turn }, recipient, [...listed, ...known])
   }
   transaction.put('resyncs', {
     ...resync,
     asked: [claim.id, ...resync.asked].slice(0, membersAskedAtOnceMax),
+  })
+}
+
+/**
+ * Accompanies a gap request in a replaced group. No member can add this device there again, so its state may stay too old for
+ * that request to be read. The name then resends the missed commits, or else its messages in the successor.
+ */
+export async function askOutsideReplacedGroup(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: GroupRow,
+  name: string,
+  devices: readonly Uint8Array[],
+): Promise<void> {
+  if (transaction.find('conversations', row.key)?.continuedIn === undefined) return
+  const claim = await claimOf(deps, transaction, row)
+  await queueRequest(deps, transaction, row, { ...claim, isReplaced: true, turn: 0 }, name, devices)
+}
+
+async function claimOf(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { key, epoch }: GroupRow,
+): Promise<RejoinClaim> {
+  return {
+    id: deps.random(messageIdBytes),
+    groupId: hexToBytes(key),
+    epoch,
+    epochAuthenticator: epochAuthenticator(await loadMlsState(deps, transaction, key)),
+    name: deps.name,
+    deviceKey: deps.engine.deviceKey,
+    sentAtMs: deps.timeMs(),
+  }
+}
+
+function queueRequest(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { conversation, key: group }: GroupRow,
+  request: RejoinRequest,
+  name: string,
+  devices: readonly Uint8Array[],
+): Promise<void> {
+  return sealAndQueueEnvelopes(deps, transaction, {
+    conversation,
+    group,
+    message: encodeRejoinRequest(deps.federationId, deps.engine.signer, request),
+    messageKind: 'rejoin',
+    recipients: new Map([[name, devices]]),
+    isExpendable: true,
   })
 }
 

@@ -77,6 +77,8 @@ async function answerRejoinRequest(
   const left = isReplaced ? undefined : leftGroupAheadOf(transaction, request)
   const row = left ?? groups.find((one) => one.key === key)
   if (equalBytes(deviceKey, deps.engine.deviceKey)) return
+  // Such a request must reach no older client, in a commit or forwarded. Its sender repeats it until we know the successor.
+  if (request.isReplaced && !isReplaced) return
   const known = handledRejoins.find(transaction, key, bytesToHex(deviceKey))
   const isHandled = known !== undefined && sentAtMs <= known.atMs
   if (isHandled || Math.abs(deps.timeMs() - sentAtMs) > rejoinRequestAgeMsMax) return
