@@ -90,6 +90,39 @@ t.test('an author who returns later still supplies a member who cannot catch up'
   t.strictSame(await carol.texts(current(bob)), ['Hello', 'Hello', 'From dave'])
 })
 
+for (const commits of [1, 2]) {
+  t.test(
+    `a member on a fork of ${commits} commits gets the messages of a replaced group`,
+    async (t) => {
+      const { place, clock, office, bob, carol, key, current } = await createMixedGroup(t, 5037)
+      await openUser(place, 'erin').then(({ messenger }) => messenger.close())
+      const forgetSlots = office.backUpSlots()
+      for (const name of ['alice', 'bob', 'erin']) office.swallowed.add(name)
+      await bob.messenger.close()
+      await carol.messenger.invite(key, ['erin'])
+      await clock.pass(60_000)
+      if (commits > 1) await carol.messenger.remove(key, 'erin')
+      await clock.pass(60_000)
+      await carol.messenger.close()
+      office.swallowed.clear()
+      forgetSlots()
+      await bob.open()
+      await bob.messenger.invite(key, ['dave'])
+      await clock.pass(hourMs)
+      await bob.messenger.sendGroup(key, 'Last')
+      await clock.pass(15 * dayMs)
+      office.silent.add('alice')
+      await bob.messenger.remove(key, 'dave')
+      await clock.pass(2 * dayMs)
+      t.not(current(bob), key)
+      await carol.open()
+      await clock.pass(3 * dayMs)
+      t.equal(current(carol), current(bob))
+      t.strictSame(await carol.texts(current(bob)), ['Hello', 'Hello', 'Hello', 'Last'])
+    },
+  )
+}
+
 t.test('a returning member who writes does not wait a day for a silent sequencer', async (t) => {
   const { clock, office, alice, bob, carol, key } = await createMixedGroup(t, 5074)
   await clock.pass(dayMs)
