@@ -17,6 +17,7 @@ import {
   recordAnnouncedRemoval,
 } from '../groups/announced-removals.js'
 import { leaveGroupAndPredecessors } from '../groups/change-group.js'
+import { abandonPendingCommit } from '../groups/commits/abandoned-commits.js'
 import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
 import { isUnconfirmedAfterAbsence } from '../groups/resync/resync-state.js'
 import {
@@ -37,7 +38,6 @@ import { announceSuccessor } from '../send/announce-successor.js'
 import type { SuccessorOffer } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { keepAbandonedCommit } from './abandoned-commits.js'
 import { sequencerGoneReason } from './recreation-reasons.js'
 import { resendToWaitingDevices } from './resend-in-successor.js'
 
@@ -176,6 +176,7 @@ async function moveChangesToSuccessor(
     else if (deviceKey !== undefined && contact)
       syncGroupsWithRegistration(deps, transaction, contact)
   }
-  keepAbandonedCommit(deps, transaction, old.key)
+  // Newcomers join the successor.
+  abandonPendingCommit(deps, transaction, old.key, { keepsWelcome: false })
   dropPendingChangesAndCommits(transaction, old.key)
 }

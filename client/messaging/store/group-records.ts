@@ -67,7 +67,7 @@ export const earlierRemovals: GroupRecords<{ readonly rejoinedEpoch: number }> =
 /** When the messages of a replaced group were resent to a device that could not read them there. The id is its key (hex). */
 export const resentInSuccessor: GroupRecords = recordsOfKind('resent-in-successor')
 
-/** Our commit that had no answer when a successor replaced the group. It is kept until its epoch ends. */
+/** Our commit that had no answer when a resync began or a successor replaced the group. It is kept until its epoch ends. */
 export const abandonedCommits: GroupRecords<{ readonly pending: PendingCommitRow }> =
   recordsOfKind('abandoned-commit')
 

@@ -1,12 +1,14 @@
-/** Tests commits that win their slot in a group which a successor has replaced meanwhile. */
+/** Tests commits that win their slot after a successor or a resync has made their author abandon them. */
 
 import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
+import type { ReadPositions } from '../../../client/messaging/mail/mail.js'
 import { outgoingEnvelopeOf } from '../../../client/messaging/send/outgoing-envelopes.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
 import { createMixedGroup } from './mixed-group.js'
-import { openedWith, openUser } from './people.js'
+import { createWorld, openedWith, openUser } from './people.js'
+import { closeAll, createGroupOfThree, epochOf } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
 
@@ -87,4 +89,107 @@ t.test('the members get a commit whose confirmation arrives after the successor'
   await clock.pass(26 * hourMs)
   t.not(current(carol), key)
   for (const { memory } of [bob, carol]) t.equal((await memory.get('groups', key)).epoch, epoch + 1)
+})
+
+/** Lets bob invite dave. The `disturbances` replace his first claims of a slot. */
+async function inviteWithDisturbedClaim(t: Test, seed: number, ...disturbances) {
+  const place = createWorld(seed)
+  const { clock, office } = place
+  office.keepCommitLog()
+  office.keepsWelcomes = true
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  const dave = await openUser(place, 'dave')
+  t.teardown(() => closeAll([alice, bob, carol, dave]))
+  await clock.pass(dayMs)
+  let positions: ReadPositions
+  let claims = 0
+  const mail = office.mail(bob.address, () => true)
+  const reportGap = () => positions.save(new Uint8Array(32), 10, { hasGap: true })
+  await bob.messenger.close()
+  bob.options = {
+    mail: {
+      ...mail,
+      postInOrder(...given) {
+        const claim = () => mail.postInOrder(...given)
+        return disturbances[claims++]?.(claim, reportGap) ?? claim()
+      },
+    },
+    openMailbox(options) {
+      positions = options.positions
+      return office.openMailbox(options)
+    },
+  }
+  await bob.open()
+  await clock.pass(hourMs)
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(1_000)
+  t.ok(claims > 0, 'the commit has been sent')
+  const expectRecovery = async () => {
+    await clock.pass(hourMs)
+    await alice.messenger.close()
+    await carol.messenger.sendGroup(key, 'After')
+    await clock.pass(5 * 60_000)
+    for (const one of [bob, dave]) t.equal((await one.texts(key)).at(-1), 'After', one.address)
+    t.equal(await epochOf(bob), await epochOf(carol))
+    t.strictSame(
+      bob.warnings().filter((one) => !/deleted them/.test(one)),
+      [],
+    )
+  }
+  return { clock, alice, bob, carol, dave, key, expectRecovery }
+}
+
+const timeOut = () => Promise.reject(new ClientError('timeout', 'No answer came.'))
+
+t.test('a commit counts although a mailbox gap is found before its confirmation', async (t) => {
+  const { expectRecovery } = await inviteWithDisturbedClaim(t, 6705, async (claim, reportGap) => {
+    await reportGap()
+    return claim()
+  })
+  await expectRecovery()
+})
+
+t.test('a commit counts although its confirmation is lost and a gap is found', async (t) => {
+  const { expectRecovery } = await inviteWithDisturbedClaim(t, 6706, async (claim, reportGap) => {
+    await claim()
+    await reportGap()
+    return timeOut()
+  })
+  await expectRecovery()
+})
+
+t.test('a commit counts although it arrives just before the one that replaces it', async (t) => {
+  let delayed: () => Promise<unknown>
+  const { expectRecovery } = await inviteWithDisturbedClaim(
+    t,
+    6707,
+    async (claim, reportGap) => {
+      delayed = claim
+      await reportGap()
+      return timeOut()
+    },
+    (claim) => delayed().then(claim),
+  )
+  await expectRecovery()
+})
+
+t.test('a device that left before a confirmation follows its commit weeks later', async (t) => {
+  const { clock, alice, bob, carol, dave, key, expectRecovery } = await inviteWithDisturbedClaim(
+    t,
+    6708,
+    (claim) => claim().then(timeOut),
+  )
+  await bob.messenger.close()
+  await clock.pass(15 * dayMs)
+  await (await openUser(alice.world, 'erin')).messenger.close()
+  await alice.messenger.invite(key, ['erin'])
+  await clock.pass(5 * dayMs)
+  await alice.messenger.sendGroup(key, 'Meanwhile')
+  await clock.pass(dayMs)
+  await closeAll([alice, carol, dave])
+  await bob.open()
+  await clock.pass(5 * 60_000)
+  t.strictSame(await bob.texts(key), ['Meanwhile'])
+  for (const one of [alice, carol, dave]) await one.open()
+  await expectRecovery()
 })

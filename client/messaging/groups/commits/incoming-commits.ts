@@ -44,6 +44,7 @@ import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { markStateStale, postponeResync, resyncIfRestored } from '../resync/stale-groups.js'
 import { sendMissedRoles } from '../roles/role-effects.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
+import { resumeAbandonedCommit } from './abandoned-commits.js'
 import { closeEpoch, retryWaitingMessages, runStepsAfterCommit } from './after-commit.js'
 import { openWinningCommit } from './commit-order.js'
 
@@ -234,6 +235,7 @@ export async function handleCommitConflict(
   if (row === undefined || transaction.find('pendingCommits', pending.key) === undefined) return
   const group = await loadMlsState(deps, transaction, pending.key)
   const winner = await openWinningCommit(deps, group, row.creator, envelope)
+  if (winner && (await resumeAbandonedCommit(deps, transaction, row.key, winner))) return
   const received = winner && (await decryptAndVerifyMessage(deps.engine, group, winner))
   for (const change of pendingChangesOf(transaction, pending.key)) {
     const attempts = change.attempts + 1

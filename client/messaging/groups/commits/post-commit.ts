@@ -5,7 +5,6 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
-import { resumeAbandonedCommit } from '../../legacy/abandoned-commits.js'
 import { loadMlsState, memberDevicesOf, saveMlsStateAndRow } from '../../membership/group-states.js'
 import { commitEndOfMembership } from '../../membership/kept-names.js'
 import { founderOf } from '../../membership/membership.js'
@@ -36,6 +35,7 @@ import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { askAboutAbsence, markStateStale } from '../resync/stale-groups.js'
 import { isRoleChange, isRoleChangeDone } from '../roles/role-changes.js'
+import { resumeAbandonedCommit, wasAbandoned } from './abandoned-commits.js'
 import { closeEpoch, runStepsAfterCommit } from './after-commit.js'
 import { replacementOf } from './ask-sequencer.js'
 import {
@@ -93,13 +93,14 @@ export async function postPendingCommit(
   } else if (ordered.outcome === 'stored' || equalBytes(ordered.messageId, pending.messageId)) {
     // The slot may be free only because the members moved on so long ago that the sequencer has forgotten it. Then no
     // member would follow our commit.
-    // A move outranks the later epochs that we have heard of.
+    // A move outranks the later epochs that we have heard of. An abandoned commit got its slot before our absence.
     const isSuspect =
       !ordered.isLater &&
+      !wasAbandoned(deps.transactions, pending) &&
       isMissingCommits(deps, deps.transactions, row.key) &&
       !startsBranch(deps, pending)
     await deps.transactions.step(async (transaction) => {
-      // A successor may have replaced the group while the answer was on its way.
+      // A resync or a successor may have withdrawn the commit while the answer was on its way.
       if (!transaction.find('pendingCommits', row.key))
         await resumeAbandonedCommit(deps, transaction, row.key, pending.commit)
       if (!isSuspect || isSafeToApply(transaction, row.key))
@@ -158,12 +159,15 @@ async function applyOwnCommit(
   if (pending.isMove) scheduleMoveRecord(deps, transaction, before, pending)
   // A commit that only adds members keeps our leaf.
   const schedule = (isRemoving || added.length === 0) && { leafUpdate: nextLeafUpdate(deps) }
+  const isResumed = wasAbandoned(transaction, pending)
   await closeEpoch(deps, transaction, before.key, next)
   const after = saveMlsStateAndRow(transaction, next, { ...before, encrypted: 0, ...schedule })
   unansweredAbsences.remove(transaction, before.key)
   wipeGroupSecrets(current)
   const changes = pendingChangesOf(transaction, after.key)
   for (const change of changes) {
+    // An abandoned commit may come from a restored copy, whose original has used the keys of the new epoch.
+    if (change.want === 'refresh' && isResumed) continue
     const isDone = isRoleChange(change)
       ? (after.roles === undefined && founderOf(transaction, after) !== deps.name) ||
         isRoleChangeDone(after, deps.name, change)

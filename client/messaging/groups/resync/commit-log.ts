@@ -5,7 +5,6 @@
 
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
-import { resumeAbandonedCommit } from '../../legacy/abandoned-commits.js'
 import type { SlotContent } from '../../mail/mail.js'
 import { distrustLaterAdmins } from '../../membership/admin-deletions.js'
 import { hasKey, loadMlsState } from '../../membership/group-states.js'
@@ -35,6 +34,7 @@ import { type LogVerdict, lastSlots, logCopyReads, logReads } from '../../store/
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
+import { resumeAbandonedCommit } from '../commits/abandoned-commits.js'
 import { retryWaitingMessages } from '../commits/after-commit.js'
 import { askSequencer } from '../commits/ask-sequencer.js'
 import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order.js'

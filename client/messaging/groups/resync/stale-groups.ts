@@ -51,6 +51,7 @@ import { forkChecks, logReads, unansweredAbsences } from '../../store/group-reco
 import type { GroupRow, ResyncRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { updatesPartitionOf } from '../../store/update-rows.js'
+import { abandonPendingCommit } from '../commits/abandoned-commits.js'
 import { dropPendingChangesAndCommits } from '../commits/commit-order.js'
 import { canMove } from '../commits/sequencer-moves.js'
 import { confirmDoubtedMembers, doubtMembers } from '../departures.js'
@@ -76,8 +77,9 @@ export function startResync(
   sinceMs: number,
   cause: Pick<ResyncRow, 'isAfterAbsence' | 'isAfterGap'> = {},
 ): void {
-  // An old pending commit would claim a slot that may have been taken long ago. A new one may have won its slot already.
-  if (cause.isAfterAbsence || cause.isAfterGap) transaction.remove('pendingCommits', group)
+  // An old pending commit would claim a slot that may have been taken long ago.
+  if (cause.isAfterAbsence || cause.isAfterGap)
+    abandonPendingCommit(deps, transaction, group, { keepsWelcome: true })
   logReads.remove(transaction, group)
   const known = transaction.find('groups', group)
   if (known && cause.isAfterAbsence) doubtLifetime(transaction, known)
