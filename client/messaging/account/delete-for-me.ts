@@ -1,4 +1,5 @@
 /** Deletes single messages on all devices of the user. The other members keep them. */
+
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import {
   type DeletedMessage,
@@ -11,6 +12,7 @@ import {
   rememberDeletedForMe,
   sameEventMs,
 } from '../conversations/deleted-for-me.js'
+import { positionsPerMs } from '../conversations/message-positions.js'
 import { removeMessages } from '../conversations/message-removal.js'
 import { findMessageKey } from '../legacy/message-keys.js'
 import { keyAndSuccessorsOf } from '../membership/membership.js'
@@ -20,7 +22,6 @@ import { sendToOwnDevices } from '../send/sync-own-devices.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 
-const positionsPerMs = 1_000
 /**
  * How far apart two devices may date one system message. A device dates many of them when it learns of the event, which
  * can be as late as nodes keep envelopes.

@@ -19,6 +19,7 @@ import { consumeEarlyUpdates } from '../conversations/early-message-updates.js'
 import { deliveryFromEarlyReceipt } from '../conversations/early-receipts.js'
 import { deliveryTo, putChangedMessage } from '../conversations/history.js'
 import { lifetimeMsOf, putWithExpiry } from '../conversations/message-expiry.js'
+import { positionsPerMs } from '../conversations/message-positions.js'
 import { eraseDeletedMessage } from '../conversations/message-removal.js'
 import { messageTimeMs } from '../conversations/message-times.js'
 import { mergeReactionIfNewer } from '../conversations/reactions.js'
@@ -61,7 +62,6 @@ export interface TransferredHistory {
 const messagesPerBatch = 100
 /** The number of conversations per transaction. It is small because the latest messages of each one are read. */
 const conversationsPerBatch = 10
-const positionsPerMs = 1_000
 
 /**
  * Imports one part of a transferred history. Importing the same part again changes nothing.

@@ -9,6 +9,9 @@ import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { streamsRowOf, updateStreamsRow } from '../streams/streams.js'
 
+/** A message's position (`place`) is a time in microseconds. */
+export const positionsPerMs = 1_000
+
 /**
  * The limit on how long before its arrival a message was written, and on how long ago it arrived. No mailbox keeps a
  * message this long.
@@ -63,7 +66,9 @@ export function positionFromTimestamps(
   number: number,
 ): number {
   const timeMs = Math.max(0, arrivedAtMs - ageMaxMs, Math.min(sentAtMs, arrivedAtMs))
-  return Math.floor(Math.min(timeMs, positionTimeMsMax)) * 1_000 + (number % 1_000)
+  return (
+    Math.floor(Math.min(timeMs, positionTimeMsMax)) * positionsPerMs + (number % positionsPerMs)
+  )
 }
 
 /** Returns the position of a new message: the one that its times give it, but in its author's order. */
@@ -86,8 +91,8 @@ export async function chooseMessagePosition(
   }
   const place = await positionAfterSeenRows(transaction, message, wanted, neighbours, nowMs)
   const isDisplaced =
-    sentAtMs < nowMs - ageMaxMs && place > (sentAtMs + welcomeTransitMsMax) * 1_000
-  if (isDisplaced && place > lastDisplaced && place < nowMs * 1_000)
+    sentAtMs < nowMs - ageMaxMs && place > (sentAtMs + welcomeTransitMsMax) * positionsPerMs
+  if (isDisplaced && place > lastDisplaced && place < nowMs * positionsPerMs)
     updateStreamsRow(transaction, conversation, { lastDisplaced: place })
   return place
 }
@@ -134,7 +139,10 @@ async function findNeighbours(
       if (isLater && row.sender === sender) later = row
       if (!isLater && before <= byTimes && (isPrompt || isByAuthor)) return { later }
     }
-    if (page.length < rows || before < Math.min(byTimes, (sentAtMs - clockAheadMsMax) * 1_000))
+    if (
+      page.length < rows ||
+      before < Math.min(byTimes, (sentAtMs - clockAheadMsMax) * positionsPerMs)
+    )
       break
   }
   return { later }
@@ -164,7 +172,7 @@ async function positionAfterSeenRows(
   }
   const { place: lastPlace = -1, sentAtMs: lastSentAtMs = 0 } = last ?? {}
   let place = Math.max(wanted, lastPlace + 1)
-  if (lastPlace >= (nowMs + 60_000) * 1_000) {
+  if (lastPlace >= (nowMs + 60_000) * positionsPerMs) {
     // After a row from a wrong clock, times no longer space the rows.
     const room = Math.min(2 ** 24, (above.at(-1)?.place ?? Infinity) - lastPlace)
     place = Math.max(wanted, lastPlace + 1 + Math.floor(room / 16))
@@ -199,7 +207,7 @@ function wasSeenByAuthor(
     isWrittenHere ||
     isEarlier ||
     (isJoinNote(row) && row.sentAtMs < sentAtMs + welcomeTransitMsMax) ||
-    ((row.place ?? 0) >= (nowMs + 1) * 1_000 && !isLaterOfAuthor)
+    ((row.place ?? 0) >= (nowMs + 1) * positionsPerMs && !isLaterOfAuthor)
   )
 }
 
@@ -215,7 +223,10 @@ function positionBetween(
   if (earlier === undefined) return Math.max(0, Math.min(wanted, highest))
   const { place: start = 0, sentAtMs: startMs } = earlier
   // No date may move a message into the future.
-  const room = Math.min(roomFor(Math.min(sentAtMs, arrivedAtMs) - startMs), nowMs * 1_000 - start)
+  const room = Math.min(
+    roomFor(Math.min(sentAtMs, arrivedAtMs) - startMs),
+    nowMs * positionsPerMs - start,
+  )
   const lowest = start + Math.max(1, Math.floor(room))
   if (lowest <= highest) return Math.min(Math.max(wanted, lowest), highest)
   // Square roots leave room within a burst, even if the other neighbour is months away.

@@ -1,4 +1,5 @@
 /** Removes messages together with every row that belongs to them. All kinds of deletion and expiry go through this file. */
+
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { historyPageMax, messageVersionsMax } from '../runtime/limits.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
@@ -6,9 +7,9 @@ import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { updatedMessageKeyOf, updatesPartitionOf } from '../store/update-rows.js'
 import { clearJournal, dismissGapNote } from '../streams/streams.js'
+import { positionsPerMs } from './message-positions.js'
 
 const allPositions = Number.MAX_SAFE_INTEGER
-const positionsPerMs = 1_000
 
 /** Removes the rows that have this key. Envelopes that are encrypted already are still sent. */
 export function removeRowsWithMessageKey(transaction: Transaction, key: string): void {

@@ -1,4 +1,5 @@
 /** Dates messages in a way on which all our devices agree, so that they delete or archive the same ones. */
+
 import { mlsGroupRowKeysOf } from '../membership/group-states.js'
 import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -9,8 +10,7 @@ import {
 } from '../runtime/timings.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
-
-const positionsPerMs = 1_000
+import { positionsPerMs } from './message-positions.js'
 
 /**
  * Returns a time for the message on which all our devices agree. Our own messages use their send time, because their
