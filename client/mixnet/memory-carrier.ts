@@ -138,7 +138,7 @@ class SimulatedNetwork implements MemoryNetwork {
     }
     const carrier = new MemoryTransport(this, address, events, pace)
     mailbox.carrier = carrier
-    for (const delivery of mailbox.inbox.splice(0)) this.sendWithSimulatedFaults(delivery)
+    this.deliverInbox(address)
     carrier.start()
     return carrier
   }
@@ -212,8 +212,12 @@ class SimulatedNetwork implements MemoryNetwork {
     mailbox.carrier.receive(delivery)
   }
 
-  takeInbox(address: string): InFlightMessage[] {
-    return this.#mailboxes.get(address)?.inbox.splice(0) ?? []
+  /** Delivers the stored messages. They have crossed the mixnet already, so no newer message overtakes them. */
+  deliverInbox(address: string): void {
+    const stored = this.#mailboxes.get(address)?.inbox.splice(0) ?? []
+    if (stored.length === 0) return
+    this.#inFlight.unshift(...stored)
+    this.#scheduleDeliveryRound()
   }
 
   #getOrCreateInbox(address: string): GatewayInbox {
@@ -310,8 +314,7 @@ class MemoryTransport implements ServerTransport {
     }
     this.#setState('connected')
     this.#outbox.resumeSending()
-    for (const delivery of this.#network.takeInbox(this.address))
-      this.#network.sendWithSimulatedFaults(delivery)
+    this.#network.deliverInbox(this.address)
   }
 
   async send(address: string, bytes: Uint8Array, replySurbs: number): Promise<void> {

@@ -42,6 +42,7 @@ export class ReachabilityMonitor {
   #isReachable = false
   #isListed = true
   #wasReachable = false
+  #hasProbeEnded = false
   #sinceMs: number
   #roundTripMs: number | undefined
   /** The time, by `elapsedMs`, before which sent probes say nothing about the current state. */
@@ -107,6 +108,11 @@ export class ReachabilityMonitor {
   /** Whether nym-api lists this node's gateway, so that newly started clients can find it. */
   get isListed(): boolean {
     return this.#isListed
+  }
+
+  /** Whether the gateway may still deliver what it has stored for this address. That comes before a connection's first probe. */
+  get awaitsStoredFrames(): boolean {
+    return !this.isGatewayConnected || !this.#hasProbeEnded
   }
 
   get isGatewayConnected(): boolean {
@@ -184,6 +190,7 @@ export class ReachabilityMonitor {
 
   #resetAndSendFirstProbe(): void {
     this.#probesCountFromMs = this.#deps.elapsedMs()
+    this.#hasProbeEnded = false
     this.#unanswered = 0
     this.#lost = 0
     this.#silentSinceMs = undefined
@@ -216,6 +223,7 @@ export class ReachabilityMonitor {
     this.#roundTripMs = this.#deps.elapsedMs() - sentAtMs
     if (!this.#isCurrentProbe(sentAtMs)) return
     this.#probesCountFromMs = sentAtMs
+    this.#hasProbeEnded = true
     this.#unanswered = 0
     this.#lost = 0
     this.#silentSinceMs = undefined
@@ -231,6 +239,7 @@ export class ReachabilityMonitor {
 
   #handleProbeLost(sentAtMs: number): void {
     if (!this.#isCurrentProbe(sentAtMs)) return
+    this.#hasProbeEnded = true
     this.#lost += 1
     this.#silentSinceMs ??= sentAtMs
     if (this.#lost === 1) this.#firstLostMs = sentAtMs

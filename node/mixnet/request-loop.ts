@@ -76,6 +76,7 @@ export class RequestLoop {
   /** The responses and pushes that have not been handed to the transport yet. */
   readonly #inFlight = new Set<Promise<unknown>>()
   #transport: ServerTransport | undefined
+  #hasHandledEarlyFrames = false
   #unanswered = 0
   #areOwnBlocksMislabelled = false
 
@@ -101,7 +102,11 @@ export class RequestLoop {
       elapsedMs,
       nameOf: deps.nameOf,
     })
-    this.entrance = { backlog: this.#scheduler, presence }
+    this.entrance = {
+      backlog: this.#scheduler,
+      presence,
+      mayGetOldRequests: () => !this.#hasHandledEarlyFrames || this.reachability.awaitsStoredFrames,
+    }
     this.#traffic = createDayTraffic(elapsedMs)
   }
 
@@ -115,6 +120,7 @@ export class RequestLoop {
       if (i % earlyFramesPerTurn === 0) await new Promise(setImmediate)
       this.#onFrame(frame)
     }
+    this.#hasHandledEarlyFrames = true
   }
 
   /**

@@ -35,6 +35,8 @@ export interface MixnetEndpoint {
   >
   /** Returns this node's presence with this address in it. Clients check that it names the address that they asked. */
   readonly presence: () => Presence
+  /** Whether this address has just connected, so that a request may have waited at the gateway for any time. */
+  readonly mayGetOldRequests: () => boolean
 }
 
 /** The services that request handlers use. */

@@ -12,13 +12,18 @@
  *   `stale`, `mailbox-full`, `busy`, and `not-owner` for a suspended name.
  */
 
+import { RefusedError } from '../../proto/errors.js'
 import { notHomeError } from '../mailboxes/home-node.js'
 import { lookUpDeliveryState } from '../messages/delivery-state.js'
 import { enforceRateLimit } from '../messages/message-rates.js'
 import type { Handler } from './context.js'
+import { unsettledRetryMs } from './limits.js'
 
-export const answerSend: Handler<'send'> = async ({ messages }, _request, body) => {
+export const answerSend: Handler<'send'> = async ({ messages }, { entrance }, body) => {
   const { recipient, messageId, envelope, receiptHash, order, isLasting } = body
+  // Nobody would learn that an old claim has won. The group may have gone on at another node, and this slot would split it.
+  if (order !== undefined && entrance.mayGetOldRequests())
+    throw new RefusedError('not-ready', 'This node is still connecting.', unsettledRetryMs)
   const message = { recipient, messageId, envelope, receiptHash, sentAtMs: messages.now() }
   return { kind: 'send', ...(await messages.take({ ...message, isLasting }, order)) }
 }

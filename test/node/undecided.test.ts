@@ -146,6 +146,7 @@ function memberDoor(
           hasRoomForLargeResponse: () => true,
         },
         presence: neverAsked,
+        mayGetOldRequests: neverAsked,
       },
       signatures: nodeSignatures,
       settings: all,
