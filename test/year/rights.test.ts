@@ -176,3 +176,18 @@ t.test('a genuine removal is no forgery, until the name is invited again', async
   rights.recordMembersAdded('walks', ['carol'])
   t.strictSame(forgeAndSave(), ['forgery accepted'])
 })
+
+t.test('forged roles count only in an epoch in which the group did not have them', async (t) => {
+  const { rights, kinds } = afterRemoval()
+  const roles = { admins: ['alice', 'bob'], rights: [] }
+  const save = (device: string, epoch: number) => {
+    const change = { table: 'groups', put: { key: 'walks', epoch, roles } } as RowChange
+    checkRowChangesAgainstRights(rights, [change], 'bob', witness(device))
+    return kinds()
+  }
+  for (const epoch of [3, 4]) save('alice-1', epoch)
+  const traces = [trace.roles('walks', roles.admins, roles.rights)]
+  rights.trackForgery({ description: 'a promotion', traces, sentAtMs: removedAtMs })
+  t.strictSame([...save('bob-1', 3), ...save('bob-1', 4)], [], 'the device catches up')
+  t.strictSame(save('bob-1', 9), ['forgery accepted'])
+})

@@ -98,6 +98,8 @@ export class RightsLedger {
   readonly #forgeries = new Map<string, TrackedForgery & { readonly judged: Set<string> }>()
   /** The traces of genuine changes that are still in force. That of a removal maps to the membership that it has ended. */
   readonly #genuine = new Map<string, RevocableRight | undefined>()
+  /** The last epoch in which a device has stored the roles of each trace while nobody had forged them. */
+  readonly #lastGenuineEpochs = new Map<string, number>()
   /** The number of forgeries sent, all of which devices had to refuse. */
   forged = 0
 
@@ -246,8 +248,13 @@ export class RightsLedger {
   /**
    * Checks one trace of a row that a device has saved, and reports a fault if it comes from a forgery that the device
    * had to refuse.
+   * @param epoch The epoch of a trace of roles. A device that catches up passes through earlier roles, which a forgery may repeat.
    */
-  observe(seen: string, witness: DeviceMoment): void {
+  observe(seen: string, witness: DeviceMoment, epoch?: number): void {
+    if (epoch !== undefined) {
+      if (epoch <= (this.#lastGenuineEpochs.get(seen) ?? -1)) return
+      if (!this.#forgeries.has(seen)) this.#lastGenuineEpochs.set(seen, epoch)
+    }
     const isMarked = seen.startsWith(markedPrefix)
     const trace = isMarked ? seen.slice(markedPrefix.length) : seen
     const forgery = this.#forgeries.get(trace)

@@ -114,8 +114,10 @@ export function checkRowChangesAgainstRights(
   witness: DeviceMoment,
 ): void {
   for (const change of changes) recordRevocationNotices(rights, change, owner, witness)
-  for (const seen of changes.flatMap((change) => forgeryTracesOfRowChange(change, owner))) {
-    rights.observe(seen, witness)
+  for (const change of changes) {
+    const epoch = 'put' in change && change.table === 'groups' ? change.put.epoch : undefined
+    for (const seen of forgeryTracesOfRowChange(change, owner))
+      rights.observe(seen, witness, seen.startsWith('roles ') ? epoch : undefined)
   }
 }
 
