@@ -147,3 +147,24 @@ t.test('a device whose clock is ahead may hide a message, but not delete it', as
     t.strictSame(faults, isDeleted ? ['vanished'] : [])
   }
 })
+
+t.test('an edit from 0.3.0 that replaces a missed message may get the present timer', async (t) => {
+  const cases = [
+    { isReleased: true, isEdited: true, laterMs: dayMs, expected: [] },
+    { isReleased: true, isEdited: true, laterMs: dayMs / 2, expected: ['vanished'] },
+    { isReleased: true, isEdited: false, laterMs: dayMs, expected: ['vanished'] },
+    { isReleased: false, isEdited: true, laterMs: dayMs, expected: ['vanished'] },
+  ]
+  for (const { isReleased, isEdited, laterMs, expected } of cases) {
+    const { faults, time, device, lifetimes } = await written(0)
+    Object.assign(device, { isReleased })
+    const reader = { ...device, id: 'bob-2', name: 'bob', isReleased: false } as Device
+    lifetimes.recordLifetimeSetting(device, '@bob', dayMs)
+    time.elapsedMs = 30 * dayMs
+    const edited = isEdited ? { atMs: time.elapsedMs, earlier: [] } : undefined
+    lifetimes.recordMessageShown(reader, { ...messageFromRow(row), conversation: '@alice', edited })
+    time.elapsedMs += laterMs
+    lifetimes.checkRemovalIsNotEarly(reader, removed)
+    t.strictSame(faults, expected)
+  }
+})

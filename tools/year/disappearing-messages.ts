@@ -31,6 +31,11 @@ interface ShownMessage {
   readonly isDoubtful: boolean
   /** On a client of 0.3.0, the timer at the message's arrival. That client applies it even to a message that it has overtaken. */
   readonly overtakingMs: number | undefined
+  /**
+   * The timer at the arrival of an edit from 0.3.0 that replaces a message which this device never got. A client must apply it if
+   * the author may not change the timer, because any message could otherwise pose as the edit of an earlier one.
+   */
+  readonly editLifetimeMs: number | undefined
   readonly head: string
   readonly device: Device
   readonly key: string
@@ -172,15 +177,16 @@ export class LifetimeChecker {
     const facts = { head: firstLineOf(message.text), device, key, isOwn, atMs: this.#nowMs }
     this.#recordRead(device, key, this.#nowMs + expiryUnreadMsMax)
     const answeredAtMs = this.#repliedAtMs(facts, message.conversation)
+    const currentMs = this.#currentLifetimes.get(this.#sharedKey(device, message.conversation))
+    const isOlderEdit = message.edited && this.#lifetimes.get(facts.head)?.device.isReleased
     this.#shown.set(`${device.id} ${key}`, {
       ...facts,
       readAtMs: undefined,
       arrivedAtMs: message.arrivedAtMs,
       repliedAtMs: answeredAtMs,
       isDoubtful: message.isDoubtful === true,
-      overtakingMs: device.isReleased
-        ? this.#currentLifetimes.get(this.#sharedKey(device, message.conversation))
-        : undefined,
+      overtakingMs: device.isReleased ? currentMs : undefined,
+      editLifetimeMs: isOlderEdit ? currentMs : undefined,
     })
   }
 
@@ -282,7 +288,11 @@ export class LifetimeChecker {
     const keptMs = one.isDoubtful
       ? this.#shortestLifetimes.get(sent?.conversation ?? '')
       : one.overtakingMs
-    if (ms === 0) return writtenAtMs + (keptMs || Infinity)
+    if (ms === 0)
+      return Math.min(
+        writtenAtMs + (keptMs || Infinity),
+        one.atMs + (one.editLifetimeMs || Infinity),
+      )
     if (one.isOwn) return writtenAtMs + ms
     const readAtMs = this.#firstReadAtMs.get(`${one.device.name} ${one.key}`)
     const hereAtMs = Math.min(one.repliedAtMs ?? Infinity, countsAsReadAtMs(one))
