@@ -70,9 +70,10 @@ export async function selectStreamParts(
   const own = ownStreamOf(deps, row)
   const parts = [await ownPart(selection, own, findByDevice(reported ?? [], own.device))]
   for (const stream of withoutDevice(withoutDevice(row.streams, own.device), reader.device)) {
-    if (reported && (reader.name === deps.name || stream.name === deps.name))
+    if (reader.name !== deps.name && stream.name !== deps.name) continue
+    if (reported)
       parts.push(await forwardedPart(selection, stream, findByDevice(reported, stream.device)))
-    else if (reader.name === deps.name && reader.listedAtMs)
+    else if (reader.listedAtMs)
       parts.push(await forwardedPart(selection, stream, undefined, reader.fromIndex))
   }
   const { bytes, hasMore } = selection
@@ -158,7 +159,7 @@ async function addEarlierUpdates(
 
 /**
  * Passes on what we have of another device's stream. Only its author can declare the other numbers empty.
- * @param beforeIndex Our new device gets the contents from before it joined unasked, because it cannot know of them.
+ * @param beforeIndex A further device gets the contents from before it joined unasked, because it cannot know of them.
  */
 async function forwardedPart(
   selection: Selection,

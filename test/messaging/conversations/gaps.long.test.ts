@@ -161,6 +161,25 @@ t.test('a further device gets all messages since it was listed, and no earlier o
   t.strictSame(await tablet.texts(key), texts)
 })
 
+t.test(
+  "a further device gets the messages of an author's closed device from another one",
+  async (t) => {
+    const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(9)
+    await bob.messenger.close()
+    for (const one of [phone, laptop]) await one.messenger.sendGroup(key, 'before')
+    await clock.pass(hour)
+    const tablet = new Device(world, 'bob')
+    register(world, 'bob', [bob, tablet], 2)
+    await phone.messenger.sendGroup(key, 'meanwhile')
+    await clock.pass(3 * hour)
+    await phone.messenger.close()
+    await tablet.open()
+    await alice.messenger.sendGroup(key, 'after')
+    await clock.pass(2 * day)
+    t.strictSame(await tablet.texts(key), ['meanwhile', 'after'])
+  },
+)
+
 t.test('a gap that exceeds one answer is filled in its order', async (t) => {
   const { clock, alice, bob, key } = await createSettledGroup(7)
   const texts = ['a', '字'.repeat(16_000), 'b', 'c'.repeat(15_000), 'd'.repeat(15_000)]
