@@ -3,6 +3,7 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { streamsMax } from '../content/content-extensions.js'
 import {
+  groupForSendingReceipts,
   groupForSyncing,
   hasKey,
   isUnlistedByContact,
@@ -58,6 +59,13 @@ export function updateReaders(
     const fromIndex = findByDevice(row.formerReaders ?? [], device)?.fromIndex ?? row.nextIndex
     return { name, device, isSupported, fromIndex, ...listed, ...joined }
   })
+  // A name that has lost all its devices here continues in a new MLS group. What its new devices get depends on the former ones.
+  if (groupForSendingReceipts(transaction, row.key) === undefined)
+    readers.push(
+      ...row.readers.filter(
+        ({ name, device }) => name !== deps.name && !findByDevice(readers, device),
+      ),
+    )
   const added = readers.filter((reader) => !row.readers.includes(reader))
   if (added.length === 0 && readers.length === row.readers.length) return
   const unknownNames = namesUnknownSinceRestore(transaction, added)
