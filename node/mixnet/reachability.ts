@@ -42,7 +42,6 @@ export class ReachabilityMonitor {
   #isReachable = false
   #isListed = true
   #wasReachable = false
-  #hasProbeEnded = false
   #sinceMs: number
   #roundTripMs: number | undefined
   /** The time, by `elapsedMs`, before which sent probes say nothing about the current state. */
@@ -112,7 +111,8 @@ export class ReachabilityMonitor {
 
   /** Whether the gateway may still deliver what it has stored for this address. That comes before a connection's first probe. */
   get awaitsStoredFrames(): boolean {
-    return !this.isGatewayConnected || !this.#hasProbeEnded
+    const hasProbeEnded = this.#isReachable || this.#lost > 0
+    return !this.isGatewayConnected || !hasProbeEnded
   }
 
   get isGatewayConnected(): boolean {
@@ -190,7 +190,6 @@ export class ReachabilityMonitor {
 
   #resetAndSendFirstProbe(): void {
     this.#probesCountFromMs = this.#deps.elapsedMs()
-    this.#hasProbeEnded = false
     this.#unanswered = 0
     this.#lost = 0
     this.#silentSinceMs = undefined
@@ -223,7 +222,6 @@ export class ReachabilityMonitor {
     this.#roundTripMs = this.#deps.elapsedMs() - sentAtMs
     if (!this.#isCurrentProbe(sentAtMs)) return
     this.#probesCountFromMs = sentAtMs
-    this.#hasProbeEnded = true
     this.#unanswered = 0
     this.#lost = 0
     this.#silentSinceMs = undefined
@@ -239,7 +237,6 @@ export class ReachabilityMonitor {
 
   #handleProbeLost(sentAtMs: number): void {
     if (!this.#isCurrentProbe(sentAtMs)) return
-    this.#hasProbeEnded = true
     this.#lost += 1
     this.#silentSinceMs ??= sentAtMs
     if (this.#lost === 1) this.#firstLostMs = sentAtMs

@@ -10,12 +10,15 @@ import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
 import { positionFromTimestamps } from '../conversations/message-positions.js'
 import { queueRemovalNotice } from '../groups/own-removal.js'
-import { isUnconfirmedAfterAbsence, logVerdictOf } from '../groups/resync/resync-state.js'
-import { hasKey, memberDevicesOf, memberNamesOf, peekMlsState } from '../membership/group-states.js'
+import {
+  hasSameState,
+  isUnconfirmedAfterAbsence,
+  logVerdictOf,
+} from '../groups/resync/resync-state.js'
+import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
-import { epochAuthenticator } from '../mls/epoch-key.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { repeatSuccessorAnnouncement } from '../send/announce-successor.js'
@@ -77,7 +80,9 @@ export async function answerInSuccessor(
   // A device that does not know the successor yet would show a message of both groups twice.
   const cannotAsk =
     hasNeverJoined ||
-    (request.isReplaced && !getsCommits && !(await hasOurState(deps, transaction, old, request)))
+    (request.isReplaced &&
+      !getsCommits &&
+      !(await hasSameState(deps, transaction, old.key, request)))
   if (cannotAsk && reader && reader.fromIndex < nextIndex) {
     // Older clients resend nothing. The user's other device says so, if there is one. A device with a state adds its own note.
     const needsNote =
@@ -88,16 +93,6 @@ export async function answerInSuccessor(
   const id = groupReplacedReceiptIdOf(request.id)
   const { conversation } = next
   scheduleReceipt(deps, transaction, { conversation, sender: name, id, isUrgent: true })
-}
-
-async function hasOurState(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  { key }: GroupRow,
-  request: RejoinClaim,
-): Promise<boolean> {
-  const state = await peekMlsState(deps, transaction, key)
-  return equalBytes(epochAuthenticator(state), request.epochAuthenticator)
 }
 
 /** Whether a name that our state of `old` lacks was removed there. We may instead have missed the commit that has added it. */

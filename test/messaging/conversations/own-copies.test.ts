@@ -152,33 +152,9 @@ t.test('a device in use gets copies at once, and no node sees them', async (t) =
   await close([laptop, phone, bob])
 })
 
-t.test(
-  'a returning device gets the messages of a chat that it joins after the other name has retired',
-  async (t) => {
-    const { place, laptop, phone, bob } = await acquainted(68)
-    const { clock } = place
-    const carol = await openUser(place, 'carol')
-    await phone.messenger.createGroup('Walks', ['carol'])
-    await clock.pass(minuteMs)
-    await close([phone, carol])
-    const recovered = new Device(place, 'carol')
-    register(place, 'carol', [recovered], 2, carol.signer.publicKey)
-    await recovered.open()
-    await clock.pass(60 * minuteMs)
-    await laptop.messenger.send('carol', 'expired')
-    await clock.pass(minuteMs)
-    await close([recovered])
-    place.office.retire('carol')
-    await clock.pass(16 * 24 * 60 * minuteMs)
-    await phone.open()
-    await clock.pass(180 * minuteMs)
-    t.strictSame(await phone.texts('@carol'), ['expired'])
-    await close([laptop, phone, bob])
-  },
-)
-
-t.test('copies come at once although the latest chat has lost its other name', async (t) => {
-  const { place, laptop, phone, bob } = await acquainted(67)
+/** While the phone is closed, carol recovers her name, gets `text` from the laptop, and retires. */
+async function missChatWithRetiredName(seed: number, text: string) {
+  const { place, laptop, phone, bob } = await acquainted(seed)
   const { clock } = place
   const lost = await openUser(place, 'carol')
   await phone.messenger.createGroup('Walks', ['carol'])
@@ -189,10 +165,27 @@ t.test('copies come at once although the latest chat has lost its other name', a
   register(place, 'carol', [carol], 2, lost.signer.publicKey)
   await carol.open()
   await clock.pass(60 * minuteMs)
-  await laptop.messenger.send('carol', 'hello')
+  await laptop.messenger.send('carol', text)
   await clock.pass(minuteMs)
   await close([carol])
   place.office.retire('carol')
+  return { clock, laptop, phone, bob }
+}
+
+t.test(
+  'a returning device gets the messages of a chat that it joins after the other name has retired',
+  async (t) => {
+    const { clock, laptop, phone, bob } = await missChatWithRetiredName(68, 'expired')
+    await clock.pass(16 * 24 * 60 * minuteMs)
+    await phone.open()
+    await clock.pass(180 * minuteMs)
+    t.strictSame(await phone.texts('@carol'), ['expired'])
+    await close([laptop, phone, bob])
+  },
+)
+
+t.test('copies come at once although the latest chat has lost its other name', async (t) => {
+  const { clock, laptop, phone, bob } = await missChatWithRetiredName(67, 'hello')
   await phone.open()
   await clock.pass(60 * minuteMs)
   await phone.messenger.attend()

@@ -12,7 +12,7 @@ import { decodeRejoinRequest, type RejoinRequest } from '../../content/rejoin-re
 import { forwardToNewestMembers } from '../../legacy/forwarded-rejoins.js'
 import { sendMissedLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { answerInSuccessor } from '../../legacy/missed-successors.js'
-import { hasKey, memberDevicesOf, peekMlsState } from '../../membership/group-states.js'
+import { hasKey, memberDevicesOf } from '../../membership/group-states.js'
 import { latestSuccessorKeyOf } from '../../membership/membership.js'
 import {
   joinedUnreplacedGroups,
@@ -21,7 +21,6 @@ import {
 } from '../../membership/pending-changes.js'
 import { hasPermission } from '../../membership/permissions.js'
 import { hasLeftWithoutCommit } from '../../membership/removed-senders.js'
-import { epochAuthenticator } from '../../mls/epoch-key.js'
 import type { Member } from '../../mls/group.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
@@ -36,7 +35,7 @@ import { canMove } from '../commits/sequencer-moves.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { sendSharedSettings } from '../shared-settings.js'
 import { reportOwnDeparture } from './former-members.js'
-import { isStateCurrent, resyncStateOf } from './resync-state.js'
+import { hasSameState, isStateCurrent, resyncStateOf } from './resync-state.js'
 import { markStateStale } from './stale-groups.js'
 
 /** Handles a new request for a group in which we no longer write. */
@@ -215,8 +214,7 @@ async function requesterStateOf(
     if (!equalBytes(ended.authenticator, request.epochAuthenticator)) return 'apart'
     return request.sentAtMs < ended.atMs + overtakingMs ? 'current' : 'behind'
   }
-  const own = epochAuthenticator(await peekMlsState(deps, transaction, key))
-  return equalBytes(own, request.epochAuthenticator) ? 'current' : 'apart'
+  return (await hasSameState(deps, transaction, key, request)) ? 'current' : 'apart'
 }
 
 /**

@@ -2,8 +2,14 @@
  * Names the states in which a device catches up with a group. They are derived from stored rows, so a restart continues
  * where the device was. See the diagram in docs/protocol/messages.md, "Catching up".
  */
+
+import { equalBytes } from '../../../../proto/basics/bytes.js'
+import type { RejoinClaim } from '../../content/rejoin-request.js'
+import { peekMlsState } from '../../membership/group-states.js'
+import { epochAuthenticator } from '../../mls/epoch-key.js'
+import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { type LogVerdict, logReads, unansweredAbsences } from '../../store/group-records.js'
-import type { RowReader } from '../../store/transactions.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
 
 export type ResyncState =
   /** Nothing suggests that this device has missed a commit. */
@@ -60,4 +66,15 @@ export function isUnconfirmedAfterAbsence(reading: RowReader, key: string): bool
 /** Whether only a member's Welcome or answer can make our state current again. */
 export function needsMemberHelp(reading: RowReader, key: string): boolean {
   return ['stale', 'awaiting-welcome'].includes(resyncStateOf(reading, key))
+}
+
+/** Whether the sender of a rejoin request is in the same epoch of the same branch as this device. */
+export async function hasSameState(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  request: RejoinClaim,
+): Promise<boolean> {
+  const own = epochAuthenticator(await peekMlsState(deps, transaction, key))
+  return equalBytes(own, request.epochAuthenticator)
 }
