@@ -98,6 +98,7 @@ export async function applyContactRegistration(
       ...inUseFieldOf(deps, addressee, before.devices),
       ...(await markMessagesOfRemovedDevices(deps, transaction, before, addressee)),
       ...(devicesSinceMs !== undefined && { devicesSinceMs }),
+      ...(addressee.sequence > before.sequence + 1 && { unseenUntilMs: issuedAtMs }),
       ...(isNewDevice && { earliestListingMs: earliestListingTimes(before, addressee) }),
       ...(!equalBytes(ownerKey, before.ownerKey) && {
         keyChange: classifyKeyChange(before, addressee),

@@ -375,7 +375,7 @@ async function joinAndVerifyInviter(
     const joined = await joinGroup(engine, welcome, own, () => true)
     const { inviter } = joined
     if (!isInviterVerified(deps, transaction, joined, arrivedAtMs)) {
-      await requestAnotherWelcome(deps, transaction, joined)
+      await requestAnotherWelcome(deps, transaction, joined, arrivedAtMs)
       return 'A Welcome is of a device that its name does not list.'
     }
     const { kind, members } = describeGroup(joined.group)

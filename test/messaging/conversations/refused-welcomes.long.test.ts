@@ -6,6 +6,7 @@ import { refusedWelcomesFollowedMax } from '../../../client/messaging/runtime/li
 import { closeAtEnd } from './hostile.js'
 import { createWorld, Device, openUser, register } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
+import { notesOf } from './three-members.js'
 import { createWalks } from './walks.js'
 
 const hourMs = 3_600_000
@@ -116,6 +117,51 @@ t.test(
     t.strictSame(await laptop.texts('@dave'), ['One', 'Two'])
   },
 )
+
+for (const absent of ['the other name', 'the same name'])
+  for (const hasSeenListing of [true, false]) {
+    const title = `${absent}, ${hasSeenListing ? 'which saw' : 'which never saw'} it listed`
+    t.test(`a direct group of a lost device is joined by ${title}`, async (t) => {
+      const place = createWorld(5272)
+      const { clock, office } = place
+      const [alice, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+      closeAtEnd(t, alice, bob)
+      await alice.messenger.send('bob', 'Hello')
+      await clock.pass(hourMs)
+      await bob.messenger.send('alice', 'Hi')
+      await clock.pass(hourMs)
+      const [away, present] = absent === 'the same name' ? [alice, bob] : [bob, alice]
+      for (const each of [alice, bob]) await each.messenger.close()
+      const lost = new Device(place, 'alice')
+      register(place, 'alice', [alice, lost], 2)
+      if (hasSeenListing) {
+        const contact = await away.memory.get('contacts', 'alice')
+        const { devices, sequence } = office.registered('alice')
+        await away.memory.commit([{ table: 'contacts', put: { ...contact, devices, sequence } }])
+      }
+      await lost.open()
+      await lost.messenger.send('bob', 'From the new device')
+      await clock.pass(60_000)
+      lost.kill()
+      await present.open()
+      await clock.pass(hourMs)
+      register(place, 'alice', [alice], 3)
+      await clock.pass(hourMs)
+      await away.open()
+      await clock.pass(hourMs)
+      await present.messenger.send(away.name, 'Are you there?')
+      await clock.pass(5 * 60_000)
+      t.ok((await away.texts(`@${present.name}`)).includes('Are you there?'))
+      await away.messenger.send(present.name, 'Yes')
+      await clock.pass(5 * 60_000)
+      const all = ['Hello', 'Hi', 'From the new device', 'Are you there?', 'Yes']
+      t.strictSame(await present.texts(`@${away.name}`), all)
+      // Only a device of the same name can pass on a lost device's message.
+      const expected = away === bob ? all : all.filter((text) => text !== 'From the new device')
+      t.strictSame(await away.texts(`@${present.name}`), expected)
+      if (away === alice) t.match((await notesOf(alice, '@bob')).join(), /joined-later/)
+    })
+  }
 
 /** Carol creates a group and retires her name. Bob writes in it, and then replaces it. Alice runs 0.3.0. */
 async function writeBeforeSuccessor(t: Test, hasAliceJoined: boolean) {

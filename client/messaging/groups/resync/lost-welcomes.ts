@@ -4,6 +4,7 @@
  * In a group with admins, other members may add a device again only at its request.
  */
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
+import { dayMs } from '../../mail/timings.js'
 import { describeGroup } from '../../mls/group.js'
 import type { JoinResult } from '../../mls/joining.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
@@ -13,6 +14,7 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { rejoinRequestAgeMsMax } from '../../runtime/timings.js'
 import { otherOwnDevices } from '../../send/sync-own-devices.js'
 import { refusedWelcomes } from '../../store/group-records.js'
+import type { ContactRow } from '../../store/rows/contact-rows.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { queueRequestWithoutState } from './unknown-groups.js'
@@ -25,19 +27,19 @@ export async function requestAnotherWelcome(
   deps: MessengerDeps,
   transaction: Transaction,
   { group, inviter }: JoinResult,
+  arrivedAtMs: number,
 ): Promise<void> {
-  const { kind, groupId, members } = describeGroup(group)
+  const { groupId, members } = describeGroup(group)
   const key = bytesToHex(groupId)
-  // Anybody can put a name into a Welcome, so only a device that we have seen listed makes us write to others.
+  // Anybody can put a name into a Welcome, so only a device that may have been listed makes us write to others.
   const contact = transaction.find('contacts', inviter.name)
-  const wasListed =
-    bytesToHex(inviter.deviceKey) in { ...contact?.unlistedAtMs, ...contact?.earliestRemovalMs }
-  if (kind !== 'group' || !wasListed || contact?.isBlocked) return
+  if (!contact || contact.isBlocked || !mayHaveListed(contact, inviter.deviceKey, arrivedAtMs))
+    return
   if (!recordRequest(deps, transaction, key)) return
   const able = members.filter(
     ({ name, leafIndex }) =>
       name !== deps.name &&
-      name !== inviter.name &&
+      leafIndex !== inviter.leafIndex &&
       !transaction.find('contacts', name)?.isBlocked &&
       supportsMessageStates(group, leafIndex),
   )
@@ -46,6 +48,14 @@ export async function requestAnotherWelcome(
     const devices = able.filter((leaf) => leaf.name === name).map(({ deviceKey }) => deviceKey)
     await queueRequestWithoutState(deps, transaction, key, { name, devices, turn })
   }
+}
+
+/** Whether we have seen a device listed, or have missed a registration that may have listed it when its Welcome arrived. */
+function mayHaveListed(contact: ContactRow, deviceKey: Uint8Array, arrivedAtMs: number): boolean {
+  return (
+    bytesToHex(deviceKey) in { ...contact.unlistedAtMs, ...contact.earliestRemovalMs } ||
+    arrivedAtMs < (contact.unseenUntilMs ?? -Infinity) + dayMs
+  )
 }
 
 /**

@@ -31,6 +31,8 @@ export interface ContactRow extends Row {
   readonly lostEarlier?: readonly Uint8Array[]
   /** The earliest time at which each removed device (hex) may have been removed (`../../contacts/late-removals.ts`). */
   readonly earliestRemovalMs?: Readonly<Record<string, number>>
+  /** When the latest registration that this device has never seen was replaced. */
+  readonly unseenUntilMs?: number
   /** When the name was retired. Its last devices have had no rights since then. */
   readonly retiredAtMs?: number
   /** The latest time at which `devices` is known to have been current, by the nodes' clocks. */
