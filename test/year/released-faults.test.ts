@@ -6,6 +6,7 @@ import {
   isLostInFullMailbox,
   isResentInOldEpoch,
   lacksCommitOfReleased,
+  lacksUndatedTakeover,
   mayBeResentToNewDevice,
   unprovableValueOf,
 } from '../../tools/year/promises/released-faults.js'
@@ -36,6 +37,23 @@ t.test(
     t.notOk(mayBeResentToNewDevice({ ...message, writer: current }, addedOn(0, 12)))
   },
 )
+
+t.test('a takeover is excused only for its author, until the reader has passed it', async (t) => {
+  const members = [{ leafIndex: 0, name: 'bob' }]
+  const inEpoch = (epoch: number, admin: string) => ({
+    table: 'groups',
+    put: { key: 'ab', epoch, members, ownLeaf: 0, roles: { admins: [admin] } },
+  })
+  const [successor, promoted, reader] = [0, 0, 0].map((sinceMs) => new DeviceView(sinceMs))
+  for (const view of [successor, promoted, reader]) view.apply([inEpoch(2, 'ivan')], 0)
+  successor.apply([{ table: 'pendings', put: { key: 'ab', epoch: 2 } }], 0)
+  for (const view of [successor, promoted]) view.apply([inEpoch(3, 'bob')], 0)
+  t.ok(lacksUndatedTakeover([successor], { group: 'ab', epoch: 3 }, reader, dayMs))
+  t.notOk(lacksUndatedTakeover([successor], { group: 'ab', epoch: 2 }, reader, dayMs))
+  t.notOk(lacksUndatedTakeover([promoted], { group: 'ab', epoch: 3 }, reader, dayMs))
+  reader.apply([inEpoch(3, 'bob')], 0)
+  t.notOk(lacksUndatedTakeover([successor], { group: 'ab', epoch: 4 }, reader, dayMs))
+})
 
 t.test('a full mailbox excuses a reader on 0.3.0 only for what it has dropped', async (t) => {
   const view = new DeviceView(0)

@@ -5,7 +5,11 @@ import type { TrackedMessage } from '../ledger.js'
 import { dayMs, hourMs } from '../simulated-time.js'
 import { type Arrival, type Facts, isDirect, keyOf } from './facts.js'
 import { awake, running } from './online-times.js'
-import { isResentInOldEpoch, lacksCommitOfReleased } from './released-faults.js'
+import {
+  isResentInOldEpoch,
+  lacksCommitOfReleased,
+  lacksUndatedTakeover,
+} from './released-faults.js'
 import {
   type Excuse,
   joinMs,
@@ -207,6 +211,7 @@ export class DeliveryChecks {
     if (isResentInOldEpoch(writer, arrival, view)) return '0.3.0'
     if (facts.isSequencerOff(group) && lacksCommitOfReleased(message, arrival, view, dueAtMs))
       return '0.3.0'
+    if (lacksUndatedTakeover(facts.formerReleasedViews, arrival, view, dueAtMs)) return '0.3.0'
     if (facts.wasInvitedByFormerDevice(reader, group, dueAtMs)) return 'unverifiable'
     if (!facts.isOwned(writer) && !view.knownDevices.has(keyOf(writer))) return 'unverifiable'
     const needsLog = facts.hasJustReturned(reader, dueAtMs) || facts.hasJustReturned(writer, atMs)

@@ -17,6 +17,12 @@ export interface Copy {
   readonly isRemoved: boolean
 }
 
+function isOwnNameAdmin({ members, ownLeaf, roles }: GroupRow): boolean {
+  return members.some(
+    ({ leafIndex, name }) => leafIndex === ownLeaf && roles?.admins.includes(name),
+  )
+}
+
 export class DeviceView {
   /** The lists that the library returned when the device was last open. */
   chats: readonly Conversation[] = []
@@ -42,16 +48,21 @@ export class DeviceView {
   readonly sentAtMs = new Map<string, number>()
   /** The chats that the device had before its folder was restored. */
   chatsBeforeRestore: ReadonlySet<string> = new Set()
+  /** The first lines of the messages that restores have taken from the device. It uses the numbers of its own ones again. */
+  forgotten: ReadonlySet<string> = new Set()
   /** The date of the user's own last change of a title or timer, by note and conversation. */
   readonly ownSettings = new Map<string, number>()
   /** When the device last created a commit in each MLS group. */
   readonly committedAtMs = new Map<string, number>()
+  /** The epoch in which the device made its name an admin, by MLS group. */
+  readonly takeovers = new Map<string, number>()
   /** The groups in which a restore has taken a commit from the device that made it. MLS cannot process such a commit again. */
   groupsWithLostCommit: ReadonlySet<string> = new Set()
   /** The keys (hex) of all devices that this one has ever seen in a registration. */
   readonly knownDevices = new Set<string>()
   /** When the device reached each epoch of an MLS group. */
   readonly #epochs = new Map<string, { readonly epoch: number; readonly atMs: number }[]>()
+  readonly #committedEpochs = new Map<string, number>()
   /** The results of `countShownIn` since the last transaction. */
   readonly #counts = new Map<string, number>()
   readonly #requests = new Set<string>()
@@ -100,7 +111,10 @@ export class DeviceView {
       if (change.table === 'contacts')
         for (const key of change.put.devices) this.knownDevices.add(bytesToHex(key))
       if (change.table === 'news') this.unread.add(change.put.key)
-      if (change.table === 'pendings') this.committedAtMs.set(change.put.key, nowMs)
+      if (change.table === 'pendings') {
+        this.committedAtMs.set(change.put.key, nowMs)
+        this.#committedEpochs.set(change.put.key, change.put.epoch)
+      }
       if (change.table === 'streams') this.#putStreams(change.put)
       if (change.table === 'groups') this.#putGroup(change.put, nowMs)
       if (change.table !== 'conversations') continue
@@ -131,6 +145,8 @@ export class DeviceView {
     if (before?.epoch !== epoch)
       this.#epochs.set(key, [...(this.#epochs.get(key) ?? []), { epoch, atMs }])
     this.groups.set(key, row)
+    if (before === undefined || this.#committedEpochs.get(key) !== before.epoch) return
+    if (!isOwnNameAdmin(before) && isOwnNameAdmin(row)) this.takeovers.set(key, before.epoch)
   }
 
   #put(row: HistoryRow, nowMs: number): void {

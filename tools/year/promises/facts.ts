@@ -199,6 +199,12 @@ export class Facts {
     })
   }
 
+  get formerReleasedViews(): DeviceView[] {
+    return [...this.#views].flatMap(([one, view]) =>
+      one.isReleased && !this.isOwned(one) ? view : [],
+    )
+  }
+
   /** Returns the views of all devices that a name has had, oldest first. */
   allViewsOf(name: string): DeviceView[] {
     return [...this.#views].filter(([device]) => device.name === name).map(([, view]) => view)
@@ -355,6 +361,8 @@ export class Facts {
       ...before.groupsWithLostCommit,
       ...lost.map(([key]) => this.originOf(key)),
     ])
+    const forgotten = [...before.copies.keys()].filter((head) => !after.copies.has(head))
+    after.forgotten = new Set([...before.forgotten, ...forgotten])
     const hasWitness = this.devicesOf(device.name).some(
       (one) => one.isOpen && this.viewOf(one).sinceMs < savedAtMs,
     )

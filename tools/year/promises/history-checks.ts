@@ -18,6 +18,8 @@ interface Gaps {
   count: number
   /** A missing message that the device can know of, because it shows a later one from the same writer. */
   noticeable?: WrittenMessage | undefined
+  /** The same for a message whose number its restored writer has used again. Only that writer's answer reveals the gap. */
+  hidden?: WrittenMessage | undefined
 }
 
 /** The time since which a chat of a device has had too few or too many notes, and the parties that can correct that. */
@@ -108,12 +110,18 @@ export class HistoryChecks {
     all.set(chat, gaps)
     let isInGap = false
     let missing: WrittenMessage | undefined
+    let renumbered: WrittenMessage | undefined
     for (const message of own) {
       const isMissing = !copies.has(message.text)
       if (isMissing && !isInGap) gaps.count += 1
       isInGap = isMissing
-      if (!isMissing) gaps.noticeable ??= missing
-      else if (missing === undefined && this.#needsNote(message, device)) missing = message
+      if (!isMissing) {
+        gaps.noticeable ??= missing
+        gaps.hidden ??= renumbered
+      } else if (missing === undefined && this.#needsNote(message, device)) {
+        if (facts.viewOf(message.writer).forgotten.has(message.text)) renumbered ??= message
+        else missing = message
+      }
     }
   }
 
@@ -165,28 +173,37 @@ export class HistoryChecks {
   #checkNotes(
     device: Device,
     chat: string,
-    { count, noticeable }: Gaps,
+    { count, noticeable, hidden }: Gaps,
     before: ReadonlyMap<string, WrongCount>,
   ): void {
     const { facts, verdicts } = this
     const scope = `${device.id} ${chat}`
-    const isOverdue = (kind: string, parties: readonly Device[], ms: number): boolean => {
-      const ids = [running, ...parties.map(({ id }) => id)]
+    const wrongSinceMs = (kind: string, ids: readonly string[]): number => {
       const earlier = before.get(`${kind} ${scope}`)
       // The note may rightly have waited for a device that has just been removed.
       const sinceMs = earlier?.ids.every((id) => ids.includes(id)) ? earlier.sinceMs : facts.nowMs
       this.#wrongCounts.set(`${kind} ${scope}`, { sinceMs, ids })
-      return verdicts.isOverdue(facts.online.afterTogether(ids, sinceMs, ms))
+      return sinceMs
     }
+    const isOverdue = (kind: string, parties: readonly Device[], ms: number): boolean => {
+      const ids = [running, ...parties.map(({ id }) => id)]
+      return verdicts.isOverdue(facts.online.afterTogether(ids, wrongSinceMs(kind, ids), ms))
+    }
+    const isAnswerOverdue = ({ writer }: WrittenMessage): boolean => {
+      if (!facts.isOwned(writer)) verdicts.excuse('device gone', `note ${scope}`)
+      const turns = [device.id, writer.id, device.id]
+      return verdicts.isOverdue(
+        facts.online.afterTurns(turns, wrongSinceMs('hidden', turns), turnMs),
+      )
+    }
+    const reportMissingNote = (message: WrittenMessage): void =>
+      verdicts.report(2, 'gap without a note', scope, `${describeMessage(message)} on ${device.id}`)
     const noted = [...facts.viewOf(device).gapNotes.values()]
     const notes = noted.filter((key) => facts.originOf(key) === chat).length
     if (notes === 0 && noticeable !== undefined && isOverdue('few', [device], turnMs))
-      verdicts.report(
-        2,
-        'gap without a note',
-        scope,
-        `${describeMessage(noticeable)} on ${device.id}`,
-      )
+      reportMissingNote(noticeable)
+    else if (notes === 0 && hidden !== undefined && isAnswerOverdue(hidden))
+      reportMissingNote(hidden)
     if (notes <= count) return
     const losses = facts.ownLosses.filter((one) => facts.chatKeyFor(device, one) === chat)
     if (notes <= count + losses.length) {

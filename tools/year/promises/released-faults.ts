@@ -27,6 +27,22 @@ export function lacksCommitOfReleased(
 }
 
 /**
+ * Whether a reader has yet to pass a commit by which a device of 0.3.0 took over as admin, and that device is no longer listed.
+ * Such a commit states no time, so the reader cannot tell it from a thief's.
+ */
+export function lacksUndatedTakeover(
+  formerReleased: readonly DeviceView[],
+  { group, epoch }: Arrival,
+  reader: DeviceView,
+  atMs: number,
+): boolean {
+  return formerReleased.some(({ takeovers }) => {
+    const takenIn = takeovers.get(group) ?? Infinity
+    return takenIn < epoch && reader.epochEndedAtMs(group, takenIn) > atMs
+  })
+}
+
+/**
  * Version 0.3.0 resends its latest messages to a member with a new device, also those from before she joined.
  * @param views All devices that the reader's name has had, oldest first.
  */

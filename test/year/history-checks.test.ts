@@ -1,0 +1,57 @@
+/** Tests when the year simulation expects a note about a gap. */
+import t from 'tap'
+import { DeviceView } from '../../tools/year/promises/device-view.js'
+import { HistoryChecks } from '../../tools/year/promises/history-checks.js'
+import { OnlineTimes } from '../../tools/year/promises/online-times.js'
+import { turnMs } from '../../tools/year/promises/rules.js'
+import { Verdicts } from '../../tools/year/promises/verdicts.js'
+
+/** Bob is online, and shows only the second of two messages from Alice, who is offline. */
+function createGap(forgotten: readonly string[]) {
+  const [alice, bob] = ['alice', 'bob'].map((name) => ({ id: name, name, isOpen: name === 'bob' }))
+  const views = { alice: new DeviceView(0), bob: new DeviceView(0) }
+  views.alice.forgotten = new Set(forgotten)
+  views.bob.copies.set('second', {})
+  const time = { elapsedMs: 0 }
+  const online = new OnlineTimes()
+  online.record('bob', 0, { isOnline: true })
+  const facts = {
+    get nowMs() {
+      return time.elapsedMs
+    },
+    online,
+    devices: [alice, bob],
+    lostUpdates: new Set(),
+    simulation: { ledger: { waiverOf: () => undefined } },
+    viewOf: ({ name }) => views[name],
+    originOf: (key) => key,
+    chatKeyFor: () => 'ab',
+    chatsOn: () => [{ key: 'ab' }],
+    isOwned: () => true,
+    hasDisappearedFor: () => false,
+  }
+  const findings: string[] = []
+  const verdicts = new Verdicts(time, ({ kind }) => findings.push(kind))
+  const checks = new HistoryChecks(facts, verdicts, () => false)
+  const common = { conversation: 'ab', writer: alice, readers: [bob], permitted: ['bob'], atMs: 0 }
+  for (const text of ['first', 'second']) checks.recordWritten({ ...common, text })
+  const findingsAfter = (turns: number) => {
+    time.elapsedMs = turns * turnMs
+    checks.check()
+    return [...findings]
+  }
+  findingsAfter(0)
+  return { online, findingsAfter }
+}
+
+t.test('a gap in the numbers needs a note within one turn', async (t) => {
+  t.strictSame(createGap([]).findingsAfter(1), ['gap without a note'])
+})
+
+t.test('a gap that a restore has hidden needs a note once the writer has answered', async (t) => {
+  const { online, findingsAfter } = createGap(['first'])
+  t.strictSame(findingsAfter(10), [])
+  online.record('alice', 10 * turnMs, { isOnline: true })
+  t.strictSame(findingsAfter(11), [])
+  t.strictSame(findingsAfter(12), ['gap without a note'])
+})
