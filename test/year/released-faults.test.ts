@@ -79,6 +79,19 @@ t.test('a setting is excused only while no newer admin has it', async (t) => {
   t.equal(unprovableValueOf([{ ...old, setAtMs: 0 }]), undefined)
 })
 
+t.test('a message that was resent to an unconfirmed reader gets a new deadline', async (t) => {
+  const resent = { shown: new Map(), told: { state: 'stored', atMs: 4 * dayMs }, isResent: true }
+  const onDay = (day: number) => ({
+    nowMs: day * dayMs,
+    togetherMs: day * dayMs,
+    wantedMs: Infinity,
+    devices: [],
+  })
+  t.equal(findDeliveryFault(resent, onDay(4), 0), undefined)
+  t.match(findDeliveryFault(resent, onDay(6), 0), /^never came/)
+  t.match(findDeliveryFault({ ...resent, isResent: false }, onDay(4), 0), /^never came/)
+})
+
 t.test('a late receipt excuses a wrong state, but no lost message', async (t) => {
   const told = { state: 'expired', atMs: 14 * dayMs }
   const online = { nowMs: 20 * dayMs, togetherMs: 20 * dayMs, wantedMs: Infinity, devices: [] }

@@ -169,7 +169,9 @@ export class DeliveryLedger {
       delivery.told?.state === reported.state &&
       delivery.told.reason === reported.reason &&
       delivery.told.isConfirmed === reported.isConfirmed
-    if (!isRepeated) delivery.told = reported
+    if (isRepeated) return
+    delivery.isResent = isStoredButUnconfirmed(delivery.told)
+    delivery.told = reported
   }
 
   /** Records that the user sends a message again, so that its failed and expired deliveries start over. */
@@ -359,8 +361,10 @@ export class DeliveryLedger {
         if (fault !== undefined)
           this.#reportFault(fault.replace(/[:;].*| on .*/, ''), message, name, fault)
         const isOverdue = conditions.togetherMs > deliveryDeadlineMs
-        const isComplete =
-          isOverdue && delivery.shown.size > 0 && !isStoredButUnconfirmed(delivery.told)
+        const awaitsReceipt =
+          isStoredButUnconfirmed(delivery.told) ||
+          (delivery.isResent && delivery.told?.state === 'stored')
+        const isComplete = isOverdue && delivery.shown.size > 0 && !awaitsReceipt
         delivery.isSettled =
           fault !== undefined || isComplete || this.#isGivenUp(delivery, conditions)
         if (fault !== undefined || !isComplete || !isJudged) continue

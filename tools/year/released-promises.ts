@@ -109,7 +109,12 @@ export const restsOnNodeReport = ({ reason }: ReportedState): boolean => reason 
  * @returns A description of the fault, or undefined as long as nothing is wrong.
  */
 export function findDeliveryFault(
-  { shown, told: reported, cutOff = [] }: Pick<DeliveryRecord, 'shown' | 'told' | 'cutOff'>,
+  {
+    shown,
+    told: reported,
+    cutOff = [],
+    isResent,
+  }: Pick<DeliveryRecord, 'shown' | 'told' | 'cutOff' | 'isResent'>,
   conditions: DeliveryConditions,
   sentAtMs: number,
 ): string | undefined {
@@ -132,6 +137,7 @@ export function findDeliveryFault(
   const isUnreadable =
     isStoredButUnconfirmed(reported) || (shown.size === 0 && awaitsNewDevice(reported))
   if (isUnreadable && reportedForMs < unconfirmedMs) return undefined
+  if (isResent && state === 'stored' && reportedForMs < deliveryDeadlineMs) return undefined
   if (shown.size === 0) {
     if (
       state === 'delivered' &&

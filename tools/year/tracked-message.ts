@@ -18,6 +18,8 @@ export interface DeliveryRecord {
   told: ReportedState | undefined
   /** Whether the user has sent the message again, and its state has not changed since. */
   isRetried?: boolean
+  /** Whether `told` has replaced the report that the recipient has not confirmed the message. The client has then resent it. */
+  isResent?: boolean
   isSettled: boolean
   /** Whether a device of the recipient may have been offline, and may still have to show the message. */
   isAwaited: boolean
