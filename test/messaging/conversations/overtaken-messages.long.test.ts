@@ -4,6 +4,7 @@ import type { MailboxOptions, ReceivedEnvelope } from '../../../client/messaging
 import { pastEpochsMax } from '../../../client/messaging/runtime/limits.js'
 import { matches } from '../../support/matches.js'
 import { closeAtEnd } from './hostile.js'
+import { createMixedGroup } from './mixed-group.js'
 import { createWorld, Device, register } from './people.js'
 import { createGroupOfThree, notesOf, updateLeaf } from './three-members.js'
 
@@ -190,4 +191,18 @@ t.test('a leave note that is read after its commit does not remove the member ag
   await alice.messenger.invite(key, ['bob'])
   await clock.pass(hourMs)
   t.strictSame(carol.messenger.conversation(key)?.members, ['alice', 'bob'])
+})
+
+t.test('a message is resent if a burst of commits has overtaken it on the way', async (t) => {
+  const { clock, office, alice, bob, carol, key } = await createMixedGroup(t, 6672)
+  await clock.pass(2 * dayMs)
+  office.relayed.add('bob')
+  await updateLeaf(carol, pastEpochsMax + 1)
+  await bob.messenger.sendGroup(key, 'Late')
+  await clock.pass(10_000)
+  office.relayed.delete('bob')
+  office.relay()
+  await clock.pass(60_000)
+  t.strictSame((await alice.texts(key)).slice(3), ['Late'])
+  t.strictSame((await carol.texts(key)).slice(3), ['Late'])
 })

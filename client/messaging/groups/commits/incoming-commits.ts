@@ -154,8 +154,9 @@ export async function applyCommit(
     isFromLog: isFromLog || isRepeat,
   })
   const sinceMs = behindSinceMs(transaction, after.key, arrivedAtMs)
-  await resendOutdatedSettings(deps, transaction, after.key, sinceMs)
-  await resendOutdatedMessages(deps, transaction, after, sinceMs)
+  // Other members may have had the commit before us, above all its author.
+  await resendOutdatedSettings(deps, transaction, after.key, sinceMs - overtakingMs)
+  await resendOutdatedMessages(deps, transaction, after, sinceMs - overtakingMs)
   const joinedAtMs = isRepeat
     ? Math.max(sinceMs, repeatedCommitBeforeMs(transaction, after, arrivedAtMs))
     : arrivedAtMs
