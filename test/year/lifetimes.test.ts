@@ -41,7 +41,7 @@ async function written(lifetimeMs = dayMs) {
     device,
     messageFromRow({ ...row, deliveries: { bob: { state: 'stored' } } }),
   )
-  return { faults, time, device, lifetimes }
+  return { faults, time, device, lifetimes, people: life.people }
 }
 
 t.test('a message that disappears on time is not a fault', async (t) => {
@@ -164,6 +164,29 @@ t.test('an edit from 0.3.0 that replaces a missed message may get the present ti
     const edited = isEdited ? { atMs: time.elapsedMs, earlier: [] } : undefined
     lifetimes.recordMessageShown(reader, { ...messageFromRow(row), conversation: '@alice', edited })
     time.elapsedMs += laterMs
+    lifetimes.checkRemovalIsNotEarly(reader, removed)
+    t.strictSame(faults, expected)
+  }
+})
+
+t.test('a reader on 0.3.0 that has missed a longer timer may keep its own', async (t) => {
+  const cases = [
+    { isReleased: true, closedAtMs: dayMs, expected: [] },
+    { isReleased: true, closedAtMs: 3 * dayMs, expected: ['vanished'] },
+    { isReleased: false, closedAtMs: dayMs, expected: ['vanished'] },
+  ]
+  for (const { isReleased, closedAtMs, expected } of cases) {
+    const { faults, time, device, lifetimes, people } = await written()
+    const reader = { ...device, id: 'carol-2', name: 'carol', isReleased }
+    people.push({ name: 'carol', owned: [{ device: reader, closedAtMs, cameAtMs: 0 }] })
+    const message = { ...messageFromRow(row), conversation: 'ab' }
+    lifetimes.recordLifetimeSetting(device, 'ab', dayMs)
+    time.elapsedMs = 2 * dayMs
+    lifetimes.recordLifetimeSetting(device, 'ab', 28 * dayMs)
+    time.elapsedMs = 30 * dayMs
+    lifetimes.recordSend(device, message, 28 * dayMs)
+    lifetimes.recordMessageShown(reader, message)
+    time.elapsedMs += 15 * dayMs
     lifetimes.checkRemovalIsNotEarly(reader, removed)
     t.strictSame(faults, expected)
   }

@@ -5,7 +5,7 @@ import { expiryUnreadMsMax } from '../../client/messaging/runtime/timings.js'
 import { bytesToHex } from '../../proto/basics/bytes.js'
 import type { SimulationContext } from './contact-decisions.js'
 import type { Device } from './device.js'
-import { deliveryDeadlineMs } from './released-promises.js'
+import { deliveryDeadlineMs, shortAbsenceMs } from './released-promises.js'
 import { deviceSubject } from './rights.js'
 import { hourMs } from './simulated-time.js'
 import { firstLineOf, forgedPrefix } from './traces.js'
@@ -36,6 +36,8 @@ interface ShownMessage {
    * the author may not change the timer, because any message could otherwise pose as the edit of an earlier one.
    */
   readonly editLifetimeMs: number | undefined
+  /** Whether the reader runs 0.3.0 and has missed the group's timer. It keeps its own if the author may not set one. */
+  readonly hasOutdatedTimer: boolean
   readonly head: string
   readonly device: Device
   readonly key: string
@@ -69,6 +71,7 @@ export class LifetimeChecker {
    * The lifetime that was last set in each conversation, by a key that is the same for all participants (`sharedKey`).
    */
   readonly #currentLifetimes = new Map<string, number>()
+  readonly #setAtMs = new Map<string, number>()
   readonly #shortestLifetimes = new Map<string, number>()
   readonly #shown = new Map<string, ShownMessage>()
   /** The device and time of each message that a user has sent, by name and conversation. */
@@ -85,6 +88,7 @@ export class LifetimeChecker {
   recordLifetimeSetting(device: Device, conversation: string, lifetimeMs: number): void {
     const key = this.#sharedKey(device, conversation)
     this.#currentLifetimes.set(key, lifetimeMs)
+    this.#setAtMs.set(key, this.#nowMs)
     const shortestMs = this.#shortestLifetimes.get(key) ?? Infinity
     if (lifetimeMs > 0) this.#shortestLifetimes.set(key, Math.min(lifetimeMs, shortestMs))
   }
@@ -187,7 +191,19 @@ export class LifetimeChecker {
       isDoubtful: message.isDoubtful === true,
       overtakingMs: device.isReleased ? currentMs : undefined,
       editLifetimeMs: isOlderEdit ? currentMs : undefined,
+      hasOutdatedTimer:
+        device.isReleased === true && this.#hasMissedTimer(device, message.conversation),
     })
+  }
+
+  /** Whether a group's timer was set while a device was closed, and that setting may have expired in its mailbox. */
+  #hasMissedTimer(device: Device, conversation: string): boolean {
+    const setAtMs = this.#setAtMs.get(this.#sharedKey(device, conversation))
+    const { owned = [] } = this.#simulation.people.find(({ name }) => name === device.name) ?? {}
+    const times = owned.find((one) => one.device === device)
+    if (conversation.startsWith('@') || setAtMs === undefined || times === undefined) return false
+    const backAtMs = times.cameAtMs >= times.closedAtMs ? times.cameAtMs : this.#nowMs
+    return times.closedAtMs <= setAtMs && backAtMs - setAtMs > shortAbsenceMs
   }
 
   checkRemovalIsNotEarly(device: Device, { key }: MessageRemovedEvent): void {
@@ -285,9 +301,8 @@ export class LifetimeChecker {
     if (isUncertain) return 0
     // docs/protocol/messages.md, on a lifetime: "It affects only messages that arrived after it."
     if (forgedTimerAtMs !== undefined && one.arrivedAtMs >= forgedTimerAtMs) return 0
-    const keptMs = one.isDoubtful
-      ? this.#shortestLifetimes.get(sent?.conversation ?? '')
-      : one.overtakingMs
+    const shortestMs = this.#shortestLifetimes.get(sent?.conversation ?? '')
+    const keptMs = one.isDoubtful || one.hasOutdatedTimer ? shortestMs : one.overtakingMs
     if (ms === 0)
       return Math.min(
         writtenAtMs + (keptMs || Infinity),
@@ -296,7 +311,9 @@ export class LifetimeChecker {
     if (one.isOwn) return writtenAtMs + ms
     const readAtMs = this.#firstReadAtMs.get(`${one.device.name} ${one.key}`)
     const hereAtMs = Math.min(one.repliedAtMs ?? Infinity, countsAsReadAtMs(one))
-    return Math.min(hereAtMs, readAtMs ?? hereAtMs) + ms
+    return (
+      Math.min(hereAtMs, readAtMs ?? hereAtMs) + (one.hasOutdatedTimer ? (shortestMs ?? ms) : ms)
+    )
   }
 
   /**
