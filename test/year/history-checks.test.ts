@@ -7,7 +7,7 @@ import { turnMs } from '../../tools/year/promises/rules.js'
 import { Verdicts } from '../../tools/year/promises/verdicts.js'
 
 /** Bob is online, and shows only the second of two messages from Alice, who is offline. */
-function createGap(forgotten: readonly string[]) {
+function createGap(forgotten: readonly string[], deletedBy = '') {
   const [alice, bob] = ['alice', 'bob'].map((name) => ({ id: name, name, isOpen: name === 'bob' }))
   const views = { alice: new DeviceView(0), bob: new DeviceView(0) }
   views.alice.forgotten = new Set(forgotten)
@@ -22,7 +22,9 @@ function createGap(forgotten: readonly string[]) {
     online,
     devices: [alice, bob],
     lostUpdates: new Set(),
-    simulation: { ledger: { waiverOf: () => undefined } },
+    simulation: {
+      ledger: { waiverOf: () => undefined, isDeletedBy: (_, name) => name === deletedBy },
+    },
     viewOf: ({ name }) => views[name],
     originOf: (key) => key,
     chatKeyFor: () => 'ab',
@@ -46,6 +48,11 @@ function createGap(forgotten: readonly string[]) {
 
 t.test('a gap in the numbers needs a note within one turn', async (t) => {
   t.strictSame(createGap([]).findingsAfter(1), ['gap without a note'])
+})
+
+t.test('a message that its author has deleted needs no note', async (t) => {
+  t.strictSame(createGap([], 'alice').findingsAfter(1), [])
+  t.strictSame(createGap([], 'carol').findingsAfter(1), ['gap without a note'])
 })
 
 t.test('a gap that a restore has hidden needs a note once the writer has answered', async (t) => {

@@ -145,7 +145,9 @@ export class HistoryChecks {
       this.verdicts.excuse('expired invitation', `note ${message.text} ${device.id}`)
       return false
     }
-    if (facts.hasDisappearedFor(device.name, message.text)) {
+    // An author answers for a message that she has deleted with its chat as for any deleted message.
+    const isDeletedByAuthor = facts.simulation.ledger.isDeletedBy(message, writer.name)
+    if (isDeletedByAuthor || facts.hasDisappearedFor(device.name, message.text)) {
       this.verdicts.excuse('deleted', `note ${message.text} ${device.id}`)
       return false
     }
