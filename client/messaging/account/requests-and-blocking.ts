@@ -12,6 +12,7 @@ import { rememberDeletedMessages } from '../conversations/early-message-updates.
 import { readHistoryRows } from '../conversations/history.js'
 import { clearHistory, emitRemoved } from '../conversations/message-removal.js'
 import type { Contact } from '../events.js'
+import { isOwnNameNew } from '../membership/device-upkeep.js'
 import { mlsGroupRowKeysOf } from '../membership/group-states.js'
 import {
   allRequestsCharactersMax,
@@ -286,6 +287,12 @@ export async function applyOwnDeviceDecision(
   if (!isBlocked) return requestResendOfWithheld(deps, transaction, key)
   pauseWithheldRequests(transaction, key)
   await discardMessageRequest(deps, transaction, key)
+  // The blocking device has never shown the invitations that have arrived since, so it sends no decision about them.
+  for (const { key, inviter, welcomedAtMs = 0 } of transaction.list('conversations')) {
+    const group = transaction.find('groups', key)
+    if (inviter === name && welcomedAtMs >= atMs && group && isOwnNameNew(deps, group))
+      await discardMessageRequest(deps, transaction, key)
+  }
 }
 
 /**

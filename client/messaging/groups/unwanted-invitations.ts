@@ -2,7 +2,8 @@
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { isSenderSuspended } from '../contacts/suspended-names.js'
-import { hasKey, mlsGroupRowKeysOf } from '../membership/group-states.js'
+import { isOwnNameNew } from '../membership/device-upkeep.js'
+import { mlsGroupRowKeysOf } from '../membership/group-states.js'
 import { hasRecentlyReturned, wasRestoredAround } from '../membership/own-absence.js'
 import type { GroupDescription } from '../mls/group.js'
 import { requestsPerInviterMax } from '../runtime/limits.js'
@@ -85,10 +86,7 @@ export function responseToUnwantedWelcome(
   const isEarly = !hasWaited || timeMs() - arrivedAtMs < decisionWaitMs
   if (mayBeSuccessor && isEarly) return 'wait'
   if (others.length === 0) return 'decline'
-  const isNewMember =
-    epoch === 1 ||
-    (creatorName !== name &&
-      others.every(({ deviceKey }) => hasKey(upkeep?.neverUpdated ?? [], deviceKey)))
+  const isNewMember = isOwnNameNew(deps, { members, epoch, creator: creatorName, upkeep })
   const { isBlocked, blockedAtMs = 0 } = reading.find('contacts', inviter) ?? {}
   const mayHaveMissedDecision =
     timeMs() - arrivedAtMs > timings.awayMs ||

@@ -1,0 +1,67 @@
+/** Tests what a block does to join requests and invitations on the user's other devices. */
+import t from 'tap'
+import { day, hour, minute } from './gaps.js'
+import { closeAtEnd } from './hostile.js'
+import { openUser } from './people.js'
+import { createWalks } from './walks.js'
+
+t.test('a block ends a join request on all devices, and each reports that', async (t) => {
+  const { world, clock, alice, phone, laptop, key } = await createWalks(t)
+  const pest = await openUser(world, 'pest')
+  closeAtEnd(t, pest)
+  await alice.messenger.changeLink(key, { entry: 'by-hand' })
+  await clock.pass(hour)
+  await pest.messenger.join(await alice.messenger.link(key))
+  await clock.pass(hour)
+  const shown = [phone, laptop].map(({ messenger }, i) => {
+    messenger.onEvent(({ kind, conversation }) => {
+      if (kind === 'group-changed') shown[i] = conversation.knocks?.length ?? 0
+    })
+    return messenger.conversation(key).knocks.length
+  })
+  t.strictSame(shown, [1, 1])
+  await phone.messenger.block('pest')
+  await clock.pass(hour)
+  t.strictSame(shown, [0, 0])
+  await t.rejects(laptop.messenger.letIn(key, 'pest'), { code: 'unknown-name' })
+})
+
+t.test('a device declines an invitation that has overtaken the block', async (t) => {
+  const { world, clock, phone, laptop } = await createWalks(t)
+  const pest = await openUser(world, 'pest')
+  closeAtEnd(t, pest)
+  await pest.messenger.send('carol', 'Hello')
+  await clock.pass(hour)
+  await phone.messenger.block('pest')
+  // The familiar title makes the phone wait with its own answer.
+  const key = await pest.messenger.createGroup('Walks', ['carol'])
+  await clock.pass(50 * minute)
+  await phone.messenger.close()
+  await pest.messenger.sendGroup(key, 'Read me')
+  await clock.pass(hour)
+  t.equal(laptop.messenger.conversation(key), undefined)
+  t.strictSame(pest.messenger.conversation(key).members, [])
+})
+
+t.test('a new device stays in an older group to which a blocked member adds it', async (t) => {
+  const { world, clock, phone, laptop, addDevice } = await createWalks(t)
+  const pest = await openUser(world, 'pest')
+  closeAtEnd(t, pest)
+  const key = await pest.messenger.createGroup('Club', ['carol'])
+  await clock.pass(hour)
+  await phone.messenger.acceptRequest(key)
+  await clock.pass(2 * day)
+  await phone.messenger.block('pest')
+  await clock.pass(hour)
+  for (const device of [phone, laptop]) await device.messenger.close()
+  const tablet = await addDevice('carol', phone, laptop)
+  await clock.pass(day)
+  await pest.messenger.sendGroup(key, 'Hello')
+  await clock.pass(day)
+  t.match(tablet.messenger.conversation(key), { standing: 'request', inviter: 'pest' })
+  // The phone supplies the block before it says that the group is accepted.
+  await phone.open()
+  await clock.pass(day)
+  t.equal(tablet.messenger.conversation(key)?.standing, 'open')
+  t.strictSame(pest.messenger.conversation(key).members, ['carol'])
+})
