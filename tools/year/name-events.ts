@@ -80,6 +80,9 @@ export async function runDevicesLostCommand(
   acceptKeyLater(simulation, person.name)
 }
 
+/** A client of 0.3.0 declines a stranger's further invitations, and after a recovery every member is a stranger. */
+const releasedInvitationsMax = 8
+
 /** Replaces all devices of a name with a new device that has only the recovery phrase of the `old` one. */
 export async function recoverNameOnNewDevice(
   simulation: Simulation,
@@ -99,6 +102,7 @@ export async function recoverNameOnNewDevice(
   simulation.ledger.rights.recordBlocksLost(name)
   simulation.ledger.recordAllDevicesLost(name)
   acceptKeyLater(simulation, name)
+  if (device.isReleased && groups.length > releasedInvitationsMax) return
   simulation.scheduleAfterDays(1, () => expectRejoin(simulation, name, groups))
 }
 
