@@ -3,11 +3,16 @@ import t from 'tap'
 import { ReleasedAllowances } from '../../tools/year/released-promises.js'
 
 /** Returns the devices of bob that may wait. The only admin has left, and alice has not opened her invitation. */
-function waitingDevices({ isAliceHere = false, hasAliceLeaf = true }) {
+function waitingDevices({
+  isAliceHere = false,
+  hasAliceLeaf = true,
+  isReleased = false,
+  successor = '',
+}) {
   const names = ['alice', 'bob', 'carol']
   const keyOf = (name) => new TextEncoder().encode(name)
   const people = names.map((name) => {
-    const device = { id: `${name}-1`, signer: { publicKey: keyOf(name) } }
+    const device = { id: `${name}-1`, isReleased, signer: { publicKey: keyOf(name) } }
     const isHere = name !== 'alice' || isAliceHere
     return { name, isHere, first: device, owned: [{ device, returnedAtMs: 0 }] }
   })
@@ -29,7 +34,10 @@ function waitingDevices({ isAliceHere = false, hasAliceLeaf = true }) {
     roles: { admins: ['frank'], seniority: names },
     members: leaves.map((name) => ({ name, deviceKey: keyOf(name) })),
   }
-  allowances.recordSaved('carol-1', [{ table: 'groups', put }])
+  allowances.recordSaved('carol-1', [
+    { table: 'groups', put },
+    { table: 'conversations', put: { key: 'group', successor } },
+  ])
   const message = { conversation: 'group', from: 'carol', device: 'carol-1', atMs: 1 }
   return allowances.deliveryConditionsOf(message, 'bob', 2).cutOff
 }
@@ -38,4 +46,11 @@ t.test('a new device may wait only while the next admin is away', async (t) => {
   t.strictSame(waitingDevices({}), ['bob-1'])
   t.strictSame(waitingDevices({ isAliceHere: true }), [])
   t.strictSame(waitingDevices({ hasAliceLeaf: false }), [])
+})
+
+t.test('only a writer on 0.3.0 may miss a reader who never joined a replaced group', async (t) => {
+  const here = { isAliceHere: true }
+  t.strictSame(waitingDevices({ ...here, isReleased: true, successor: 'next' }), ['bob-1'])
+  t.strictSame(waitingDevices({ ...here, isReleased: true }), [])
+  t.strictSame(waitingDevices({ ...here, successor: 'next' }), [])
 })

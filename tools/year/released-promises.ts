@@ -241,6 +241,8 @@ export class ReleasedAllowances {
   >()
   /** Each entry is a device and the key of a group that it has ever joined. */
   readonly #joined = new Set<string>()
+  /** The groups that continue in a successor. */
+  readonly #replaced = new Set<string>()
   /** The times of the messages that a name has written in a group with admins, by name and group key. */
   readonly #writtenAtMs = new Map<string, Set<number>>()
   /** The starts of the node outages that have outlasted a message. */
@@ -268,6 +270,8 @@ export class ReleasedAllowances {
           (this.#writtenAtMs.get(key) ?? new Set<number>()).add(change.put.sentAtMs),
         )
       }
+      if (change.table === 'conversations' && 'put' in change && change.put.successor)
+        this.#replaced.add(change.put.key)
       if (change.table !== 'groups' || !('put' in change)) continue
       const { key, roles, epoch, members } = change.put
       this.#joined.add(`${id} ${key}`)
@@ -328,6 +332,7 @@ export class ReleasedAllowances {
       cutOff: [
         ...this.#cutOffDevices(tracked, sendingDevice, recipient, nowMs),
         ...this.#devicesAwaitingAdminInvite(tracked, recipient, nowMs),
+        ...(sendingDevice?.device.isReleased ? this.#devicesLeftOutside(tracked, recipient) : []),
       ],
     }
   }
@@ -349,6 +354,16 @@ export class ReleasedAllowances {
     for (const { isOn, stoppedAtMs } of this.simulation.town.nodes)
       if (!isOn && nowMs - stoppedAtMs > giveUpMsMin) this.#longOutages.add(stoppedAtMs)
     return [...this.#longOutages].some((atMs) => atMs > sentAtMs && atMs - sentAtMs < giveUpMsMin)
+  }
+
+  /** Returns the devices of a reader who never joined a replaced group. Nobody adds her there, and 0.3.0 resends only there. */
+  #devicesLeftOutside(
+    { conversation }: TrackedMessage,
+    reader: SimulatedUser | undefined,
+  ): string[] {
+    const ids = (reader?.owned ?? []).map(({ device }) => device.id)
+    const hasJoined = ids.some((id) => this.#joined.has(`${id} ${conversation}`))
+    return this.#replaced.has(conversation) && !hasJoined ? ids : []
   }
 
   /**
