@@ -96,10 +96,10 @@ export async function acceptSuccessor(
   const currentKey = latestSuccessorKeyOf(transaction, key)
   // Accepting the offer would make the two groups each other's successor.
   if (latestSuccessorKeyOf(transaction, offeredKey) === currentKey) return
-  // A member could name an unrelated group, which our join link must not open.
-  const keepsLink = !isRelayed || hasPermission(offered, by, 'manage')
+  // A member could name an unrelated group, which must get neither our join link nor our lifetime.
+  const keepsSettings = !isRelayed || hasPermission(offered, by, 'manage')
   if (currentKey === key)
-    return switchToSuccessorGroup(deps, transaction, old, offered, { keepsLink })
+    return switchToSuccessorGroup(deps, transaction, old, offered, { keepsSettings })
   // A member who is behind names an earlier successor, which is no rival of the present one.
   if (isRelayed) return
   const rival = transaction.find('groups', currentKey)
@@ -118,7 +118,7 @@ async function switchToSuccessorGroup(
   transaction: Transaction,
   old: GroupRow,
   next: GroupRow,
-  { keepsLink = true } = {},
+  { keepsSettings = true } = {},
 ): Promise<void> {
   const row = transaction.find('conversations', old.key)
   if (row === undefined || row.continuedIn !== undefined) return
@@ -137,10 +137,19 @@ async function switchToSuccessorGroup(
   if (successor === undefined) return
   // Each device carries over its own marks and the join link, unless they have been set in the successor since.
   const { door } =
-    keepsLink && (row.door?.setAtMs ?? 0) > (successor.door?.setAtMs ?? 0) ? row : successor
+    keepsSettings && (row.door?.setAtMs ?? 0) > (successor.door?.setAtMs ?? 0) ? row : successor
   const marks = winningMarks(successor, marksOf(row), deps.timeMs())
   const marked = Object.keys(marks).length > 0 ? withMarks(successor, marks) : successor
-  const continued = { ...marked, ...(door && { door }) }
+  // The creator's message with the lifetime may have expired.
+  const { lifetime, lifetimeBy, lifetimeSinceMs } = row
+  const timer = keepsSettings &&
+    lifetime &&
+    !successor.lifetime && {
+      lifetime,
+      ...(lifetimeBy && { lifetimeBy }),
+      ...(lifetimeSinceMs && { lifetimeSinceMs }),
+    }
+  const continued = { ...marked, ...(door && { door }), ...timer }
   putConversationAndEmit(deps, transaction, continued)
   // The creator has included us although we have left. A later commit would be a new invitation.
   if (row.standing === 'left' && next.epoch <= 1)

@@ -389,3 +389,23 @@ for (const isAway of [true, false])
       t.strictSame(await dave.texts(current(bob)), ['From the laptop'])
     },
   )
+
+t.test('a member who joins a successor late and alone keeps the timer', async (t) => {
+  const { clock, office, alice, bob, carol, key, current } = await createMixedGroup(t, 5043)
+  office.keepsWelcomes = true
+  await bob.messenger.setLifetime(key, 7 * dayMs)
+  await clock.pass(hourMs)
+  await carol.messenger.close()
+  alice.kill()
+  office.forget('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(2 * dayMs)
+  const next = current(bob)
+  await bob.messenger.close()
+  await clock.pass(20 * dayMs)
+  await carol.open()
+  await clock.pass(hourMs)
+  t.equal(current(carol), next)
+  t.not(next, key)
+  t.equal(carol.messenger.conversation(next)?.lifetimeMs, 7 * dayMs)
+})
