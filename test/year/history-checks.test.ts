@@ -7,7 +7,7 @@ import { turnMs } from '../../tools/year/promises/rules.js'
 import { Verdicts } from '../../tools/year/promises/verdicts.js'
 
 /** Bob is online, and shows only the second of two messages from Alice, who is offline. */
-function createGap(forgotten: readonly string[], deletedBy = '') {
+function createGap(forgotten: readonly string[], deletedBy = '', laterGroup = 'ab') {
   const [alice, bob] = ['alice', 'bob'].map((name) => ({ id: name, name, isOpen: name === 'bob' }))
   const views = { alice: new DeviceView(0), bob: new DeviceView(0) }
   views.alice.forgotten = new Set(forgotten)
@@ -26,7 +26,7 @@ function createGap(forgotten: readonly string[], deletedBy = '') {
       ledger: { waiverOf: () => undefined, isDeletedBy: (_, name) => name === deletedBy },
     },
     viewOf: ({ name }) => views[name],
-    originOf: (key) => key,
+    originOf: () => 'ab',
     chatKeyFor: () => 'ab',
     chatsOn: () => [{ key: 'ab' }],
     isOwned: () => true,
@@ -36,7 +36,8 @@ function createGap(forgotten: readonly string[], deletedBy = '') {
   const verdicts = new Verdicts(time, ({ kind }) => findings.push(kind))
   const checks = new HistoryChecks(facts, verdicts, () => false)
   const common = { conversation: 'ab', writer: alice, readers: [bob], permitted: ['bob'], atMs: 0 }
-  for (const text of ['first', 'second']) checks.recordWritten({ ...common, text })
+  checks.recordWritten({ ...common, text: 'first' })
+  checks.recordWritten({ ...common, text: 'second', conversation: laterGroup })
   const findingsAfter = (turns: number) => {
     time.elapsedMs = turns * turnMs
     checks.check()
@@ -55,10 +56,14 @@ t.test('a message that its author has deleted needs no note', async (t) => {
   t.strictSame(createGap([], 'carol').findingsAfter(1), ['gap without a note'])
 })
 
-t.test('a gap that a restore has hidden needs a note once the writer has answered', async (t) => {
-  const { online, findingsAfter } = createGap(['first'])
-  t.strictSame(findingsAfter(10), [])
-  online.record('alice', 10 * turnMs, { isOnline: true })
-  t.strictSame(findingsAfter(11), [])
-  t.strictSame(findingsAfter(12), ['gap without a note'])
-})
+for (const [cause, gap] of [
+  ['a restore', createGap(['first'])],
+  ['a successor', createGap([], '', 'cd')],
+])
+  t.test(`a gap that ${cause} has hidden needs a note once the writer has answered`, async (t) => {
+    const { online, findingsAfter } = gap
+    t.strictSame(findingsAfter(10), [])
+    online.record('alice', 10 * turnMs, { isOnline: true })
+    t.strictSame(findingsAfter(11), [])
+    t.strictSame(findingsAfter(12), ['gap without a note'])
+  })

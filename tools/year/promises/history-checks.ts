@@ -18,7 +18,10 @@ interface Gaps {
   count: number
   /** A missing message that the device can know of, because it shows a later one from the same writer. */
   noticeable?: WrittenMessage | undefined
-  /** The same for a message whose number its restored writer has used again. Only that writer's answer reveals the gap. */
+  /**
+   * The same if no number reveals the gap, so that only the writer's answer can. Her restored device has used that number again,
+   * or her later message is in a successor of the group, which has its own numbers.
+   */
   hidden?: WrittenMessage | undefined
 }
 
@@ -116,9 +119,13 @@ export class HistoryChecks {
       if (isMissing && !isInGap) gaps.count += 1
       isInGap = isMissing
       if (!isMissing) {
-        gaps.noticeable ??= missing
-        gaps.hidden ??= renumbered
-      } else if (missing === undefined && this.#needsNote(message, device)) {
+        const isInSameGroup = missing?.conversation === message.conversation
+        if (isInSameGroup) gaps.noticeable ??= missing
+        gaps.hidden ??= renumbered ?? (isInSameGroup ? undefined : missing)
+      } else if (
+        missing?.conversation !== message.conversation &&
+        this.#needsNote(message, device)
+      ) {
         if (facts.viewOf(message.writer).forgotten.has(message.text)) renumbered ??= message
         else missing = message
       }
