@@ -58,7 +58,8 @@ t.test('a new device stays in an older group to which a blocked member adds it',
   await clock.pass(day)
   await pest.messenger.sendGroup(key, 'Hello')
   await clock.pass(day)
-  t.match(tablet.messenger.conversation(key), { standing: 'request', inviter: 'pest' })
+  const { standing, inviter } = tablet.messenger.conversation(key)
+  t.strictSame([standing, inviter], ['request', 'pest'])
   // The phone supplies the block before it says that the group is accepted.
   await phone.open()
   await clock.pass(day)
