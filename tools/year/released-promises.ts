@@ -361,9 +361,13 @@ export class ReleasedAllowances {
     { conversation }: TrackedMessage,
     reader: SimulatedUser | undefined,
   ): string[] {
-    const ids = (reader?.owned ?? []).map(({ device }) => device.id)
-    const hasJoined = ids.some((id) => this.#joined.has(`${id} ${conversation}`))
-    return this.#replaced.has(conversation) && !hasJoined ? ids : []
+    if (!reader || !this.#replaced.has(conversation) || this.#hasJoined(reader, conversation))
+      return []
+    return reader.owned.map(({ device }) => device.id)
+  }
+
+  #hasJoined({ owned }: SimulatedUser, group: string): boolean {
+    return owned.some(({ device }) => this.#joined.has(`${device.id} ${group}`))
   }
 
   /**
@@ -379,8 +383,6 @@ export class ReleasedAllowances {
   ): string[] {
     const roles = this.#roles.get(conversation)
     if (roles === undefined || recipient === undefined) return []
-    const hasJoined = ({ owned }: SimulatedUser) =>
-      owned.some(({ device }) => this.#joined.has(`${device.id} ${conversation}`))
     // A member who was invited while away has a leaf, and so comes before later members.
     const isInvitedWhileAway = ({ owned, isHere }: SimulatedUser) =>
       !isHere &&
@@ -390,7 +392,8 @@ export class ReleasedAllowances {
       .filter((name) => !rights.isRevoked(rights.membershipRightOf(conversation, name)))
       .flatMap((name) =>
         this.simulation.people.filter(
-          (one) => one.name === name && (hasJoined(one) || isInvitedWhileAway(one)),
+          (one) =>
+            one.name === name && (this.#hasJoined(one, conversation) || isInvitedWhileAway(one)),
         ),
       )
     const admins = members.filter(({ name }) => roles.admins.includes(name))
@@ -403,7 +406,11 @@ export class ReleasedAllowances {
       [...(this.#writtenAtMs.get(`${name} ${conversation}`) ?? [])].some(
         (atMs) => atMs > returnedAtMs && nowMs - atMs > unconfirmedMs,
       )
-    if (hasJoined(recipient) || inCharge.some((one) => one.isHere && canNotice(one))) return []
+    if (
+      this.#hasJoined(recipient, conversation) ||
+      inCharge.some((one) => one.isHere && canNotice(one))
+    )
+      return []
     return recipient.owned.map(({ device }) => device.id)
   }
 

@@ -5,13 +5,13 @@
  * They accept any other new device, because a late reader cannot tell whether it was listed then. Such a device has no
  * role to abuse. If it is not listed, members show nothing from it, and remove it.
  */
-import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { ReceivedCommit } from '../mls/receive-commit.js'
 import type { Device } from '../mls/roles.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { ConfirmationNeeded, LookupNeeded } from '../runtime/name-cache.js'
 import { goneForDevicesMs } from '../runtime/timings.js'
-import type { GroupChangeRow, GroupRow, LeafRow } from '../store/rows/group-rows.js'
+import type { GroupChangeRow, GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
 import { mayReaddAutomatically } from './membership.js'
@@ -81,18 +81,23 @@ function isDeparting(reading: RowReader, group: GroupRow, name: string): boolean
 }
 
 /** Whether a device has not replaced its leaf since it was added, so that its Welcome may have expired. */
-export function mayLackWelcome({ upkeep }: GroupRow, deviceKey: Uint8Array): boolean {
+export function mayLackWelcome(
+  { upkeep }: Pick<GroupRow, 'upkeep'>,
+  deviceKey: Uint8Array,
+): boolean {
   return hasKey(upkeep?.neverUpdated ?? [], deviceKey)
 }
 
 /** Whether none of our other devices can have taken part in a group. A device replaces its leaf soon after the user accepts. */
 export function isOwnNameNew(
   { name, engine }: MessengerDeps,
-  { members, epoch, creator, upkeep }: Pick<GroupRow, 'members' | 'epoch' | 'creator' | 'upkeep'>,
+  group: Pick<GroupRow, 'members' | 'epoch' | 'creator' | 'upkeep'>,
 ): boolean {
-  const unused = [engine.deviceKey, ...(upkeep?.neverUpdated ?? [])]
-  const isUnused = (leaf: LeafRow): boolean => leaf.name !== name || hasKey(unused, leaf.deviceKey)
-  return epoch === 1 || (creator !== name && members.every(isUnused))
+  const others = memberDevicesOf(group, name).filter((key) => !equalBytes(key, engine.deviceKey))
+  return (
+    group.epoch === 1 ||
+    (group.creator !== name && others.every((key) => mayLackWelcome(group, key)))
+  )
 }
 
 /**
