@@ -92,6 +92,17 @@ t.test('a message that was resent to an unconfirmed reader gets a new deadline',
   t.match(findDeliveryFault({ ...resent, isResent: false }, onDay(4), 0), /^never came/)
 })
 
+t.test("only a removed writer on 0.3.0 may keep a node's report as delivered", async (t) => {
+  const told = { state: 'delivered', atMs: 0 }
+  const byNode = { shown: new Map(), told: { ...told, reason: 'Confirmed by the home node' } }
+  const online = { nowMs: 5 * dayMs, togetherMs: 5 * dayMs, wantedMs: Infinity, devices: [] }
+  const out = { ...online, isReleasedWriterOut: true }
+  const fault = 'was never shown, and is called delivered'
+  t.equal(findDeliveryFault(byNode, out, 0), undefined)
+  t.equal(findDeliveryFault(byNode, online, 0), fault)
+  t.equal(findDeliveryFault({ ...byNode, told }, out, 0), fault)
+})
+
 t.test('a late receipt excuses a wrong state, but no lost message', async (t) => {
   const told = { state: 'expired', atMs: 14 * dayMs }
   const online = { nowMs: 20 * dayMs, togetherMs: 20 * dayMs, wantedMs: Infinity, devices: [] }

@@ -36,6 +36,8 @@ export interface DeliveryConditions {
    * sender has left the group.
    */
   readonly writerBackAtMs?: number | undefined
+  /** Its writer runs 0.3.0 and is no longer in the group. That version then keeps a state that rests on a node's report. */
+  readonly isReleasedWriterOut?: boolean
   /** Its reader has left the group or was removed, and has not been invited again. */
   readonly isReaderOut?: boolean
   readonly isNodeOff?: boolean
@@ -139,6 +141,8 @@ export function findDeliveryFault(
   if (isUnreadable && reportedForMs < unconfirmedMs) return undefined
   if (isResent && state === 'stored' && reportedForMs < deliveryDeadlineMs) return undefined
   if (shown.size === 0) {
+    if (state === 'delivered' && reported?.reason && conditions.isReleasedWriterOut)
+      return undefined
     if (
       state === 'delivered' &&
       (reported?.reason === undefined || reportedForMs - leapMs > deliveredByNodeMs)
@@ -327,6 +331,7 @@ export class ReleasedAllowances {
       isNodeOff: this.simulation.town.nodes.some(({ isOn, isGone }) => !isOn && !isGone),
       mayLackReceipt: this.#precedesLongOutage(atMs, nowMs) || isLateBetweenReleased,
       isReleasedReaderBack,
+      isReleasedWriterOut: hasSenderLeft && sendingDevice?.device.isReleased === true,
       isReaderOut:
         hasRecipientLeft && rights.isRevoked(rights.membershipRightOf(tracked.conversation, name)),
       cutOff: [
