@@ -130,7 +130,8 @@ export function dismissGapNote(
 
 /**
  * Ends the streams of a conversation that this device is no longer in. While its history stays, so does the journal, for a return.
- * Our own last number always stays, because starting again would look like a restore.
+ * Our own last number always stays, because starting again would look like a restore. So do the keys of the devices that have
+ * not acknowledged it, because only they are told of a loss after a return.
  */
 export function endStreams(
   transaction: Transaction,
@@ -139,7 +140,7 @@ export function endStreams(
 ): void {
   const conversation = transaction.find('conversations', key)
   const row = streamsRowOf(transaction, key)
-  const { absence, nextIndex, readers } = row
+  const { absence, nextIndex, readers, deletedBeforeIndex } = row
   const streams = row.streams.map(({ expectedFrom: _, ...stream }) => stream)
   const own = ownDevice && findByDevice(streams, ownDevice)
   const hasHistory = conversation !== undefined && !conversation.isDeleted
@@ -151,8 +152,20 @@ export function endStreams(
     isSupported,
     fromIndex,
   }))
-  if (hasHistory) updateStreamsRow(transaction, key, { streams, absence, nextIndex, formerReaders })
-  else if (own) updateStreamsRow(transaction, key, { streams: [{ ...own, acknowledged: {} }] })
+  if (hasHistory) {
+    const kept = { streams, absence, nextIndex, formerReaders, deletedBeforeIndex }
+    updateStreamsRow(transaction, key, kept)
+  } else if (own) {
+    const behind = (key.startsWith('@') ? [] : (row.formerReaders ?? readers))
+      .filter(({ device }) => (own.acknowledged?.[bytesToHex(device)] ?? 0) < own.highest)
+      .map(({ device, fromIndex }) => ({ device, fromIndex }))
+    updateStreamsRow(transaction, key, {
+      streams: [{ ...own, acknowledged: {} }],
+      nextIndex,
+      formerReaders: behind,
+      deletedBeforeIndex: nextIndex,
+    })
+  }
 }
 
 /** Returns the devices of a name that answer gap requests, without this one. */

@@ -100,14 +100,17 @@ async function ownPart(
   const received = isReset ? kept : (progress?.received ?? [])
   const entries: StreamEntry[] = []
   selection.count += kept.length
+  // The journal is emptied when we delete a group, to which we may return.
+  const { deletedBeforeIndex = Infinity } = streamsRowOf(transaction, key)
+  const mayLackDeleted =
+    received.length > 0 && !key.startsWith('@') && reader.fromIndex < deletedBeforeIndex
   for (const gap of missingRanges(received, 1, own.highest).reverse()) {
     const rows = await readNextRows(selection, own, gap)
     let rest: StreamEntry = {
       ...gap,
       previousTag: 0,
-      // The numbers that remain have no row. The journal is also emptied when we delete a group, to which we may return.
-      isLost:
-        gap.first <= own.highest - journalRowsMax || (received.length > 0 && !key.startsWith('@')),
+      // The numbers that remain have no row.
+      isLost: gap.first <= own.highest - journalRowsMax || mayLackDeleted,
     }
     for (const row of rows) {
       if (isTooOld(selection, own, row) || !wasReader(reader, row)) {

@@ -2,7 +2,8 @@
 import t from 'tap'
 import { countGapNotes, day, hour, minute } from './gaps.js'
 import { closeAtEnd, takeOver } from './hostile.js'
-import { Device, register } from './people.js'
+import { Device, openUser, register } from './people.js'
+import { closeAll } from './three-members.js'
 import { createWalks } from './walks.js'
 
 t.test('a title that has reached one member spreads after his next message', async (t) => {
@@ -104,3 +105,31 @@ t.test(
     t.equal(await countGapNotes(phone, key), 1)
   },
 )
+
+for (const leavesFirst of [false, true])
+  t.test(
+    `a later member gets no note for an author who has ${leavesFirst ? 'left, ' : ''}deleted the group and returned`,
+    async (t) => {
+      const { world, clock, alice, bob, phone, laptop, key, expectAllRead } = await createWalks(t)
+      await expectAllRead('One', bob, phone)
+      await closeAll([phone, laptop])
+      await expectAllRead('Two', bob, alice)
+      if (leavesFirst) await bob.messenger.leave(key)
+      await clock.pass(hour)
+      await bob.messenger.deleteConversation(key)
+      await clock.pass(hour)
+      const dave = await openUser(world, 'dave')
+      closeAtEnd(t, dave)
+      await alice.messenger.invite(key, ['dave'])
+      await clock.pass(hour)
+      await dave.messenger.acceptRequest(key)
+      await alice.messenger.invite(key, ['bob'])
+      await clock.pass(hour)
+      await expectAllRead('Three', bob, dave)
+      await clock.pass(40 * day)
+      t.equal(await countGapNotes(dave, key), 0)
+      await phone.open()
+      await clock.pass(3 * hour)
+      t.equal(await countGapNotes(phone, key), 1, 'the member who has missed a message has one')
+    },
+  )

@@ -100,6 +100,8 @@ export interface StreamsRow extends Row {
   readonly recoveringNames?: readonly string[]
   /** The readers at the time when this device left the group. If it returns, they can still request what they missed. */
   readonly formerReaders?: readonly FormerReader[] | undefined
+  /** The `index` of the first journal row since the user last deleted the group. */
+  readonly deletedBeforeIndex?: number | undefined
   readonly requests: readonly PendingRequest[]
   readonly answers: readonly PendingAnswer[]
   readonly missedMembers?: readonly MissedMember[]
