@@ -4,8 +4,9 @@ import { standbyNodesOf } from '../../../client/messaging/send/log-copies.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { backUp, createSettledGroup, day, hour, minute, whileLosing } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
+import { createMixedGroup } from './mixed-group.js'
 import { createWorld, Device, openUser, register } from './people.js'
-import { createGroupOfThree } from './three-members.js'
+import { closeAll, createGroupOfThree } from './three-members.js'
 
 /** Opens a device that sends, but does not fetch. */
 async function openWithoutFetching(device: Device): Promise<void> {
@@ -250,3 +251,42 @@ t.test(
     t.strictSame(await carol.texts(key), [])
   },
 )
+
+t.test('a group with 0.3.0 is read from the node that has replaced its sequencer', async (t) => {
+  const { place, clock, office, alice, bob, carol, dave, key } = await createMixedGroup(t, 7253)
+  const erin = await openUser(place, 'erin')
+  await erin.messenger.close()
+  office.keepCommitLog()
+  const { homeNodes } = office.registered('alice')
+  const replacement = new Uint8Array(32).fill(201)
+  await alice.messenger.close()
+  office.setHomeNodes('alice', [replacement])
+  await bob.messenger.invite(key, [erin.name])
+  await clock.pass(hour)
+  await carol.messenger.close()
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(hour)
+  await dave.messenger.acceptRequest(key)
+  await bob.messenger.close()
+  office.setHomeNodes('alice', [...homeNodes, replacement])
+  await returnAfterWeeks(carol, dave, key)
+  t.strictSame((await carol.texts(key)).slice(3), ['hello'])
+})
+
+t.test('a returning member gets the title from a member who has just joined', async (t) => {
+  const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(7254)
+  const dave = await openUser(world, 'dave')
+  closeAtEnd(t, alice, bob, phone, laptop, dave)
+  world.office.keepCommitLog()
+  await closeAll([bob, phone, laptop])
+  await alice.messenger.rename(key, 'Hikes')
+  await clock.pass(40 * day)
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(hour)
+  await dave.messenger.acceptRequest(key)
+  await alice.messenger.close()
+  await clock.pass(day)
+  await bob.open()
+  await clock.pass(3 * hour)
+  t.equal(bob.messenger.conversation(key)?.title, 'Hikes')
+})

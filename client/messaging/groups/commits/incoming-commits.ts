@@ -161,8 +161,10 @@ export async function applyCommit(
     ? Math.max(sinceMs, repeatedCommitBeforeMs(transaction, after, arrivedAtMs))
     : arrivedAtMs
   await recordMissedMembers(deps, transaction, before, after, isFromLog ? sinceMs : joinedAtMs)
-  // The new members' messages may have expired like this commit, and our earlier requests did not go to them.
-  if (isFromLog || isRepeat || deps.timeMs() - arrivedAtMs > deps.timings.awayMs)
+  // Our earlier requests did not go to the new members. Their messages may have expired, and they know the present settings.
+  const { untilMs: returnedAtMs = 0 } = streamsRowOf(transaction, after.conversation).absence ?? {}
+  const isOld = arrivedAtMs < Math.max(returnedAtMs, deps.timeMs() - deps.timings.awayMs)
+  if (isFromLog || isRepeat || isOld)
     for (const { name } of received.added)
       scheduleRequest(deps, transaction, after.conversation, name, { isProbe: true })
   await repeatLeaveNote(deps, transaction, after.key, arrivedAtMs)

@@ -129,12 +129,8 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
       : ('unavailable' as const)
   })
   if (verdict === undefined || deps.signal.aborted) return
-  const { homeNodes = [] } = deps.mail.remembered(group.creator)?.addressee ?? {}
-  if (
-    verdict !== 'current' &&
-    (await readFromCopies(deps, group, standbyNodesOf(homeNodes, key, group.sequencer)))
-  )
-    return
+  const standby = await otherNodesToRead(deps, group, verdict, failures)
+  if (await readFromCopies(deps, group, standby)) return
   await deps.transactions.step(async (transaction) => {
     if (transaction.find('groups', key)?.epoch !== group.epoch) return
     // A Welcome may wait for this read. It must be handled before a member answers our rejoin request.
@@ -149,6 +145,27 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
     })
     if (isMissingCommits(deps, transaction, key)) seekCommitsWithoutLog(deps, transaction, key)
   })
+}
+
+/**
+ * Returns the nodes that may have the commit that the sequencer has not supplied. Only a group without an older client has copies.
+ * But if the sequencer has answered, another home node may have replaced it at the time of that commit.
+ */
+async function otherNodesToRead(
+  deps: MessengerDeps,
+  { key, creator, sequencer, upkeep }: GroupRow,
+  verdict: LogVerdict,
+  failures: number,
+): Promise<Uint8Array[]> {
+  const mayHaveBeenReplaced = verdict === 'incomplete' && failures === 0
+  if (!mayHaveBeenReplaced && (!upkeep || verdict === 'current')) return []
+  if (mayHaveBeenReplaced && deps.transactions.find('resyncs', key))
+    await deps.nameCache
+      .lookUpAndNotify(creator, newRequestDeadline(deps))
+      .catch((error: unknown) => {
+        if (!deps.signal.aborted) rethrowIfFault(error)
+      })
+  return standbyNodesOf(deps.mail.remembered(creator)?.addressee?.homeNodes ?? [], key, sequencer)
 }
 
 /** @returns Undefined if the group has changed, through this read or meanwhile. */
@@ -222,12 +239,9 @@ async function readFromCopies(
   group: GroupRow,
   nodes: readonly Uint8Array[],
 ): Promise<boolean> {
-  const { key, creator, upkeep } = group
+  const { key, creator } = group
   const slot =
-    upkeep &&
-    nodes.length > 0 &&
-    deps.transactions.find('resyncs', key) &&
-    (await firstSlotOf(deps, group))
+    nodes.length > 0 && deps.transactions.find('resyncs', key) && (await firstSlotOf(deps, group))
   if (!slot) return false
   for (const node of nodes) {
     try {
