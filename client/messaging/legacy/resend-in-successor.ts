@@ -16,7 +16,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Reader } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { listedSinceMs, refreshReaders } from '../streams/readers.js'
+import { listedSinceMs, refreshReaders, scheduleUnaskedAnswers } from '../streams/readers.js'
 import { streamsRowOf } from '../streams/streams.js'
 import { progressAfter } from '../sync/expected-progress.js'
 import { isDisappearing, selectStreamParts } from '../sync/stream-parts.js'
@@ -86,7 +86,10 @@ export async function resendInSuccessor(
     await send({ kind: 'history-note', note: 'messages-lost', text: '' }, true)
 }
 
-/** Resends our messages to the devices that have waited in vain to be added to the old group. */
+/**
+ * Resends our messages to the devices that have waited in vain to be added to the old group. A device that has a leaf there, but has
+ * never sent a report, may lack the Welcome. It gets an answer that lists the old group, and asks for the messages if it does.
+ */
 export async function resendToWaitingDevices(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -94,6 +97,11 @@ export async function resendToWaitingDevices(
   next: GroupRow,
 ): Promise<void> {
   await refreshReaders(deps, transaction, next)
+  const { readers, nextIndex } = streamsRowOf(transaction, old.key)
+  const silent = readers
+    .filter((one) => one.isSupported && !one.reportedEpoch && one.fromIndex < nextIndex)
+    .map(({ device }) => device)
+  scheduleUnaskedAnswers(deps, transaction, next.key, silent)
   for (const reader of streamsRowOf(transaction, next.key).readers) {
     const contact = transaction.find('contacts', reader.name)
     if (!contact || hasKey(memberDevicesOf(old, reader.name), reader.device)) continue

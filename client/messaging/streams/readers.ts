@@ -111,8 +111,18 @@ export function scheduleOwnSnapshots(
   transaction: Transaction,
   key: string,
 ): void {
+  const devices = supportingDevicesOf(streamsRowOf(transaction, key), deps.name)
+  scheduleUnaskedAnswers(deps, transaction, key, devices)
+}
+
+export function scheduleUnaskedAnswers(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  devices: readonly Uint8Array[],
+): void {
   const row = streamsRowOf(transaction, key)
-  const added = supportingDevicesOf(row, deps.name)
+  const added = devices
     .filter((device) => !findByDevice(row.answers, device))
     .map((device) => ({ device, dueAtMs: deps.clock.nowMs() }))
   if (added.length > 0) updateStreamsRow(transaction, key, { answers: [...row.answers, ...added] })

@@ -278,12 +278,13 @@ async function sendAnswer(
   ]
     .filter((content) => content.kind !== 'group-picture' || content.setAtMs > pictureSetAtMs)
     .map(encodeContent)
-  if (!streams && !isOwn && parts.length + settings.length + departed.length === 0) return
+  const groupIds =
+    hasRoom && !hasMore ? groupsSharedWith(transaction, reader, askedIn, streams !== undefined) : []
+  const isEmpty = [parts, settings, departed, groupIds].every(({ length }) => length === 0)
+  if (!streams && !isOwn && isEmpty) return
   const [snapshot = [], ...earlier] = batchesOf(settings, bytes)
   const isReset = parts.some((part) => part.isReset)
   const stale = isReset ? findByDevice(streams ?? [], deps.engine.deviceKey) : undefined
-  const listsGroups = streams && !hasMore && hasRoom
-  const groupIds = listsGroups ? groupsSharedWith(transaction, reader, askedIn) : []
   const split = streams && splitByRetention(parts)
   const carrier = transaction.find('groups', askedIn) ?? group
   if (parts.length > 0)

@@ -19,11 +19,15 @@ import { findByDevice, streamsRowOf } from '../streams/streams.js'
 /** Limits the requests that an invented list can cause. The answers in the groups that are found list the others again. */
 const requestedGroupsMax = 4
 
-/** Returns the ids of the other groups in which we write to a device, and of the replaced ones that it may never have joined. */
+/**
+ * Returns the ids of the other groups in which we write to a device, and of the replaced ones that it may never have joined.
+ * @param hasAsked False lists only the replaced groups. A device that has not asked may be about to be added to the others.
+ */
 export function groupsSharedWith(
   reading: RowReader,
   { name, device }: Reader,
   except: string,
+  hasAsked: boolean,
 ): Uint8Array[] {
   const missed = reading
     .list('groups')
@@ -33,7 +37,7 @@ export function groupsSharedWith(
         !findByDevice(streamsRowOf(reading, key).readers, device)?.reportedEpoch &&
         !resentInSuccessor.find(reading, key, bytesToHex(device)),
     )
-  return [...missed, ...joinedUnreplacedGroups(reading)]
+  return [...missed, ...(hasAsked ? joinedUnreplacedGroups(reading) : [])]
     .filter((group) => group.key !== except && hasKey(memberDevicesOf(group, name), device))
     .filter(
       (group) =>
