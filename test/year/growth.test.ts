@@ -30,6 +30,12 @@ t.test('detects unnecessary growth of rows, timers and work', (t) => {
     4,
     'and hides none',
   )
+  const yearEndingWith = (count: number) => [
+    ...Array(365 - count).fill(quiet),
+    ...Array(count).fill(repair),
+  ]
+  t.equal(findWorkGrowth(yearEndingWith(7)).size, 0, 'nor is a costly week in a year')
+  t.equal(findWorkGrowth(yearEndingWith(16)).size, 1, 'but most of a month is')
   t.equal(findWorkGrowth([quiet, busy]).size, 0, 'too short to say')
   t.end()
 })

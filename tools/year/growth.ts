@@ -135,11 +135,13 @@ export function findWorkGrowth(days: readonly DailyWork[]): ReadonlyMap<string, 
   if (days.length < comparedFromDay + 2 * comparedDays) return grown
   const early = days.slice(comparedFromDay, comparedFromDay + comparedDays)
   const late = days.slice(-comparedDays)
+  // The repair of a large gap can take a week, so a long run takes the median of its last twelfth.
+  const lateWeeks = days.slice(-Math.max(comparedDays, Math.floor(days.length / 12)))
   const sum = (some: readonly DailyWork[], of: keyof DailyWork) =>
     some.reduce((total, day) => total + day[of], 0)
   const ratios = {
     'timers of a device on a day': sum(late, 'timers') / sum(early, 'timers'),
-    'rows for each transaction': medianRowsPerStep(late) / medianRowsPerStep(early),
+    'rows for each transaction': medianRowsPerStep(lateWeeks) / medianRowsPerStep(early),
   }
   for (const [what, ratio] of Object.entries(ratios)) {
     if (ratio > workGrowthMax) grown.set(what, ratio)
