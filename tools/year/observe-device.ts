@@ -15,6 +15,8 @@ export function observeDevice(
   elapsedMs: () => number,
 ): void {
   const { id, name } = device
+  /** The messages that this device has shown before it heard of a block. It takes them back, and shows them after an unblocking. */
+  const beforeBlock = new Set<string>()
   listenToDevice(device, {
     removed: (event) => simulation.lifetimes.checkRemovalIsNotEarly(device, event),
     shown: (message) => {
@@ -22,14 +24,12 @@ export function observeDevice(
       simulation.lifetimes.recordMessageShown(device, message)
       if (kind !== 'text') return
       const listing = device.signer && deviceSubject(bytesToHex(device.signer.publicKey))
-      simulation.ledger.show(firstLineOf(text), name, id, listing)
-      if (direction === 'out') return
-      if (
-        conversation !== `@${sender}` ||
-        !simulation.decisions.mustHideBlockedSender(name, id, sender)
-      )
-        return
-      const sentence = `${id} shows '${firstLineOf(text)}', whose writer is blocked there`
+      const head = firstLineOf(text)
+      if (!beforeBlock.delete(head)) simulation.ledger.show(head, name, id, listing)
+      if (direction === 'out' || conversation !== `@${sender}`) return
+      if (simulation.decisions.wasBlockedSince(name, sender, elapsedMs())) beforeBlock.add(head)
+      if (!simulation.decisions.mustHideBlockedSender(name, id, sender)) return
+      const sentence = `${id} shows '${head}', whose writer is blocked there`
       simulation.reportFault({ kind: 'blocked', sentence, about: `blocked ${id} ${sender}` })
     },
     told: (message) => {

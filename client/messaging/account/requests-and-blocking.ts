@@ -27,11 +27,13 @@ import {
   hasWithheldMessagesFrom,
   markWithheldDeleted,
   pauseWithheldRequests,
+  rememberForRequest,
   requestResendOfWithheld,
 } from '../send/receipts.js'
 import { groupPictures } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
+import { earlyUpdates } from '../store/seen-records.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { expectWithheldMessages, forgetWithheldMessages } from '../streams/gaps.js'
 import { sendDecisionToOwnDevices } from './own-devices.js'
@@ -286,12 +288,32 @@ export async function applyOwnDeviceDecision(
   setBlocked(deps, transaction, name, { isBlocked, blockedAtMs: atMs })
   if (!isBlocked) return requestResendOfWithheld(deps, transaction, key)
   pauseWithheldRequests(transaction, key)
-  await discardMessageRequest(deps, transaction, key)
+  await discardRequestOfBlockedName(deps, transaction, key, atMs)
   // The blocking device has never shown the invitations that have arrived since, so it sends no decision about them.
   for (const { key, inviter, welcomedAtMs = 0 } of transaction.list('conversations')) {
     const group = transaction.find('groups', key)
     if (inviter === name && welcomedAtMs >= atMs && group && isOwnNameNew(deps, group))
       await discardMessageRequest(deps, transaction, key)
+  }
+}
+
+/** The messages that have overtaken the block do not count as deleted, and are requested again after an unblocking. */
+async function discardRequestOfBlockedName(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  conversation: string,
+  blockedAtMs: number,
+): Promise<void> {
+  if (transaction.find('conversations', conversation)?.standing !== 'request') return
+  const later = await readHistoryRows(
+    transaction,
+    conversation,
+    ({ kind, arrivedAtMs }) => kind === 'text' && arrivedAtMs > blockedAtMs,
+  )
+  await discardMessageRequest(deps, transaction, conversation)
+  for (const { key, sender, id } of later) {
+    earlyUpdates.remove(transaction, key)
+    rememberForRequest(transaction, { conversation, sender, id })
   }
 }
 
