@@ -134,11 +134,12 @@ export async function takeSuccessorAnswer(
     const { key } = old
     if (sender === deps.name && isAnswered(hexToBytes(key)))
       recordSuccessorOffer(transaction, key, offer)
-    const { asked } =
-      transaction.find('resyncs', key) ?? unansweredAbsences.find(transaction, key) ?? {}
+    const resync = transaction.find('resyncs', key)
+    const { asked } = resync ?? unansweredAbsences.find(transaction, key) ?? {}
     if (!asked?.some(isAnswered)) continue
-    if (!isUnconfirmedAfterAbsence(transaction, key) && !hasPermission(old, sender, 'manage'))
-      continue
+    // A restored device asks only if the log has not confirmed its state.
+    const mayHaveMissedNote = isUnconfirmedAfterAbsence(transaction, key) || resync?.isAfterGap
+    if (!mayHaveMissedNote && !hasPermission(old, sender, 'manage')) continue
     if (!isRelayed || (await hasJoinedSinceAbsence(transaction, old, next)))
       recordSuccessorOffer(transaction, key, offer)
   }

@@ -4,7 +4,8 @@ import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/missed-successors.js'
 import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
-import { countGapNotes, unreadTextsOf } from './gaps.js'
+import { hexToBytes } from '../../../proto/basics/bytes.js'
+import { backUpWithPositions, countGapNotes, unreadTextsOf } from './gaps.js'
 import { takeOver } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
 import { createWorld, Device, openDevices, register } from './people.js'
@@ -457,4 +458,54 @@ t.test('a receipt counts for an earlier group although its own was replaced too'
   await clock.pass(dayMs)
   const row = (await bob.messenger.history(key)).find((one) => one.key === sent.key)
   t.equal(row.deliveries.dave.state, 'delivered')
+})
+
+/** Returns a group with 0.3.0 whose only admin, bob, has created it. */
+async function createMixedGroupWithAdmin(t: Test, seed: number) {
+  const group = await createMixedGroup(t, seed)
+  const { clock, office, alice, bob, carol, dave } = group
+  office.keepCommitLog()
+  const key = await bob.messenger.createGroup('Club', ['alice', 'carol', 'dave'], {
+    hasAdmins: true,
+  })
+  await clock.pass(hourMs)
+  await dave.messenger.acceptRequest(key)
+  for (const one of [alice, bob, carol, dave]) await one.messenger.sendGroup(key, 'Hello')
+  await clock.pass(hourMs)
+  return { ...group, key, current: (one: Device) => one.messenger.currentGroup(key) }
+}
+
+t.test('any member names the successor to a restored device', async (t) => {
+  const { clock, office, alice, bob, carol, dave, current } = await createMixedGroupWithAdmin(
+    t,
+    7256,
+  )
+  const restore = await backUpWithPositions(carol)
+  await clock.pass(hourMs)
+  bob.kill()
+  office.retire('bob')
+  await clock.pass(6 * dayMs)
+  t.equal(dave.messenger.conversation(current(dave)).creator, alice.name)
+  office.loseKeyPackages('carol')
+  await restore()
+  await clock.pass(2 * dayMs)
+  t.equal(current(carol), current(dave))
+})
+
+t.test('a gap in a mailbox lets no member name a successor while the log answers', async (t) => {
+  const { clock, alice, bob, carol, dave, key, current } = await createMixedGroupWithAdmin(t, 7257)
+  const restore = await backUpWithPositions(carol)
+  for (const one of [alice, bob]) one.kill()
+  await restore()
+  const other = await dave.messenger.createGroup('Club', ['carol'])
+  await clock.pass(10_000)
+  const forge = await takeOver(dave, other, { isPosted: true })
+  for (let minutes = 0; minutes < 60; minutes += 5) {
+    const { asked = [] } = (await carol.memory.get('doubts', key)) ?? {}
+    const ids = [...asked, hexToBytes(key)].map(groupReplacedReceiptIdOf)
+    await forge(carol, { kind: 'receipt', ids, knowsReactions: true })
+    await clock.pass(hourMs / 12)
+  }
+  t.equal(carol.messenger.conversation(other)?.standing, 'open')
+  t.equal(current(carol), key)
 })
