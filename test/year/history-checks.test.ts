@@ -44,7 +44,7 @@ function createGap(forgotten: readonly string[], deletedBy = '', laterGroup = 'a
     return [...findings]
   }
   findingsAfter(0)
-  return { online, findingsAfter }
+  return { facts, views, online, findingsAfter }
 }
 
 t.test('a gap in the numbers needs a note within one turn', async (t) => {
@@ -66,4 +66,14 @@ for (const [cause, gap] of [
     online.record('alice', 10 * turnMs, { isOnline: true })
     t.strictSame(findingsAfter(11), [])
     t.strictSame(findingsAfter(12), ['gap without a note'])
+  })
+
+for (const isReleased of [true, false])
+  t.test(`a lost message that only ${isReleased ? '0.3.0' : 'a current reader'} has`, async (t) => {
+    const { facts, views, findingsAfter } = createGap([])
+    facts.lostUpdates.add('first')
+    facts.devices.push({ id: 'carol', name: 'carol', isOpen: false, isReleased })
+    views.carol = new DeviceView(0)
+    views.carol.copies.set('first', {})
+    t.strictSame(findingsAfter(1), isReleased ? [] : ['gap without a note'])
   })

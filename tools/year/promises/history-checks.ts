@@ -136,10 +136,10 @@ export class HistoryChecks {
     const { writer, readers } = message
     if (writer.isReleased || writer === device || !readers.includes(device)) return false
     const { facts } = this
-    // If the only copy was lost in a restore, nothing is left that could reveal the message.
+    // If the only copy was lost in a restore, nothing is left that could reveal the message. A reader on 0.3.0 reports no numbers.
     const isUntraceable =
       facts.lostUpdates.has(message.text) &&
-      !facts.devices.some((one) => facts.viewOf(one).copies.has(message.text))
+      !facts.devices.some((one) => !one.isReleased && facts.viewOf(one).copies.has(message.text))
     if (isUntraceable) {
       this.verdicts.excuse('no copy', `note ${message.text} ${device.id}`)
       return false
