@@ -48,8 +48,12 @@ t.test('a new device may wait only while the next admin is away', async (t) => {
   t.strictSame(waitingDevices({ hasAliceLeaf: false }), [])
 })
 
+t.test('a next admin on 0.3.0 who has never joined can add nobody', async (t) => {
+  t.strictSame(waitingDevices({ isAliceHere: true, isReleased: true }), ['bob-1'])
+})
+
 t.test('only a writer on 0.3.0 may miss a reader who never joined a replaced group', async (t) => {
-  const here = { isAliceHere: true }
+  const here = { hasAliceLeaf: false }
   t.strictSame(waitingDevices({ ...here, isReleased: true, successor: 'next' }), ['bob-1'])
   t.strictSame(waitingDevices({ ...here, isReleased: true }), [])
   t.strictSame(waitingDevices({ ...here, successor: 'next' }), [])

@@ -388,23 +388,24 @@ export class ReleasedAllowances {
   ): string[] {
     const roles = this.#roles.get(conversation)
     if (roles === undefined || recipient === undefined) return []
-    // A member who was invited while away has a leaf, and so comes before later members.
-    const isInvitedWhileAway = ({ owned, isHere }: SimulatedUser) =>
-      !isHere &&
+    // A member whose invitation has expired has a leaf, and so comes before later members.
+    const hasLeaf = ({ owned }: SimulatedUser) =>
       owned.some(({ device: { signer } }) => signer && hasKey(roles.keys, signer.publicKey))
     const { rights } = this.simulation.ledger
     const members = roles.seniority
       .filter((name) => !rights.isRevoked(rights.membershipRightOf(conversation, name)))
       .flatMap((name) =>
         this.simulation.people.filter(
-          (one) =>
-            one.name === name && (this.#hasJoined(one, conversation) || isInvitedWhileAway(one)),
+          (one) => one.name === name && (this.#hasJoined(one, conversation) || hasLeaf(one)),
         ),
       )
     const admins = members.filter(({ name }) => roles.admins.includes(name))
     const inCharge = admins.length > 0 ? admins : members.slice(0, 1)
     // An admin on 0.3.0 notices that an invitation has expired only when her own message gets no receipt.
     const returnedAtMs = Math.min(...recipient.owned.map((one) => one.returnedAtMs))
+    // Unlike a later client, 0.3.0 cannot ask the other members for the invitation that it lacks.
+    const canAct = (one: SimulatedUser): boolean =>
+      this.#hasJoined(one, conversation) || one.owned.some(({ device }) => !device.isReleased)
     const canNotice = ({ name, owned }: SimulatedUser): boolean =>
       returnedAtMs === 0 ||
       owned.some(({ device }) => !device.isReleased) ||
@@ -413,7 +414,7 @@ export class ReleasedAllowances {
       )
     if (
       this.#hasJoined(recipient, conversation) ||
-      inCharge.some((one) => one.isHere && canNotice(one))
+      inCharge.some((one) => one.isHere && canAct(one) && canNotice(one))
     )
       return []
     return recipient.owned.map(({ device }) => device.id)

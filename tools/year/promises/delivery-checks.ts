@@ -211,7 +211,7 @@ export class DeliveryChecks {
     if (isResentInOldEpoch(writer, arrival, view)) return '0.3.0'
     if (facts.isSequencerOff(group) && lacksCommitOfReleased(message, arrival, view, dueAtMs))
       return '0.3.0'
-    if (lacksUndatedTakeover(facts.formerReleasedViews, arrival, view, dueAtMs)) return '0.3.0'
+    if (lacksUndatedTakeover(facts.formerViews, arrival, view, dueAtMs)) return '0.3.0'
     if (facts.wasInvitedByFormerDevice(reader, group, dueAtMs)) return 'unverifiable'
     if (!facts.isOwned(writer) && !view.knownDevices.has(keyOf(writer))) return 'unverifiable'
     const needsLog = facts.hasJustReturned(reader, dueAtMs) || facts.hasJustReturned(writer, atMs)

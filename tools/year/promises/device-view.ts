@@ -54,7 +54,7 @@ export class DeviceView {
   readonly ownSettings = new Map<string, number>()
   /** When the device last created a commit in each MLS group. */
   readonly committedAtMs = new Map<string, number>()
-  /** The epoch in which the device made its name an admin, by MLS group. */
+  /** The epoch in which the device made its name an admin, by MLS group. Only groups with 0.3.0 count, whose commits state no time. */
   readonly takeovers = new Map<string, number>()
   /** The groups in which a restore has taken a commit from the device that made it. MLS cannot process such a commit again. */
   groupsWithLostCommit: ReadonlySet<string> = new Set()
@@ -146,7 +146,8 @@ export class DeviceView {
       this.#epochs.set(key, [...(this.#epochs.get(key) ?? []), { epoch, atMs }])
     this.groups.set(key, row)
     if (before === undefined || this.#committedEpochs.get(key) !== before.epoch) return
-    if (!isOwnNameAdmin(before) && isOwnNameAdmin(row)) this.takeovers.set(key, before.epoch)
+    if (!before.upkeep && !isOwnNameAdmin(before) && isOwnNameAdmin(row))
+      this.takeovers.set(key, before.epoch)
   }
 
   #put(row: HistoryRow, nowMs: number): void {

@@ -199,10 +199,8 @@ export class Facts {
     })
   }
 
-  get formerReleasedViews(): DeviceView[] {
-    return [...this.#views].flatMap(([one, view]) =>
-      one.isReleased && !this.isOwned(one) ? view : [],
-    )
+  get formerViews(): DeviceView[] {
+    return [...this.#views].flatMap(([one, view]) => (this.isOwned(one) ? [] : view))
   }
 
   /** Returns the views of all devices that a name has had, oldest first. */

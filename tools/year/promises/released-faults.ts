@@ -27,16 +27,16 @@ export function lacksCommitOfReleased(
 }
 
 /**
- * Whether a reader has yet to pass a commit by which a device of 0.3.0 took over as admin, and that device is no longer listed.
+ * Whether a reader has yet to pass a commit by which a device took over as admin beside 0.3.0, and that device is no longer listed.
  * Such a commit states no time, so the reader cannot tell it from a thief's.
  */
 export function lacksUndatedTakeover(
-  formerReleased: readonly DeviceView[],
+  former: readonly DeviceView[],
   { group, epoch }: Arrival,
   reader: DeviceView,
   atMs: number,
 ): boolean {
-  return formerReleased.some(({ takeovers }) => {
+  return former.some(({ takeovers }) => {
     const takenIn = takeovers.get(group) ?? Infinity
     return takenIn < epoch && reader.epochEndedAtMs(group, takenIn) > atMs
   })
