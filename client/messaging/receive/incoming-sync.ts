@@ -210,8 +210,7 @@ async function applyPart(
     group: { conversation: key },
   } = context
   const before = streamOf(streamsRowOf(transaction, key), sender)
-  const { entries } = part
-  if (part.isReset) await resetStream(deps, transaction, key, part)
+  const entries = part.isReset ? await resetStream(deps, transaction, key, part) : part.entries
   for (const entry of entries) await applyEntry(deps, transaction, context, entry, apply)
   const isLost = entries.some(
     (entry) =>

@@ -7,13 +7,13 @@ import { concatBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { Content } from '../content/content.js'
 import type { StreamProgress } from '../content/content-extensions.js'
-import type { StreamPart } from '../content/sync-content.js'
+import type { StreamEntry, StreamPart } from '../content/sync-content.js'
 import { journalRowsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import type { Reader } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { readJournal } from './journal.js'
-import { containsRange, missingRanges } from './number-ranges.js'
+import { containsRange, doTagsAgree, missingRanges } from './number-ranges.js'
 import {
   findByDevice,
   journalPartitionOf,
@@ -34,13 +34,16 @@ export function orphanStreamIdOf({ engine }: MessengerDeps, author: Uint8Array):
   return concatBytes(author.subarray(0, prefixBytes), digest).slice(0, author.length)
 }
 
-/** Forgets the numbers of a stream, and moves the contents that `reset` does not list to the orphan stream. */
+/**
+ * Forgets the numbers of a stream, and moves the contents that the reset does not list to the orphan stream.
+ * @returns The entries to apply.
+ */
 export async function resetStream(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   { name, device, entries }: StreamPart,
-): Promise<void> {
+): Promise<readonly StreamEntry[]> {
   const streams = streamsRowOf(transaction, key)
   const stream = streamOf(streams, { name, deviceKey: device })
   putStream(deps, transaction, key, {
@@ -51,8 +54,14 @@ export async function resetStream(
     highest: 0,
     acknowledged: {},
   })
-  // An entry without a tag has the numbers that we had acknowledged before the copy was made.
-  const first = entries[0]?.first === 1 && entries[0].tag === 0 ? entries[0].last + 1 : 1
+  // An entry without a tag has the numbers that we have acknowledged. If we were restored too, we may have other contents for them.
+  const kept = entries[0]?.first === 1 && entries[0].tag === 0 ? entries[0] : undefined
+  const next = kept && entries.find((entry) => entry.first === kept.last + 1)
+  const [known] = kept
+    ? await readJournal(transaction, key, device, { first: kept.last, last: kept.last }, 1)
+    : []
+  const isKeptValid = doTagsAgree(known?.tag ?? 0, next?.previousTag ?? 0)
+  const first = kept && isKeptValid ? kept.last + 1 : 1
   const rows = await readJournal(
     transaction,
     key,
@@ -77,6 +86,7 @@ export async function resetStream(
       highest,
       received: [{ first: 1, last: highest, tag: 0 }],
     })
+  return isKeptValid ? entries : entries.slice(1)
 }
 
 /** Whether this device has its lost content with that tag again, and all that it wrote between its copy and that one. */

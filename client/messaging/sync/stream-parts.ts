@@ -94,7 +94,8 @@ async function ownPart(
   const isReset =
     progress !== undefined &&
     (await findUnknownRange(transaction, key, own, progress)) !== undefined
-  const acknowledged = own.acknowledged?.[bytesToHex(reader.device)] ?? 0
+  // The last content is always listed, so that the reader can check the acknowledged numbers against the tag before it.
+  const acknowledged = Math.min(own.acknowledged?.[bytesToHex(reader.device)] ?? 0, own.highest - 1)
   const kept =
     isReset && acknowledged > 0 ? [{ first: 1, last: acknowledged, tag: 0, previousTag: 0 }] : []
   const received = isReset ? kept : (progress?.received ?? [])

@@ -4,6 +4,7 @@ import t from 'tap'
 import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
 import {
   backUp,
+  backUpWithPositions,
   countGapNotes,
   day,
   hour,
@@ -11,6 +12,8 @@ import {
   openBeforeFetching,
   whileLosing,
 } from './gaps.js'
+import { closeAtEnd } from './hostile.js'
+import { createWorld, openUser } from './people.js'
 import { createWalks } from './walks.js'
 
 t.test("one member's full mailbox stops no message to the others", async (t) => {
@@ -285,3 +288,30 @@ t.test('a passed-on reaction to a message that is gone leaves no note', async (t
   t.strictSame(await bob.texts(key), ['Gone', 'One', 'Two'])
   t.equal(await countGapNotes(bob, key), 0)
 })
+
+for (const later of [[], ['Later']])
+  t.test(`two overlapping restores lose no message, with ${later.length} after them`, async (t) => {
+    const world = createWorld(7259)
+    const { clock } = world
+    const [alice, bob] = [await openUser(world, 'alice'), await openUser(world, 'bob')]
+    closeAtEnd(t, alice, bob)
+    const write = async (...texts: string[]) => {
+      for (const text of texts) await alice.messenger.send('bob', text)
+      await clock.pass(day)
+    }
+    await write('First')
+    await bob.messenger.acceptRequest('@alice')
+    await clock.pass(day)
+    const restoreAlice = await backUpWithPositions(alice)
+    await write('Lost 1', 'Lost 2', 'Lost 3')
+    const restoreBob = await backUpWithPositions(bob)
+    await restoreAlice()
+    await clock.pass(day)
+    await write('Between 1', 'Between 2')
+    await restoreBob()
+    await write(...later)
+    t.strictSame(await bob.texts('@alice'), [
+      ...['First', 'Lost 1', 'Lost 2', 'Lost 3', 'Between 1', 'Between 2'],
+      ...later,
+    ])
+  })
