@@ -77,3 +77,14 @@ for (const isReleased of [true, false])
     views.carol.copies.set('first', {})
     t.strictSame(findingsAfter(1), isReleased ? [] : ['gap without a note'])
   })
+
+t.test("an edited message reveals a gap only with a number of its writer's stream", async (t) => {
+  const { facts, views, findingsAfter } = createGap([])
+  const publicKey = Uint8Array.of(1)
+  facts.devices[0].signer = { publicKey }
+  views.bob.copies.set('second', { message: { conversation: 'ab', edited: { atMs: 0 } } })
+  t.strictSame(findingsAfter(1), [])
+  views.bob.streams.set('ab', [{ device: publicKey }])
+  findingsAfter(2)
+  t.strictSame(findingsAfter(3), ['gap without a note'])
+})

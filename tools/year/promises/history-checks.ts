@@ -1,10 +1,11 @@
 /** Checks a device's history: the order of its messages, those that must not be there, and the notes about gaps. */
 
 import type { Message } from '../../../client/messaging/events.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Device } from '../device.js'
 import type { WrittenMessage } from './delivery-checks.js'
 import type { DeviceView } from './device-view.js'
-import { type Arrival, type Facts, isDirect } from './facts.js'
+import { type Arrival, type Facts, isDirect, keyOf } from './facts.js'
 import { running } from './online-times.js'
 import { mayBeResentToNewDevice } from './released-faults.js'
 import { type Excuse, turnMs } from './rules.js'
@@ -119,6 +120,7 @@ export class HistoryChecks {
       if (isMissing && !isInGap) gaps.count += 1
       isInGap = isMissing
       if (!isMissing) {
+        if (this.#isKnownOnlyFromEdit(message, device)) continue
         const isInSameGroup = missing?.conversation === message.conversation
         if (isInSameGroup) gaps.noticeable ??= missing
         gaps.hidden ??= renumbered ?? (isInSameGroup ? undefined : missing)
@@ -130,6 +132,14 @@ export class HistoryChecks {
         else missing = message
       }
     }
+  }
+
+  /** Whether an edit from the author's other device has replaced a missed message. It has no number of the writer's stream. */
+  #isKnownOnlyFromEdit({ text, writer }: WrittenMessage, reader: Device): boolean {
+    const { copies, streams } = this.facts.viewOf(reader)
+    const { edited, conversation = '' } = copies.get(text)?.message ?? {}
+    const known = streams.get(conversation) ?? []
+    return edited !== undefined && !known.some(({ device }) => bytesToHex(device) === keyOf(writer))
   }
 
   #needsNote(message: WrittenMessage, device: Device): boolean {
