@@ -7,6 +7,7 @@
  */
 
 import { groupDevicesMax } from '../../../proto/limits.js'
+import { describeReason } from '../../../proto/reasons.js'
 import { putConversationAndEmit } from '../conversations/conversation-view.js'
 import { noteUnreadableMessage } from '../conversations/gap-notes.js'
 import { addSystemMessage } from '../conversations/history.js'
@@ -26,6 +27,7 @@ import {
   recipientNamesWithOwn,
 } from '../membership/membership.js'
 import {
+  giveUpChange,
   hasRoomForChange,
   pendingChangesOf,
   queueGroupChange,
@@ -175,7 +177,13 @@ async function moveChangesToSuccessor(
   // Only its creator can turn admins on in the successor.
   const mayChangeRoles = next.roles !== undefined || next.creator === deps.name
   const roleChanges = ['promote', 'demote', 'allow', 'restrict']
-  for (const { want, name, deviceKey } of pendingChangesOf(transaction, old.key)) {
+  const changes = pendingChangesOf(transaction, old.key)
+  const refused = !mayChangeRoles && changes.find(({ want }) => roleChanges.includes(want))
+  if (refused) {
+    const reason = describeReason({ code: 'creator-only', name: next.creator })
+    giveUpChange(deps, transaction, refused, `The group was recreated. ${reason}`)
+  }
+  for (const { want, name, deviceKey } of changes) {
     const contact = transaction.find('contacts', name)
     if (!hasRoomForChange(transaction, key)) break
     if (want === 'add' && deviceKey === undefined)

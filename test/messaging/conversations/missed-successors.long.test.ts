@@ -4,7 +4,7 @@ import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/missed-successors.js'
 import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
-import { hexToBytes } from '../../../proto/basics/bytes.js'
+import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
 import { backUpWithPositions, countGapNotes, unreadTextsOf } from './gaps.js'
 import { takeOver } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
@@ -508,4 +508,27 @@ t.test('a gap in a mailbox lets no member name a successor while the log answers
   }
   t.equal(carol.messenger.conversation(other)?.standing, 'open')
   t.equal(current(carol), key)
+})
+
+t.test("a creator is told if another member's successor ends her change of roles", async (t) => {
+  const { clock, office, bob, carol } = await createMixedGroup(t, 7261)
+  const sequencer = new Uint8Array(32).fill(201)
+  office.setHomeNodes('bob', [sequencer])
+  await clock.pass(dayMs)
+  const key = await bob.messenger.createGroup('Club', ['alice', 'carol'])
+  await clock.pass(hourMs)
+  office.silentNodes.add(bytesToHex(sequencer))
+  await bob.messenger.changeRoles(key, { promote: ['bob'] })
+  await bob.messenger.close()
+  await carol.messenger.invite(key, ['dave'])
+  await clock.pass(2 * dayMs)
+  await bob.open()
+  await clock.pass(hourMs)
+  t.equal(bob.messenger.conversation(bob.messenger.currentGroup(key)).creator, 'carol')
+  t.strictSame(
+    bob.warnings().filter((one) => one.includes('roles')),
+    [
+      "not-changed: The roles could not be changed: The group was recreated. Only 'carol', who created this group, can turn admins on.",
+    ],
+  )
 })
