@@ -245,7 +245,7 @@ async function acceptWelcome(
       inviter,
       isTrustedInvitation,
     ),
-    ...(!known && { welcomedAtMs: storedAtMs }),
+    ...(!known && { welcomedAtMs: storedAtMs, joinedEpoch: description.epoch }),
   }
   transaction.put('conversations', conversation)
   if (conversation.standing === 'open') requestResendOfWithheld(deps, transaction, conversation.key)

@@ -1,14 +1,9 @@
 /**
- * Tells a device that is behind in a group which successor has replaced that group. The device cannot read the `RECREATED` note,
- * and no commit can add it again. So the members answer its `RejoinRequest` in the successor, with a receipt whose id
- * is derived from the request's. Older clients find no message with that id.
+ * Helps a device that is behind in a group which a successor has replaced. The device cannot read the `RECREATED` note,
+ * and no commit can add it again. So the members answer its `RejoinRequest` in the successor.
  */
 
-import { bytesToHex, equalBytes, hexToBytes } from '../../../proto/basics/bytes.js'
-import { messageIdBytes } from '../../../proto/limits.js'
-import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { RejoinClaim } from '../content/rejoin-request.js'
-import { positionFromTimestamps } from '../conversations/message-positions.js'
 import { queueRemovalNotice } from '../groups/own-removal.js'
 import {
   hasSameState,
@@ -18,41 +13,15 @@ import {
 import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
-import { hasPermission } from '../membership/permissions.js'
-import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { repeatSuccessorAnnouncement } from '../send/announce-successor.js'
 import { scheduleReceipt } from '../send/receipts.js'
-import { unansweredAbsences } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../streams/streams.js'
-import { hasHadOlderClient, sendMissedLeafUpdates } from './missed-leaf-updates.js'
+import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 import { resendInSuccessor } from './resend-in-successor.js'
-import { recordSuccessorOffer } from './successors.js'
-
-export function groupReplacedReceiptIdOf(request: Uint8Array): Uint8Array {
-  const label = new TextEncoder().encode(`replaced ${bytesToHex(request)}`)
-  return sha256(label).slice(0, messageIdBytes)
-}
-
-/**
- * Names the successor to devices that have joined or used the group `key`. Only the successor's founder may announce it, and may be
- * gone. So our own devices also get an answer, in which the group's id stands for a request.
- */
-export async function nameSuccessorTo(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  key: string,
-  devices: readonly Pick<Member, 'name' | 'deviceKey'>[],
-): Promise<void> {
-  await repeatSuccessorAnnouncement(deps, transaction, key, devices)
-  const conversation = latestSuccessorKeyOf(transaction, key)
-  if (conversation === key || !devices.some(({ name }) => name === deps.name)) return
-  const id = groupReplacedReceiptIdOf(hexToBytes(key))
-  scheduleReceipt(deps, transaction, { conversation, sender: deps.name, id, isUrgent: true })
-}
+import { groupReplacedReceiptIdOf, hasJoinedLater } from './successor-receipts.js'
 
 /** Answers the request of a device in `old`, which a successor has replaced. */
 export async function answerInSuccessor(
@@ -102,11 +71,8 @@ function wasRemovedBeforeSuccessor(
   next: GroupRow,
   { name, epoch }: RejoinClaim,
 ): boolean {
-  const devices = streamsRowOf(reading, next.conversation).readers.filter(
-    (one) => one.name === name,
-  )
   // A name with which the successor began was a member until the end.
-  return epoch < old.epoch && devices.every(({ joinedEpoch = 0 }) => joinedEpoch > 1)
+  return epoch < old.epoch && hasJoinedLater(reading, next.conversation, name)
 }
 
 function wasRemovedInSuccessor(transaction: Transaction, next: GroupRow, name: string): boolean {
@@ -114,48 +80,6 @@ function wasRemovedInSuccessor(transaction: Transaction, next: GroupRow, name: s
   return (
     transaction.find('conversations', next.conversation)?.formerMembers?.includes(name) ?? false
   )
-}
-
-/** Handles a receipt in `next`. Its sender needs the same trust as the sender of a Welcome that replaces the old group's state. */
-export async function takeSuccessorAnswer(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  next: GroupRow,
-  sender: string,
-  ids: readonly Uint8Array[],
-): Promise<void> {
-  const isAnswered = (request: Uint8Array): boolean => {
-    const expected = groupReplacedReceiptIdOf(request)
-    return ids.some((id) => equalBytes(id, expected))
-  }
-  const isRelayed = sender !== next.creator
-  const offer = { key: next.key, by: sender, isRelayed }
-  for (const old of joinedUnreplacedGroups(transaction)) {
-    const { key } = old
-    if (sender === deps.name && isAnswered(hexToBytes(key)))
-      recordSuccessorOffer(transaction, key, offer)
-    const resync = transaction.find('resyncs', key)
-    const { asked } = resync ?? unansweredAbsences.find(transaction, key) ?? {}
-    if (!asked?.some(isAnswered)) continue
-    // A restored device asks only if the log has not confirmed its state.
-    const mayHaveMissedNote = isUnconfirmedAfterAbsence(transaction, key) || resync?.isAfterGap
-    if (!mayHaveMissedNote && !hasPermission(old, sender, 'manage')) continue
-    if (!isRelayed || (await hasJoinedSinceAbsence(transaction, old, next)))
-      recordSuccessorOffer(transaction, key, offer)
-  }
-}
-
-/** Whether `next` is new to this device since it went away. Otherwise a member could merge any two of its groups. */
-async function hasJoinedSinceAbsence(
-  transaction: Transaction,
-  old: GroupRow,
-  next: GroupRow,
-): Promise<boolean> {
-  const { absence } = streamsRowOf(transaction, old.conversation)
-  // Only a group with an older client gets a successor.
-  if (!absence || !hasHadOlderClient(transaction, old, absence.sinceMs)) return false
-  const before = positionFromTimestamps(absence.sinceMs, absence.sinceMs, 0)
-  return (await transaction.readHistoryPage(next.conversation, before, 1)).length === 0
 }
 
 /**

@@ -154,7 +154,7 @@ async function switchToSuccessorGroup(
   const continued = { ...marked, ...(door && { door }), ...timer }
   putConversationAndEmit(deps, transaction, continued)
   // The creator has included us although we have left. A later commit would be a new invitation.
-  if (row.standing === 'left' && next.epoch <= 1)
+  if (row.standing === 'left' && (successor.joinedEpoch ?? next.epoch) <= 1)
     await leaveGroupAndPredecessors(deps, transaction, continued)
 }
 

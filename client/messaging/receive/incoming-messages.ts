@@ -45,8 +45,8 @@ import { checkResyncConfirmation } from '../groups/resync/stale-groups.js'
 import { isSenderVerified } from '../groups/unchecked-members.js'
 import { forwardLeaveNote, recordLeaveNote } from '../legacy/forwarded-leave-notes.js'
 import { confirmLeafUpdates } from '../legacy/missed-leaf-updates.js'
-import { nameSuccessorTo, takeSuccessorAnswer } from '../legacy/missed-successors.js'
 import { sequencerGoneReason } from '../legacy/recreation-reasons.js'
+import { nameSuccessorTo, takeSuccessorReceipt } from '../legacy/successor-receipts.js'
 import { isWinningRival, recordSuccessorOffer } from '../legacy/successors.js'
 import { recordUnnumberedContent } from '../legacy/unnumbered-contents.js'
 import { announceUpdateSupport } from '../legacy/update-signals.js'
@@ -310,7 +310,11 @@ async function applyContent(
     arrivedAtMs,
   })
   if (content.kind === 'receipt')
-    await takeSuccessorAnswer(deps, transaction, group, sender.name, content.ids)
+    await takeSuccessorReceipt(deps, transaction, group, {
+      sender: sender.name,
+      ids: content.ids,
+      arrivedAtMs,
+    })
   if (sender.name !== deps.name) {
     releaseLeafUpdate(deps, transaction, group.key)
     confirmLeafUpdates(transaction, group.key, epoch)

@@ -2,12 +2,11 @@
 
 import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
-import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/missed-successors.js'
-import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
+import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/successor-receipts.js'
 import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
 import { backUpWithPositions, countGapNotes, unreadTextsOf } from './gaps.js'
 import { takeOver } from './hostile.js'
-import { createMixedGroup } from './mixed-group.js'
+import { createMixedGroup, replaceDuringAbsence } from './mixed-group.js'
 import { createWorld, Device, openDevices, register } from './people.js'
 import { closeAll, createGroupOfThree, notesOf } from './three-members.js'
 
@@ -113,23 +112,6 @@ for (const days of [0, 4]) {
     await clock.pass(6 * hourMs)
     t.equal(current(carol), current(dave))
   })
-}
-
-/** Returns a group that bob has replaced while carol is away. She gets the invitation, but the note in the old group has expired. */
-async function replaceDuringAbsence(t: Test, { leavesOlderClient = false } = {}) {
-  const group = await createMixedGroup(t, 5394)
-  const { clock, office, alice, bob, carol, dave, key } = group
-  office.keepCommitLog()
-  await bob.messenger.invite(key, ['dave'])
-  await clock.pass(hourMs)
-  await dave.messenger.acceptRequest(key)
-  await carol.messenger.close()
-  const next = await bob.messenger.recreate(key, sequencerGoneReason)
-  await clock.pass(hourMs)
-  if (leavesOlderClient) await alice.messenger.leave(next)
-  await clock.pass(16 * dayMs)
-  await closeAll([alice, bob])
-  return { ...group, next }
 }
 
 t.test('any member names the successor after the older client has left', async (t) => {

@@ -7,8 +7,8 @@ import { reviewGaps } from '../../conversations/gap-notes.js'
 import { addSystemMessage } from '../../conversations/history.js'
 import { noteGapsOfLateMembers } from '../../legacy/late-successor-members.js'
 import { keepCommitForResend } from '../../legacy/missed-leaf-updates.js'
-import { nameSuccessorTo } from '../../legacy/missed-successors.js'
 import { resendToNewDevices } from '../../legacy/resend-to-new-devices.js'
+import { namePredecessorsTo, nameSuccessorTo } from '../../legacy/successor-receipts.js'
 import { shareSettingsAfterGainingRight } from '../../legacy/unprovable-settings.js'
 import { mayLackWelcome } from '../../membership/device-upkeep.js'
 import { loadMlsState, memberNamesOf } from '../../membership/group-states.js'
@@ -143,7 +143,8 @@ export async function runStepsAfterCommit(
   markRejoinRequestsDone(deps, transaction, before, added, committer.name)
   dropRequestedRenewal(transaction, key, committer)
   recordAddedDevices(transaction, commit)
-  await nameSuccessorTo(deps, transaction, key, added)
+  await nameSuccessorTo(deps, transaction, key, isOwn ? added : [committer, ...added])
+  namePredecessorsTo(deps, transaction, key, added)
   await sendLeaveNoteToNewDevices(deps, transaction, key, added)
   await repeatAnnouncements(deps, transaction, key)
   retryWaitingMessages(transaction, key)

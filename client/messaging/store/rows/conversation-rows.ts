@@ -40,6 +40,8 @@ export interface ConversationRow extends Row {
   readonly requestTexts: number
   /** When a home node stored the first Welcome to the conversation's newest MLS group. */
   readonly welcomedAtMs?: number
+  /** The epoch in which that Welcome let this device join. A group's founding members join in epoch 1. */
+  readonly joinedEpoch?: number
   readonly requestCharacters?: number
   /** For a group, the member who added us. */
   readonly inviter?: string

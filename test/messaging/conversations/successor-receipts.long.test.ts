@@ -1,0 +1,181 @@
+/** Tests the receipt with which members name a successor to a device that has not asked for it. */
+
+import t, { type Test } from 'tap'
+import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/successor-receipts.js'
+import { hexToBytes } from '../../../proto/basics/bytes.js'
+import { day, hour } from './gaps.js'
+import { closeAtEnd, takeOver } from './hostile.js'
+import { createMixedGroup, replaceDuringAbsence } from './mixed-group.js'
+import { createWorld, Device, openDevices, openUser, register } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
+import { closeAll } from './three-members.js'
+
+t.test('a returning member finds the successor although a new device confirms her', async (t) => {
+  const { place, clock, office, carol, dave, key, next, current } = await replaceDuringAbsence(t, {
+    isQuiet: true,
+  })
+  const laptop = new Device(place, 'dave')
+  const { sequence, ownerKey } = office.registered('dave')
+  register(place, 'dave', [dave, laptop], sequence + 1, ownerKey)
+  await dave.messenger.close()
+  await laptop.open()
+  closeAtEnd(t, laptop)
+  await carol.open()
+  await clock.pass(day)
+  t.ok(laptop.messenger.conversation(key), 'carol has added the device to the old group')
+  t.equal(await carol.memory.get('doubts', key), undefined, 'it has confirmed her state')
+  t.equal(current(carol), key)
+  await dave.open()
+  await clock.pass(hour)
+  t.equal(current(carol), next)
+})
+
+for (const count of [1, 2])
+  t.test(
+    `a member of the successor with ${count} devices is invited to the old group`,
+    async (t) => {
+      const { place, clock, office, alice, bob, carol, key, current } = await createMixedGroup(
+        t,
+        7301,
+      )
+      const erin = await openDevices(place, 'erin', count)
+      closeAtEnd(t, ...erin)
+      await alice.messenger.close()
+      office.silent.add('alice')
+      await bob.messenger.invite(key, ['erin'])
+      await clock.pass(2 * day)
+      const next = current(carol)
+      t.equal(carol.messenger.conversation(next).creator, 'bob')
+      await erin[0].messenger.acceptRequest(next)
+      bob.kill()
+      office.retire('bob')
+      await clock.pass(16 * day)
+      office.silent.clear()
+      await alice.open()
+      await alice.messenger.invite(key, ['erin'])
+      await clock.pass(4 * day)
+      for (const device of erin) {
+        t.ok(await device.memory.get('groups', key), 'alice has invited her to the old group')
+        t.equal(current(device), current(carol))
+      }
+    },
+  )
+
+for (const days of [5, 20])
+  t.test(`a leaver whom 0.3.0 has included leaves again after ${days} days offline`, async (t) => {
+    const place = createWorld(7302)
+    const { clock, office } = place
+    const [bob] = await openReleasedDevices(place, 'bob', await loadReleasedMessenger('cc07c4f'))
+    const [alice, carol] = [await openUser(place, 'alice'), await openUser(place, 'carol')]
+    closeAtEnd(t, alice, bob, carol, await openUser(place, 'dave'))
+    const key = await alice.messenger.createGroup('Walks', ['bob', 'carol'], { hasAdmins: true })
+    await clock.pass(hour)
+    for (const one of [bob, carol]) await one.messenger.acceptRequest(key)
+    await clock.pass(3 * hour)
+    office.silent.add('alice')
+    await alice.messenger.leave(key)
+    await clock.pass(hour)
+    await alice.messenger.close()
+    await clock.pass(2 * day)
+    const next = carol.messenger.currentGroup(key)
+    const members = () => carol.messenger.conversation(next).members
+    await bob.messenger.invite(next, ['dave'])
+    await bob.messenger.sendGroup(next, 'Hello')
+    await clock.pass(days * day)
+    t.strictSame(members(), ['alice', 'bob', 'dave'])
+    office.silent.clear()
+    await alice.open()
+    await bob.messenger.sendGroup(next, 'This repeats an expired invitation')
+    await clock.pass(3 * day)
+    t.strictSame(members(), ['bob', 'dave'])
+    t.equal(alice.messenger.conversation(next).standing, 'left')
+  })
+
+t.test('a leaver who is invited to the successor during her absence stays invited', async (t) => {
+  const { clock, office, alice, bob, carol } = await createMixedGroup(t, 7305)
+  const key = await bob.messenger.createGroup('Walks', ['alice', 'carol', 'dave'], {
+    hasAdmins: true,
+  })
+  await clock.pass(3 * hour)
+  await closeAll([alice])
+  office.silent.add('bob')
+  await carol.messenger.leave(key)
+  await clock.pass(hour)
+  await carol.messenger.close()
+  await clock.pass(2 * day)
+  const next = bob.messenger.currentGroup(key)
+  t.not(next, key)
+  office.silent.clear()
+  await bob.messenger.invite(next, ['carol'])
+  await clock.pass(20 * day)
+  await carol.open()
+  await clock.pass(day)
+  t.strictSame(bob.messenger.conversation(next).members, ['alice', 'carol', 'dave'])
+})
+
+interface Forgery {
+  readonly isAway?: boolean
+  readonly isMixed?: boolean
+  readonly isOlder?: boolean
+  readonly members?: readonly string[]
+  readonly daysLater?: number
+}
+
+/** Returns whether carol follows dave, who is no admin, when he names a group of his own as the successor. */
+async function followsForgery(t: Test, forgery: Forgery): Promise<boolean> {
+  const { isAway = true, isMixed = true, isOlder, members, daysLater = 0 } = forgery
+  const { place, clock, office, alice, bob, carol, dave } = await createMixedGroup(t, 7303)
+  office.keepCommitLog()
+  closeAtEnd(t, await openUser(place, 'erin'))
+  const names = [isMixed ? alice.name : 'erin', 'carol', 'dave']
+  const key = await bob.messenger.createGroup('Club', names, { hasAdmins: true })
+  const createOther = () =>
+    dave.messenger.createGroup('Club', members ?? [names[0], 'bob', 'carol'])
+  const older = isOlder ? await createOther() : undefined
+  await clock.pass(2 * day)
+  if (isAway) await carol.messenger.close()
+  await clock.pass(13 * day)
+  const other = older ?? (await createOther())
+  if (isAway) await carol.open()
+  await clock.pass(hour + daysLater * day)
+  const forge = await takeOver(dave, other)
+  const ids = [groupReplacedReceiptIdOf(hexToBytes(key))]
+  await forge(carol, { kind: 'receipt', ids, knowsReactions: true })
+  await closeAll([alice, bob])
+  return carol.messenger.currentGroup(key) === other
+}
+
+t.test('a returning device accepts a new group with the same members from anybody', async (t) => {
+  t.equal(await followsForgery(t, {}), true)
+})
+
+const refused: Record<string, Forgery> = {
+  'the device has not been away': { isAway: false },
+  'the device has been back for twelve days': { daysLater: 12 },
+  'the group has no older client': { isMixed: false },
+  'the named group is from before the absence': { isOlder: true },
+  'the named group has only half of the members': { members: ['carol'] },
+}
+for (const [condition, forgery] of Object.entries(refused))
+  t.test(`a member cannot name a successor if ${condition}`, async (t) => {
+    t.equal(await followsForgery(t, forgery), false)
+  })
+
+const invitations = [
+  { when: 'as a later member', isLate: true, daysLater: 0, follows: true },
+  { when: 'as a founding member', isLate: false, daysLater: 0, follows: false },
+  { when: 'twelve days ago', isLate: true, daysLater: 12, follows: false },
+  { when: 'together with the other', isLate: true, isTogether: true, daysLater: 0, follows: false },
+]
+for (const { when, isLate, isTogether, daysLater, follows } of invitations)
+  t.test(`a member names an earlier chat for a group that was joined ${when}`, async (t) => {
+    const { clock, bob, carol, key: earlier } = await createMixedGroup(t, 7304)
+    if (!isTogether) await clock.pass(2 * day)
+    const key = await bob.messenger.createGroup('Club', isLate ? ['alice'] : ['alice', 'carol'])
+    if (isLate) await bob.messenger.invite(key, ['carol'])
+    await clock.pass(hour + daysLater * day)
+    const forge = await takeOver(bob, earlier)
+    const ids = [groupReplacedReceiptIdOf(hexToBytes(key))]
+    await forge(carol, { kind: 'receipt', ids, knowsReactions: true })
+    t.equal(carol.messenger.currentGroup(key), follows ? earlier : key)
+  })
