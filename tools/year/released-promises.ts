@@ -141,12 +141,9 @@ export function findDeliveryFault(
   if (isUnreadable && reportedForMs < unconfirmedMs) return undefined
   if (isResent && state === 'stored' && reportedForMs < deliveryDeadlineMs) return undefined
   if (shown.size === 0) {
-    if (state === 'delivered' && reported?.reason && conditions.isReleasedWriterOut)
-      return undefined
-    if (
-      state === 'delivered' &&
-      (reported?.reason === undefined || reportedForMs - leapMs > deliveredByNodeMs)
-    ) {
+    const isByNode = reported !== undefined && restsOnNodeReport(reported)
+    if (state === 'delivered' && isByNode && conditions.isReleasedWriterOut) return undefined
+    if (state === 'delivered' && (!isByNode || reportedForMs - leapMs > deliveredByNodeMs)) {
       return 'was never shown, and is called delivered'
     }
     if (state === 'expired' && cutOff.length > 0) return undefined

@@ -33,7 +33,6 @@ import {
 import { groupPictures } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
-import { earlyUpdates } from '../store/seen-records.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { expectWithheldMessages, forgetWithheldMessages } from '../streams/gaps.js'
 import { sendDecisionToOwnDevices } from './own-devices.js'
@@ -133,7 +132,7 @@ async function discardMessageRequest(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
-  clearedUntilMs = deps.timeMs(),
+  { clearedUntilMs = deps.timeMs(), blockedAtMs = Infinity } = {},
 ): Promise<void> {
   const row = transaction.find('conversations', key)
   if (row?.standing !== 'request') return
@@ -147,7 +146,7 @@ async function discardMessageRequest(
     } as const
     await sendDecisionToOwnDevices(deps, transaction, key, content, { isUrgent: true })
   }
-  await removeMessageRequestRows(transaction, key)
+  await removeMessageRequestRows(transaction, key, blockedAtMs)
   if (row.kind === 'pair') return removeRejectedContactProfile(transaction, key.slice(1))
   for (const group of mlsGroupRowKeysOf(transaction, key))
     await declineInvitation(deps, transaction, group)
@@ -162,32 +161,41 @@ export async function handleDeclinedElsewhere(
   transaction.emitAfterCommit({ kind: 'conversation-deleted', conversation: key })
 }
 
-async function removeMessageRequestRows(transaction: Transaction, key: string): Promise<void> {
+/** Messages that have overtaken a block do not count as deleted, and are requested again after an unblocking. */
+async function removeMessageRequestRows(
+  transaction: Transaction,
+  key: string,
+  blockedAtMs = Infinity,
+): Promise<void> {
   transaction.remove('conversations', key)
   groupPictures.remove(transaction, key)
-  await clearMessageRequestHistory(
-    transaction,
-    key,
-    await readHistoryRows(transaction, key),
-    Number.POSITIVE_INFINITY,
-  )
+  const rows = await readHistoryRows(transaction, key)
+  await clearMessageRequestHistory(transaction, key, rows, Infinity, blockedAtMs)
   markWithheldDeleted(transaction, key)
+  for (const { kind, sender, id, arrivedAtMs } of rows)
+    if (kind === 'text' && arrivedAtMs > blockedAtMs)
+      rememberForRequest(transaction, { conversation: key, sender, id })
 }
 
 /**
  * Removes the messages of a request that arrived until `untilMs`.
  * @param rows All rows of the request, oldest first.
+ * @param deletedUntilMs Later messages may be stored again.
  */
 async function clearMessageRequestHistory(
   transaction: Transaction,
   key: string,
   rows: readonly HistoryRow[],
   untilMs: number,
+  deletedUntilMs = untilMs,
 ): Promise<void> {
   const gone = rows.filter(({ arrivedAtMs }) => arrivedAtMs <= untilMs).reverse()
   const staying = rows.filter(({ arrivedAtMs }) => arrivedAtMs > untilMs)
   const below = staying.length === 0 ? Number.MAX_SAFE_INTEGER : 0
-  rememberDeletedMessages(transaction, gone)
+  rememberDeletedMessages(
+    transaction,
+    gone.filter(({ arrivedAtMs }) => arrivedAtMs <= deletedUntilMs),
+  )
   forgetWithheldMessages(transaction, key)
   await clearHistory(transaction, key, { gone, staying, below, untilMs })
   // This stops downloads, which would otherwise store further chunks.
@@ -222,7 +230,7 @@ export function blockName(deps: MessengerDeps, name: string): Promise<Contact> {
         transaction.find('conversations', key)?.standing === 'request'
           ? await readHistoryRows(transaction, key)
           : []
-      await discardMessageRequest(deps, transaction, key, first?.arrivedAtMs)
+      await discardMessageRequest(deps, transaction, key, { clearedUntilMs: first?.arrivedAtMs })
     }
     return contact
   })
@@ -288,32 +296,12 @@ export async function applyOwnDeviceDecision(
   setBlocked(deps, transaction, name, { isBlocked, blockedAtMs: atMs })
   if (!isBlocked) return requestResendOfWithheld(deps, transaction, key)
   pauseWithheldRequests(transaction, key)
-  await discardRequestOfBlockedName(deps, transaction, key, atMs)
+  await discardMessageRequest(deps, transaction, key, { blockedAtMs: atMs })
   // The blocking device has never shown the invitations that have arrived since, so it sends no decision about them.
   for (const { key, inviter, welcomedAtMs = 0 } of transaction.list('conversations')) {
     const group = transaction.find('groups', key)
     if (inviter === name && welcomedAtMs >= atMs && group && isOwnNameNew(deps, group))
       await discardMessageRequest(deps, transaction, key)
-  }
-}
-
-/** The messages that have overtaken the block do not count as deleted, and are requested again after an unblocking. */
-async function discardRequestOfBlockedName(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  conversation: string,
-  blockedAtMs: number,
-): Promise<void> {
-  if (transaction.find('conversations', conversation)?.standing !== 'request') return
-  const later = await readHistoryRows(
-    transaction,
-    conversation,
-    ({ kind, arrivedAtMs }) => kind === 'text' && arrivedAtMs > blockedAtMs,
-  )
-  await discardMessageRequest(deps, transaction, conversation)
-  for (const { key, sender, id } of later) {
-    earlyUpdates.remove(transaction, key)
-    rememberForRequest(transaction, { conversation, sender, id })
   }
 }
 

@@ -1,6 +1,6 @@
 /** A group and its successors are one chat, and a message can reach a device in two of them (`resend-in-successor.ts`). */
 
-import { latestSuccessorKeyOf, predecessorsOf } from '../membership/membership.js'
+import { otherGroupsOfChat } from '../membership/membership.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { earlyUpdates } from '../store/seen-records.js'
@@ -17,15 +17,14 @@ export async function findMessageKey(
   id: Uint8Array,
   sender?: string,
 ): Promise<string> {
-  const latest = latestSuccessorKeyOf(transaction, conversation)
-  const earlier = conversation.startsWith('@') ? [] : predecessorsOf(transaction, latest)
-  const chat = earlier.length === 0 ? [] : [conversation, latest, ...earlier.map(({ key }) => key)]
+  const others = otherGroupsOfChat(transaction, conversation)
+  const chat = others.length === 0 ? [] : [conversation, ...others]
   const mayChange = (key: string): boolean => {
     if (sender === undefined || key === conversation) return true
     const group = transaction.find('groups', key)
     return group !== undefined && readerNamesOf(transaction, group).includes(sender)
   }
-  const keys = [...new Set(chat)].filter(mayChange).map((one) => messageKeyOf(one, writer, id))
+  const keys = chat.filter(mayChange).map((one) => messageKeyOf(one, writer, id))
   for (const key of keys) if (await transaction.get('history', key)) return key
   for (const key of keys) if ((await earlyUpdates.get(transaction, key))?.isDeleted) return key
   return messageKeyOf(conversation, writer, id)

@@ -21,6 +21,7 @@ import { leaveGroupAndPredecessors } from '../groups/change-group.js'
 import { abandonPendingCommit } from '../groups/commits/abandoned-commits.js'
 import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
 import { isUnconfirmedAfterAbsence } from '../groups/resync/resync-state.js'
+import { isRoleChangeByUser } from '../groups/roles/role-changes.js'
 import {
   hasUncommittedRemoval,
   latestSuccessorKeyOf,
@@ -176,9 +177,8 @@ async function moveChangesToSuccessor(
   }
   // Only its creator can turn admins on in the successor.
   const mayChangeRoles = next.roles !== undefined || next.creator === deps.name
-  const roleChanges = ['promote', 'demote', 'allow', 'restrict']
   const changes = pendingChangesOf(transaction, old.key)
-  const refused = !mayChangeRoles && changes.find(({ want }) => roleChanges.includes(want))
+  const refused = !mayChangeRoles && changes.find(isRoleChangeByUser)
   if (refused) {
     const reason = describeReason({ code: 'creator-only', name: next.creator })
     giveUpChange(deps, transaction, refused, `The group was recreated. ${reason}`)
@@ -188,7 +188,7 @@ async function moveChangesToSuccessor(
     if (!hasRoomForChange(transaction, key)) break
     if (want === 'add' && deviceKey === undefined)
       queueGroupChange(deps, transaction, key, { want, name })
-    else if (mayChangeRoles && roleChanges.includes(want))
+    else if (mayChangeRoles && isRoleChangeByUser({ want }))
       queueGroupChange(deps, transaction, key, { want, name })
     else if (deviceKey !== undefined && contact)
       syncGroupsWithRegistration(deps, transaction, contact)

@@ -97,6 +97,14 @@ export function predecessorsOf(reading: RowReader, key: string): ConversationRow
     )
 }
 
+/** Returns the keys of the other groups that are shown as one chat with the group `key`, the latest first. */
+export function otherGroupsOfChat(reading: RowReader, key: string): string[] {
+  if (key.startsWith('@')) return []
+  const latest = latestSuccessorKeyOf(reading, key)
+  const keys = [latest, ...predecessorsOf(reading, latest).map((row) => row.key)]
+  return keys.filter((one) => one !== key)
+}
+
 /** Ends the membership of a name that has no device in the group, because it has left or was removed. */
 export function stopAwaiting(transaction: Transaction, key: string, name: string): void {
   const group = transaction.find('groups', key)

@@ -6,7 +6,7 @@ import type { TextStateContent } from '../content/content.js'
 import { storeEarlyReceipt } from '../conversations/early-receipts.js'
 import { startOwnExpiry } from '../conversations/message-expiry.js'
 import { memberDevicesOf } from '../membership/group-states.js'
-import { latestSuccessorKeyOf, predecessorsOf } from '../membership/membership.js'
+import { otherGroupsOfChat } from '../membership/membership.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
@@ -38,9 +38,7 @@ export async function handleReceipt(
   if (sender.name === deps.name)
     return handleReadReceipt(deps, transaction, conversation, texts, arrivedAtMs)
   // A device that could join only the successor of a group has got the earlier messages there.
-  const latest = latestSuccessorKeyOf(transaction, conversation.key)
-  const others = predecessorsOf(transaction, latest).filter(({ key }) => key !== conversation.key)
-  for (const { key } of others)
+  for (const key of otherGroupsOfChat(transaction, conversation.key))
     for (const id of texts)
       await confirmDelivery(deps, transaction, messageKeyOf(key, deps.name, id), sender.name)
   const keys = texts.map((id) => messageKeyOf(conversation.key, deps.name, id))

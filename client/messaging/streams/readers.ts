@@ -69,7 +69,6 @@ export function updateReaders(
   const added = readers.filter((reader) => !row.readers.includes(reader))
   if (added.length === 0 && readers.length === row.readers.length) return
   const unknownNames = namesUnknownSinceRestore(transaction, added)
-  const dueAtMs = deps.clock.nowMs()
   const { kind, lifetime } = transaction.find('conversations', row.key) ?? {}
   const hasDeparted = departedNamesOf(transaction, group).length > 0
   const further = added.filter(
@@ -95,12 +94,17 @@ export function updateReaders(
     streams,
     readers,
     formerReaders: undefined,
-    answers: [...row.answers, ...further.map(({ device }) => ({ device, dueAtMs }))],
     // Our own new device gets its answer before a note would be due.
     ...(added.some(({ name }) => name !== deps.name) && {
       first: ownStreamOf(deps, row).highest + 1,
     }),
   })
+  scheduleUnaskedAnswers(
+    deps,
+    transaction,
+    row.key,
+    further.map(({ device }) => device),
+  )
   for (const name of unknownNames)
     scheduleRequest(deps, transaction, row.key, name, { isProbe: true })
 }

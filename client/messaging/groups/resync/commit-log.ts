@@ -129,7 +129,8 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
       : ('unavailable' as const)
   })
   if (verdict === undefined || deps.signal.aborted) return
-  const standby = await otherNodesToRead(deps, group, verdict, failures)
+  const isResyncing = deps.transactions.find('resyncs', key) !== undefined
+  const standby = isResyncing ? await otherNodesToRead(deps, group, verdict, failures) : []
   if (await readFromCopies(deps, group, standby)) return
   await deps.transactions.step(async (transaction) => {
     if (transaction.find('groups', key)?.epoch !== group.epoch) return
@@ -159,7 +160,7 @@ async function otherNodesToRead(
 ): Promise<Uint8Array[]> {
   const mayHaveBeenReplaced = verdict === 'incomplete' && failures === 0
   if (!mayHaveBeenReplaced && (!upkeep || verdict === 'current')) return []
-  if (mayHaveBeenReplaced && deps.transactions.find('resyncs', key))
+  if (mayHaveBeenReplaced)
     await deps.nameCache
       .lookUpAndNotify(creator, newRequestDeadline(deps))
       .catch((error: unknown) => {
@@ -239,9 +240,8 @@ async function readFromCopies(
   group: GroupRow,
   nodes: readonly Uint8Array[],
 ): Promise<boolean> {
-  const { key, creator } = group
-  const slot =
-    nodes.length > 0 && deps.transactions.find('resyncs', key) && (await firstSlotOf(deps, group))
+  const { creator } = group
+  const slot = nodes.length > 0 && (await firstSlotOf(deps, group))
   if (!slot) return false
   for (const node of nodes) {
     try {

@@ -69,7 +69,12 @@ const opposites = {
 } as const
 
 export function isRoleChange({ want }: Pick<GroupChangeRow, 'want'>): boolean {
-  return want === 'succeed' || want in opposites
+  return want === 'succeed' || isRoleChangeByUser({ want })
+}
+
+/** Excludes the succession to a last admin, which a client asks for by itself. */
+export function isRoleChangeByUser({ want }: Pick<GroupChangeRow, 'want'>): boolean {
+  return want in opposites
 }
 
 /** Returns the claim with which the creator turns admins on. */
