@@ -273,6 +273,43 @@ t.test('a group with 0.3.0 is read from the node that has replaced its sequencer
   t.strictSame((await carol.texts(key)).slice(3), ['hello'])
 })
 
+t.test('a device that has followed a false copy in a group with 0.3.0 rejoins', async (t) => {
+  const { place, clock, office, alice, bob, carol, dave, key, membersAt } = await createMixedGroup(
+    t,
+    7306,
+  )
+  await closeAll([await openUser(place, 'erin')])
+  office.keepCommitLog()
+  const loseLaterSlots = office.backUpSlots()
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(hour)
+  await dave.messenger.acceptRequest(key)
+  await closeAll([bob, carol])
+  office.swallowed.add('bob')
+  await alice.messenger.remove(key, 'bob')
+  await clock.pass(hour)
+  await closeAll([alice, dave])
+  loseLaterSlots()
+  // Bob fills the slot of his removal at another node.
+  const { homeNodes } = office.registered('alice')
+  const standby = new Uint8Array(32).fill(201)
+  office.setHomeNodes('alice', [standby])
+  for (const name of ['carol', 'dave']) office.swallowed.add(name)
+  await openWithoutFetching(bob)
+  await bob.messenger.invite(key, ['erin'])
+  await clock.pass(hour)
+  await bob.messenger.close()
+  office.swallowed.clear()
+  office.setHomeNodes('alice', [...homeNodes, standby])
+  await dave.open()
+  await returnAfterWeeks(carol, dave, key)
+  t.strictSame(membersAt(carol), ['alice', 'bob', 'dave', 'erin'], 'she has followed the copy')
+  await dave.open()
+  await clock.pass(day)
+  t.strictSame(membersAt(carol), ['alice', 'dave'])
+  t.equal((await carol.texts(key)).at(-1), 'hello')
+})
+
 t.test('a returning member gets the title from a member who has just joined', async (t) => {
   const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(7254)
   const dave = await openUser(world, 'dave')

@@ -28,6 +28,7 @@ t.test('a returning member finds the successor although a new device confirms he
   await dave.open()
   await clock.pass(hour)
   t.equal(current(carol), next)
+  t.equal(current(laptop), next, 'the new device is told by its own name')
 })
 
 for (const count of [1, 2])

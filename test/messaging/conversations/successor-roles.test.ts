@@ -1,10 +1,11 @@
 /** Tests a change of roles that waits for an unresponsive sequencer. */
 import t from 'tap'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { day, hour } from './gaps.js'
 import { closeAtEnd, takeOver } from './hostile.js'
+import { createMixedGroup } from './mixed-group.js'
 import { createWorld, type Device, openUser } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
-
-const hourMs = 3_600_000
 
 t.test('a waiting change of roles is made in the successor', async (t) => {
   const place = createWorld(5151)
@@ -21,13 +22,13 @@ t.test('a waiting change of roles is made in the successor', async (t) => {
     hasAdmins: true,
   })
   await alice.messenger.changeRoles(key, { promote: ['bob'] })
-  await clock.pass(hourMs)
+  await clock.pass(hour)
   for (const member of [bob, carol, dave]) await member.messenger.acceptRequest(key)
   const spam = await carol.messenger.sendGroup(key, 'Spam')
-  await clock.pass(hourMs)
+  await clock.pass(hour)
   place.office.silent.add('alice')
   const changed = bob.messenger.changeRoles(key, { restrict: ['rename'] })
-  await clock.pass(30 * hourMs)
+  await clock.pass(30 * hour)
   await changed
   const successor = carol.messenger.currentGroup(key)
   t.not(successor, key)
@@ -37,7 +38,7 @@ t.test('a waiting change of roles is made in the successor', async (t) => {
   const send = await takeOver(bob, successor)
   t.strictSame(await dave.texts(successor), ['Spam'])
   await send(dave, { kind: 'deletion', id: id.toReversed(), of: id, writer: 'carol' })
-  await clock.pass(hourMs)
+  await clock.pass(hour)
   t.equal((await dave.memory.get('history', spam.key)).isDeleted, true)
 })
 
@@ -53,9 +54,9 @@ t.test(
     const key = await alice.messenger.createGroup('Walks', ['bob', 'carol', 'dave'], {
       hasAdmins: true,
     })
-    await clock.pass(hourMs)
+    await clock.pass(hour)
     for (const member of [bob, carol, dave]) await member.messenger.acceptRequest(key)
-    await clock.pass(3 * hourMs)
+    await clock.pass(3 * hour)
     await carol.messenger.checkContact('alice')
     await clock.pass(5_000)
     alice.kill()
@@ -66,3 +67,26 @@ t.test(
     t.equal(carol.messenger.currentGroup(key), bob.messenger.currentGroup(key))
   },
 )
+
+t.test("a creator is told if another member's successor ends her change of roles", async (t) => {
+  const { clock, office, bob, carol } = await createMixedGroup(t, 7261)
+  const sequencer = new Uint8Array(32).fill(201)
+  office.setHomeNodes('bob', [sequencer])
+  await clock.pass(day)
+  const key = await bob.messenger.createGroup('Club', ['alice', 'carol'])
+  await clock.pass(hour)
+  office.silentNodes.add(bytesToHex(sequencer))
+  await bob.messenger.changeRoles(key, { promote: ['bob'] })
+  await bob.messenger.close()
+  await carol.messenger.invite(key, ['dave'])
+  await clock.pass(2 * day)
+  await bob.open()
+  await clock.pass(hour)
+  t.equal(bob.messenger.conversation(bob.messenger.currentGroup(key)).creator, 'carol')
+  t.strictSame(
+    bob.warnings().filter((one) => one.includes('roles')),
+    [
+      "not-changed: The roles could not be changed: The group was recreated. Only 'carol', who created this group, can turn admins on.",
+    ],
+  )
+})

@@ -1,14 +1,19 @@
 /** Tests what a block does to join requests and invitations on the user's other devices. */
-import t from 'tap'
+import t, { type Test } from 'tap'
 import { day, hour, minute } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
 import { openUser } from './people.js'
 import { createWalks } from './walks.js'
 
-t.test('a block ends a join request on all devices, and each reports that', async (t) => {
-  const { world, clock, alice, phone, laptop, key } = await createWalks(t)
-  const pest = await openUser(world, 'pest')
+async function createWalksAndStranger(t: Test) {
+  const walks = await createWalks(t)
+  const pest = await openUser(walks.world, 'pest')
   closeAtEnd(t, pest)
+  return { ...walks, pest }
+}
+
+t.test('a block ends a join request on all devices, and each reports that', async (t) => {
+  const { clock, alice, phone, laptop, key, pest } = await createWalksAndStranger(t)
   await alice.messenger.changeLink(key, { entry: 'by-hand' })
   await clock.pass(hour)
   await pest.messenger.join(await alice.messenger.link(key))
@@ -27,9 +32,7 @@ t.test('a block ends a join request on all devices, and each reports that', asyn
 })
 
 t.test('a device declines an invitation that has overtaken the block', async (t) => {
-  const { world, clock, phone, laptop } = await createWalks(t)
-  const pest = await openUser(world, 'pest')
-  closeAtEnd(t, pest)
+  const { clock, phone, laptop, pest } = await createWalksAndStranger(t)
   await pest.messenger.send('carol', 'Hello')
   await clock.pass(hour)
   await phone.messenger.block('pest')
@@ -44,9 +47,7 @@ t.test('a device declines an invitation that has overtaken the block', async (t)
 })
 
 t.test('a new device stays in an older group to which a blocked member adds it', async (t) => {
-  const { world, clock, phone, laptop, addDevice } = await createWalks(t)
-  const pest = await openUser(world, 'pest')
-  closeAtEnd(t, pest)
+  const { clock, phone, laptop, addDevice, pest } = await createWalksAndStranger(t)
   const key = await pest.messenger.createGroup('Club', ['carol'])
   await clock.pass(hour)
   await phone.messenger.acceptRequest(key)
@@ -68,9 +69,7 @@ t.test('a new device stays in an older group to which a blocked member adds it',
 })
 
 t.test('a message that has overtaken a block is shown after the unblocking', async (t) => {
-  const { world, clock, phone, laptop } = await createWalks(t)
-  const pest = await openUser(world, 'pest')
-  closeAtEnd(t, pest)
+  const { clock, phone, laptop, pest } = await createWalksAndStranger(t)
   await pest.messenger.send('carol', 'Before')
   await clock.pass(hour)
   await laptop.messenger.close()

@@ -1,0 +1,229 @@
+/** Tests the messages of a replaced group that a device gets, changes or confirms in its successor. */
+
+import t from 'tap'
+import { ClientError } from '../../../client/core/errors.js'
+import { countGapNotes, day, hour, unreadTextsOf } from './gaps.js'
+import { takeOver } from './hostile.js'
+import { createMixedGroup } from './mixed-group.js'
+import { openDevices } from './people.js'
+import { closeAll, notesOf } from './three-members.js'
+
+t.test(
+  'a device that has never joined the replaced group gets its messages, and one note',
+  async (t) => {
+    const { place, clock, office, alice, bob, key, current } = await createMixedGroup(t, 5032)
+    const [phone, laptop] = await openDevices(place, 'erin', 2)
+    t.teardown(() => closeAll([phone, laptop]))
+    await laptop.messenger.close()
+    await alice.messenger.invite(key, ['erin'])
+    await clock.pass(hour)
+    await phone.messenger.acceptRequest(key)
+    await clock.pass(15 * day)
+    await phone.messenger.sendGroup(key, 'Own')
+    await clock.pass(hour)
+    const missed = await bob.messenger.sendGroup(key, 'Mised')
+    await bob.messenger.edit(missed.key, 'Missed')
+    await bob.messenger.deleteForAll((await bob.messenger.sendGroup(key, 'Deleted')).key)
+    await clock.pass(hour)
+    alice.kill()
+    office.forget('alice')
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(hour)
+    await laptop.open()
+    await clock.pass(day)
+    for (const one of [phone, laptop])
+      t.strictSame(await one.texts(current(bob)), ['Own', 'Missed'])
+    const own = (await laptop.messenger.history(current(bob))).find(({ text }) => text === 'Own')
+    t.strictSame(Object.keys(own.deliveries), ['alice', 'bob', 'carol'], 'dave is no recipient')
+    const notes = await notesOf(laptop, current(bob))
+    t.equal(notes.filter((note) => note.includes('messages-lost')).length, 1)
+  },
+)
+
+t.test('a message that arrives in both a group and its successor is one message', async (t) => {
+  const { clock, office, bob, carol, key, current } = await createMixedGroup(t, 5080)
+  const sent = await bob.messenger.sendGroup(key, 'Once')
+  await clock.pass(hour)
+  office.silent.add('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(2 * day)
+  const next = current(carol)
+  t.not(next, key)
+  const { id, sentAtMs } = await bob.memory.get('history', sent.key)
+  const resend = await takeOver(bob, next)
+  await resend(carol, { kind: 'text', id, text: 'Once', sentAtMs })
+  await clock.pass(hour)
+  const count = async () => (await carol.texts(next)).filter((text) => text === 'Once').length
+  t.equal(await count(), 1)
+  await resend(carol, { kind: 'deletion', id: id.toReversed(), of: id })
+  await clock.pass(hour)
+  t.equal(await count(), 0)
+})
+
+t.test(
+  "a removed member cannot reach the successor's messages through the old group",
+  async (t) => {
+    const { clock, office, bob, carol, key, current } = await createMixedGroup(t, 5082)
+    office.silent.add('alice')
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(2 * day)
+    const next = current(bob)
+    const sent = await carol.messenger.sendGroup(next, 'Evidence')
+    await clock.pass(hour)
+    const { id } = await carol.memory.get('history', sent.key)
+    const forge = await takeOver(carol, key)
+    // The removal is only announced, because the successor's sequencer is silent too.
+    office.silent.add('bob')
+    await bob.messenger.remove(next, 'carol')
+    await clock.pass(hour)
+    await forge(bob, { kind: 'deletion', id: id.toReversed(), of: id })
+    await clock.pass(hour)
+    t.ok((await bob.texts(next)).includes('Evidence'))
+  },
+)
+
+t.test('own devices agree on a message that one of them has only in the successor', async (t) => {
+  const { place, clock, office, alice, bob, key, current } = await createMixedGroup(t, 5032)
+  const [phone, laptop] = await openDevices(place, 'erin', 2)
+  t.teardown(() => closeAll([phone, laptop]))
+  const keysOf = async ({ messenger }, text: string) =>
+    (await messenger.history(current(bob))).filter((one) => one.text === text).map((one) => one.key)
+  const read = async (device, text: string) => {
+    const keys = await keysOf(device, text)
+    await device.messenger.noteShown(keys)
+    await device.memory.commit(keys.map((remove) => ({ table: 'news', remove })))
+  }
+  await laptop.messenger.close()
+  await alice.messenger.invite(key, ['erin'])
+  await clock.pass(hour)
+  await phone.messenger.acceptRequest(key)
+  await clock.pass(15 * day)
+  const kept = ['read early', 'read 0', 'read 1', 'unread']
+  for (const text of [...kept, 'deleted 0', 'deleted 1']) await bob.messenger.sendGroup(key, text)
+  await clock.pass(hour)
+  await read(phone, 'read early')
+  alice.kill()
+  office.forget('alice')
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(hour)
+  await laptop.open()
+  await clock.pass(day)
+  t.notSame(await keysOf(phone, 'unread'), await keysOf(laptop, 'unread'))
+  for (const [i, device] of [phone, laptop].entries()) {
+    await read(device, `read ${i}`)
+    await device.messenger.deleteForMe(await keysOf(device, `deleted ${i}`))
+  }
+  await clock.pass(day)
+  for (const device of [phone, laptop]) {
+    t.strictSame(await device.texts(current(bob)), kept)
+    t.strictSame(await unreadTextsOf(device), ['unread'])
+  }
+})
+
+for (const texts of [['Without Carol'], []])
+  t.test(
+    `a member who joins a successor late gets a note for ${texts.length} messages`,
+    async (t) => {
+      const { clock, office, bob, carol, key, current, membersAt } = await createMixedGroup(t, 6680)
+      const mail = office.mail(bob.address, () => true)
+      let isReachable = false
+      const takeKeyPackages = async (name, ...rest) => {
+        if (name === 'carol' && !isReachable) throw new ClientError('timeout', 'No answer came.')
+        return mail.takeKeyPackages(name, ...rest)
+      }
+      await bob.messenger.close()
+      bob.options = { mail: { ...mail, takeKeyPackages } }
+      await bob.open()
+      office.silent.add('alice')
+      await bob.messenger.invite(key, ['dave'])
+      await clock.pass(2 * day)
+      t.notOk(membersAt(bob).includes('carol'))
+      for (const text of texts) await bob.messenger.sendGroup(current(bob), text)
+      await clock.pass(hour)
+      isReachable = true
+      await clock.pass(day)
+      t.equal(current(carol), current(bob))
+      t.equal(await countGapNotes(carol, current(carol)), texts.length)
+    },
+  )
+
+for (const isAway of [true, false])
+  t.test(
+    `a replaced group's message comes once if its device is ${isAway ? 'away' : 'online'}`,
+    async (t) => {
+      const { place, clock, office, alice, bob, dave, key, current } = await createMixedGroup(
+        t,
+        6684,
+      )
+      const [phone, laptop] = await openDevices(place, 'erin', 2)
+      t.teardown(() => closeAll([phone, laptop]))
+      await dave.messenger.close()
+      await alice.messenger.invite(key, ['erin', 'dave'])
+      await clock.pass(hour)
+      await phone.messenger.acceptRequest(key)
+      alice.kill()
+      await clock.pass(15 * day)
+      await laptop.messenger.sendGroup(key, 'From the laptop')
+      await clock.pass(2 * hour)
+      if (isAway) await laptop.messenger.close()
+      office.forget('alice')
+      await bob.messenger.remove(key, 'carol')
+      await clock.pass(hour)
+      await dave.open()
+      await clock.pass(hour)
+      await dave.messenger.acceptRequest(current(bob))
+      await clock.pass(2 * day)
+      t.strictSame(await dave.texts(current(bob)), ['From the laptop'])
+    },
+  )
+
+t.test('a member who has asked to join just before a successor gets all messages', async (t) => {
+  const { clock, office, alice, bob, carol, dave, key, current } = await createMixedGroup(t, 7252)
+  for (const one of [bob, carol]) await dave.messenger.send(one.name, 'Hello')
+  await clock.pass(hour)
+  for (const one of [bob, carol]) await one.messenger.acceptRequest('@dave')
+  await clock.pass(hour)
+  await dave.messenger.close()
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(hour)
+  alice.kill()
+  for (const one of [bob, carol]) await one.messenger.sendGroup(key, `From ${one.name}`)
+  await clock.pass(40 * day)
+  office.silent.add('alice')
+  await dave.open()
+  await clock.pass(3 * day)
+  t.not(current(bob), key)
+  t.strictSame((await dave.texts(current(bob))).sort(), ['From bob', 'From carol'])
+})
+
+t.test('a receipt counts for an earlier group although its own was replaced too', async (t) => {
+  const { clock, office, alice, bob, dave, key, current } = await createMixedGroup(t, 7255)
+  await dave.messenger.send('bob', 'Hello')
+  await clock.pass(hour)
+  await bob.messenger.acceptRequest('@dave')
+  await dave.messenger.close()
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(hour)
+  alice.kill()
+  const sent = await bob.messenger.sendGroup(key, 'Missed')
+  await clock.pass(40 * day)
+  office.silent.add('alice')
+  await dave.open()
+  const isShown = async () => (await dave.texts(current(bob)).catch(() => [])).includes('Missed')
+  for (const endMs = clock.nowMs() + 5 * day; clock.nowMs() < endMs && !(await isShown()); )
+    await clock.pass(1000)
+  t.ok(await isShown())
+  // Dave's receipt is delayed, and travels in the first successor.
+  await dave.messenger.close()
+  const first = current(bob)
+  office.silent.add('bob')
+  office.silent.add('carol')
+  await bob.messenger.remove(first, 'carol')
+  await clock.pass(2 * day)
+  t.not(current(bob), first)
+  office.silent.clear()
+  await dave.open()
+  await clock.pass(day)
+  const row = (await bob.messenger.history(key)).find((one) => one.key === sent.key)
+  t.equal(row.deliveries.dave.state, 'delivered')
+})
