@@ -81,7 +81,9 @@ export async function chooseMessagePosition(
   const nowMs = deps.timeMs()
   const { lastDisplaced = 0 } = streamsRowOf(transaction, conversation)
   const byTimes = positionByTimes(transaction, message)
-  const from = Math.max(byTimes, lastDisplaced)
+  // If the date is ahead of the arrival, an earlier message that was supplied after an absence stands at its own date.
+  const byDate = positionFromTimestamps(sentAtMs, Math.min(sentAtMs, nowMs), positionsPerMs - 1)
+  const from = Math.max(byTimes, lastDisplaced, sentAtMs > message.arrivedAtMs ? byDate : 0)
   let neighbours = isWrittenHere ? {} : await findNeighbours(transaction, message, byTimes, from)
   let wanted = positionBetween(message, byTimes, neighbours, nowMs)
   // The room after the earlier message may reach past a later one that the search has not met.
@@ -124,8 +126,9 @@ async function findNeighbours(
   byTimes: number,
   from: number,
 ): Promise<Neighbours> {
-  // Only for a late message is it worth reading past the earlier rows of other authors.
-  const isPrompt = arrivedAtMs >= sentAtMs && arrivedAtMs < sentAtMs + reorderingMs
+  // Only for a late message is it worth reading past the earlier rows of other authors. One that was supplied after an
+  // absence is late too, although it has its date as its time of arrival.
+  const isPrompt = arrivedAtMs > sentAtMs && arrivedAtMs < sentAtMs + reorderingMs
   let later: HistoryRow | undefined
   for (let before = from + 1, read = 0; read < neighbourRowsMax; ) {
     const rows = Math.min(read + 1, historyPageMax)
@@ -222,9 +225,10 @@ function positionBetween(
   const highest = end - roomFor(endMs - sentAtMs)
   if (earlier === undefined) return Math.max(0, Math.min(wanted, highest))
   const { place: start = 0, sentAtMs: startMs } = earlier
-  // No date may move a message into the future.
+  // No date may move a message into the future. If both dates are ahead, only their difference can give room.
+  const latestMs = arrivedAtMs + (startMs > arrivedAtMs ? clockAheadMsMax : 0)
   const room = Math.min(
-    roomFor(Math.min(sentAtMs, arrivedAtMs) - startMs),
+    roomFor(Math.min(sentAtMs, latestMs) - startMs),
     nowMs * positionsPerMs - start,
   )
   const lowest = start + Math.max(1, Math.floor(room))

@@ -97,6 +97,23 @@ for (const seed of [1, 2, 3, 4, 5, 6, 7, 8]) {
     await checkOrder(t, history, 600)
   })
 
+  t.test(
+    `some messages of a chat whose dates are ahead are supplied later (${seed})`,
+    async (t) => {
+      const history = await openHistory(seed)
+      const startMs = nowMs - 14 * day
+      const arrivals = times(120, (i) => {
+        // All members date their replies after a message from a clock that was an hour ahead.
+        const sentAtMs = startMs + 60 * minute + i
+        // A message that is supplied after an absence has its date as its time of arrival.
+        const arrivedAtMs = history.below(3) ? startMs + i * 5_000 + history.below(9_000) : sentAtMs
+        return { sender: ['alice', 'bob', 'carol'][history.below(3)] ?? '', sentAtMs, arrivedAtMs }
+      })
+      await history.store(history.shuffled(arrivals))
+      await checkOrder(t, history, 120)
+    },
+  )
+
   t.test(`messages from the time of the Welcome come in any order (${seed})`, async (t) => {
     const history = await openHistory(seed)
     await history.join(nowMs - minute)
