@@ -72,7 +72,7 @@ import { copyRequest } from '../send/request-copies.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { scheduleRequest } from '../streams/gap-requests.js'
+import { probeAfterSignOfLoss, scheduleRequest } from '../streams/gap-requests.js'
 import { recordArrival, recordHead } from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
 import { hasRejoinedSince, recordReportedEpoch, updateReaders } from '../streams/readers.js'
@@ -143,6 +143,9 @@ export async function handleApplicationMessage(
   }
   if (outcome === 'accepted' && received.epoch < group.epoch && isSettingChange(content))
     informLaterDevices(deps, transaction, group, received.epoch)
+  // A setting may have reached other members before its sender's removal, and then counts for all.
+  if (outcome !== 'accepted' && isSettingChange(content))
+    probeAfterSignOfLoss(deps, transaction, key)
   const { position, report } = content
   if (!position && outcome === 'accepted' && wasShown(deps, transaction, key, sender, content))
     recordUnnumberedContent(deps, transaction, context, content)
