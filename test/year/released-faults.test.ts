@@ -1,8 +1,10 @@
 /** Tests that the year simulation excuses a fault of 0.3.0 only where that version can have caused it. */
 import t from 'tap'
 import { DeviceView } from '../../tools/year/promises/device-view.js'
+import { OnlineTimes } from '../../tools/year/promises/online-times.js'
 import {
   hasExpiredBeforeJoining,
+  isBeingSupplied,
   isLostInFullMailbox,
   isResentInOldEpoch,
   lacksCommitOfReleased,
@@ -10,6 +12,7 @@ import {
   mayBeResentToNewDevice,
   unprovableValueOf,
 } from '../../tools/year/promises/released-faults.js'
+import { turnMs } from '../../tools/year/promises/rules.js'
 import { SkippedKeys } from '../../tools/year/promises/skipped-keys.js'
 import { findDeliveryFault } from '../../tools/year/released-promises.js'
 import { dayMs } from '../../tools/year/simulated-time.js'
@@ -73,6 +76,16 @@ t.test('a full mailbox excuses a reader on 0.3.0 only for what it has dropped', 
   t.notOk(isLostInFullMailbox(released, view, later, dayMs), 'that was weeks earlier')
   view.apply([{ table: 'groups', put: { key: 'ab', epoch: 5 } }], 20 * dayMs)
   t.notOk(isLostInFullMailbox(released, view, later, 19 * dayMs), 'the commit has arrived')
+})
+
+t.test('a dropped envelope gives a returning device one turn without leaps', async (t) => {
+  const online = new OnlineTimes()
+  online.record('laptop', dayMs, { isOnline: true })
+  online.recordLeap(dayMs, dayMs)
+  const dropped = { isEvicted: true, droppedAtMs: 0 }
+  t.ok(isBeingSupplied(online, 'laptop', dropped, 2 * dayMs + turnMs - 1))
+  t.notOk(isBeingSupplied(online, 'laptop', dropped, 2 * dayMs + turnMs))
+  t.notOk(isBeingSupplied(online, 'laptop', { ...dropped, isEvicted: false }, 2 * dayMs))
 })
 
 t.test('a setting is excused only while no newer admin has it', async (t) => {

@@ -12,7 +12,7 @@ import { HistoryChecks } from './history-checks.js'
 import type { MailboxWatch } from './mailbox-watch.js'
 import { countedLeapMs } from './online-times.js'
 import { ReceiptChecks } from './receipt-checks.js'
-import { isLostInFullMailbox } from './released-faults.js'
+import { isBeingSupplied, isLostInFullMailbox } from './released-faults.js'
 import { ownCopyMs, showMs } from './rules.js'
 import { type Expectation, Verdicts } from './verdicts.js'
 
@@ -54,13 +54,17 @@ export class Judge {
     return { messages: this.#deliveries.open, receipts: this.#receipts.open }
   }
 
-  /** Whether a full mailbox has cost a reader on 0.3.0 the message with that first line. */
+  /** Whether a full mailbox has cost a reader the message with that first line: for good on 0.3.0, and otherwise for one turn. */
   isLostInFullMailbox(text: string, reader: Device): boolean {
     const { facts } = this
     const evictedAtMs = facts.evictedAtMs.get(keyOf(reader))
     return facts
       .arrivalsOf(text, reader)
-      .some((arrival) => isLostInFullMailbox(reader, facts.viewOf(reader), arrival, evictedAtMs))
+      .some(
+        (arrival) =>
+          isLostInFullMailbox(reader, facts.viewOf(reader), arrival, evictedAtMs) ||
+          isBeingSupplied(facts.online, reader.id, arrival, facts.nowMs),
+      )
   }
 
   recordWritten(tracked: TrackedMessage, writer: Device, characters: number): void {

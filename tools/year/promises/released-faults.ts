@@ -3,7 +3,8 @@ import type { Device } from '../device.js'
 import { dayMs } from '../simulated-time.js'
 import type { DeviceView } from './device-view.js'
 import { type Arrival, isDirect } from './facts.js'
-import { oldKeysMs, outboxMs } from './rules.js'
+import { awake, type OnlineTimes } from './online-times.js'
+import { oldKeysMs, outboxMs, turnMs } from './rules.js'
 
 /** After months away, 0.3.0 resends in the epoch that it left. Forward secrecy forbids keeping those keys. */
 export function isResentInOldEpoch(writer: Device, arrival: Arrival, reader: DeviceView): boolean {
@@ -81,6 +82,23 @@ export function isLostInFullMailbox(
     Math.abs(atMs - evictedAtMs) < outboxMs &&
     view.epochEndedAtMs(group, epoch - 1) > Math.max(atMs, evictedAtMs) + dayMs
   return isReleased && (isEvicted || lacksCommit)
+}
+
+/**
+ * Whether the user's other device may still be supplying an envelope that a full mailbox has dropped. A client of 0.3.0 numbers
+ * nothing, so that device supplies all of its messages. The deadline of 0.3.0 also counts the time that the simulation skips.
+ */
+export function isBeingSupplied(
+  online: OnlineTimes,
+  reader: string,
+  { isEvicted = false, droppedAtMs }: Pick<Arrival, 'isEvicted' | 'droppedAtMs'>,
+  nowMs: number,
+): boolean {
+  return (
+    isEvicted &&
+    droppedAtMs < Infinity &&
+    online.afterTogether([reader, awake], droppedAtMs, turnMs) > nowMs
+  )
 }
 
 /** A setting as one device of an admin shows it. */
