@@ -4,9 +4,10 @@ import t, { type Test } from 'tap'
 import { keptUpdatesMax } from '../../../client/messaging/runtime/limits.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { countGapNotes } from './gaps.js'
-import { takeOver } from './hostile.js'
+import { closeAtEnd, takeOver } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
-import { openDevices, openUser } from './people.js'
+import { createWorld, openDevices, openUser } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { closeAll, updateLeaf } from './three-members.js'
 
 const [hourMs, dayMs] = [3_600_000, 86_400_000]
@@ -368,3 +369,28 @@ t.test('a member who must be added again waits only a day for a silent sequencer
   await clock.pass(hourMs)
   t.equal((await carol.texts(current(carol))).at(-1), 'Welcome back')
 })
+
+t.test(
+  'a returning device asks again in a direct chat if recent commits are missing too',
+  async (t) => {
+    const place = createWorld(7308)
+    const { clock, office } = place
+    const [phone, laptop] = await openDevices(place, 'alice', 2)
+    const [bob] = await openReleasedDevices(place, 'bob', await loadReleasedMessenger('cc07c4f'))
+    closeAtEnd(t, phone, laptop, bob)
+    await phone.messenger.send('bob', 'Hello')
+    await clock.pass(hourMs)
+    await laptop.messenger.close()
+    await updateLeaf(phone, 2)
+    await clock.pass(20 * dayMs)
+    office.swallowed.add('alice')
+    await updateLeaf(phone, 5)
+    office.swallowed.clear()
+    await phone.messenger.send('bob', 'Later')
+    await clock.pass(hourMs)
+    office.silent.add('alice')
+    await laptop.open()
+    await clock.pass(dayMs + 4 * hourMs)
+    t.strictSame(await laptop.texts('@bob'), ['Hello', 'Later'])
+  },
+)

@@ -172,7 +172,9 @@ function hasWaitedForNode({ earliestTimeMs }: MessengerDeps, sinceMs = Infinity)
 /** Whether this device is back after a long absence, and should not wait for the sequencer. */
 function isReturning({ transactions }: MessengerDeps, group: GroupRow): boolean {
   if (!isUnconfirmedAfterAbsence(transactions, group.key)) return false
+  // A device that has given up on the log before does not wait for another day.
   return (
+    transactions.find('resyncs', group.key)?.forgottenEpoch !== undefined ||
     !shouldAvoidRenewal(transactions, group) ||
     leavesThatRepeatCommits(transactions, group).length > 0
   )
