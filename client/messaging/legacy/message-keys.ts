@@ -4,7 +4,7 @@ import { otherGroupsOfChat } from '../membership/membership.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { earlyUpdates } from '../store/seen-records.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 
 /**
  * Returns the key under which a message of the chat is stored or was deleted, or else its key in `conversation`.
@@ -18,14 +18,28 @@ export async function findMessageKey(
   sender?: string,
 ): Promise<string> {
   const others = otherGroupsOfChat(transaction, conversation)
+  if (sender === writer) others.push(...possibleRivalsOf(transaction, conversation))
   const chat = others.length === 0 ? [] : [conversation, ...others]
   const mayChange = (key: string): boolean => {
     if (sender === undefined || key === conversation) return true
     const group = transaction.find('groups', key)
     return group !== undefined && readerNamesOf(transaction, group).includes(sender)
   }
-  const keys = chat.filter(mayChange).map((one) => messageKeyOf(one, writer, id))
+  const keys = [...new Set(chat)].filter(mayChange).map((one) => messageKeyOf(one, writer, id))
   for (const key of keys) if (await transaction.get('history', key)) return key
   for (const key of keys) if ((await earlyUpdates.get(transaction, key))?.isDeleted) return key
   return messageKeyOf(conversation, writer, id)
+}
+
+/**
+ * Returns the other groups with the same title. A new device can join two successors of one group, and get the resent messages in
+ * both before it learns that they are rivals.
+ */
+function possibleRivalsOf(reading: RowReader, key: string): string[] {
+  const { kind, title } = reading.find('conversations', key) ?? {}
+  if (kind !== 'group') return []
+  return reading
+    .list('conversations')
+    .filter((row) => row.kind === 'group' && row.title === title && row.key !== key)
+    .map((row) => row.key)
 }

@@ -227,3 +227,21 @@ t.test('a receipt counts for an earlier group although its own was replaced too'
   const row = (await bob.messenger.history(key)).find((one) => one.key === sent.key)
   t.equal(row.deliveries.dave.state, 'delivered')
 })
+
+t.test('a new device stores a message once that is resent in two rival successors', async (t) => {
+  const { place, clock, bob, carol } = await createMixedGroup(t, 7309)
+  // The device cannot know yet that the two groups will be one chat.
+  const rivals = [
+    await bob.messenger.createGroup('Club', ['alice', 'carol']),
+    await bob.messenger.createGroup('Club', ['alice', 'carol']),
+  ]
+  await clock.pass(hour)
+  const text = {
+    kind: 'text',
+    id: place.random(16),
+    text: 'Once',
+    sentAtMs: clock.nowMs(),
+  } as const
+  for (const key of rivals) await (await takeOver(bob, key))(carol, text)
+  t.strictSame([await carol.texts(rivals[0]), await carol.texts(rivals[1])], [['Once'], []])
+})
