@@ -135,10 +135,12 @@ t.test('the limit of a request counts what all writers have in that chat now', a
 
 t.test('an edit may wait only if its message has just come in a large gap', async (t) => {
   const copies = new Map()
+  const forgotten = new Set()
   const facts = {
     nowMs: 30 * dayMs,
     simulation: {},
-    viewOf: () => ({ copies }),
+    viewOf: () => ({ copies, forgotten }),
+    countRepairsSince: () => 0,
     chatKeyFor: () => 'ab',
     chatOn: () => ({ standing: 'open' }),
     arrivalsOf: () => [],
@@ -220,4 +222,19 @@ t.test('a removal from a recreated group also counts in the old one', async (t) 
   t.notOk(facts.hasWriterLeft(message))
   ledger.remove('cd', 'alice', 0)
   t.ok(facts.hasWriterLeft(message))
+})
+
+t.test('answers without a new message count as a large gap only after a restore', async (t) => {
+  const isInLargeGap = (forgotten: readonly string[], answers: number) => {
+    const copies = new Map([['late', { shownAtMs: 30 * dayMs }]])
+    const facts = {
+      nowMs: 30 * dayMs,
+      viewOf: () => ({ copies, forgotten: new Set(forgotten) }),
+      countRepairsSince: () => answers,
+    }
+    return new DeliveryChecks(facts, {}).isInLargeGap({ text: 'late', atMs: 0 }, { id: 'bob-1' })
+  }
+  t.ok(isInLargeGap(['lost'], 26))
+  t.notOk(isInLargeGap(['lost'], 25))
+  t.notOk(isInLargeGap([], 100))
 })

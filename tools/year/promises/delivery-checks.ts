@@ -16,6 +16,7 @@ import {
   outboxMs,
   type Postponement,
   releasedSuccessorMs,
+  repairAnswersMax,
   repairCharactersMax,
   requestLimits,
   showMs,
@@ -163,8 +164,15 @@ export class DeliveryChecks {
   }
 
   #mayAuthorPause(message: WrittenMessage, reader: Device): boolean {
+    const { facts } = this
+    const { writer, conversation } = message
     const repairs = this.#recentRepairsOf(message, reader)
-    return repairs.reduce((sum, one) => sum + one.characters, 0) > repairCharactersMax
+    return (
+      repairs.reduce((sum, one) => sum + one.characters, 0) > repairCharactersMax ||
+      (facts.viewOf(writer).forgotten.size > 0 &&
+        facts.countRepairsSince(writer, conversation, reader, facts.nowMs - 2 * dayMs) >
+          repairAnswersMax)
+    )
   }
 
   #recentRepairsOf(message: WrittenMessage, reader: Device): Repair[] {

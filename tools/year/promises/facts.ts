@@ -288,6 +288,12 @@ export class Facts {
     return this.#arrivals.get(`${head} ${keyOf(device)}`) ?? []
   }
 
+  /** Returns the number of repairs from `sender` that have entered the reader's mailboxes since that time. */
+  countRepairsSince(sender: Device, conversation: string, reader: Device, sinceMs: number): number {
+    const arrivals = this.arrivalsOf(repairHeadOf(sender, conversation), reader)
+    return arrivals.filter(({ atMs }) => atMs >= sinceMs).length
+  }
+
   /** Returns whether a repair from `sender` waits at a node that is off, and its reader has not had a turn to notice that. */
   isRepairCutOff(sender: Device, conversation: string, reader: Device): boolean {
     const arrivals = this.arrivalsOf(repairHeadOf(sender, conversation), reader)
