@@ -76,7 +76,9 @@ export function handleGapRequest(
   scheduleAnswer(deps, transaction, group, sender, report ?? { streams: [] }, arrivedAtMs)
   // The sender is back, and our own requests may have been lost or have ended meanwhile.
   const owesAnswer =
-    hasGap(streamOf(row, sender)) || hasKey(row.unreadable?.devices ?? [], sender.deviceKey)
+    row.requests.some(({ name, isProbe }) => name === sender.name && isProbe) ||
+    hasGap(streamOf(row, sender)) ||
+    hasKey(row.unreadable?.devices ?? [], sender.deviceKey)
   // Another of our devices may have got from the author what we still lack.
   const canFillGap =
     sender.name === deps.name &&

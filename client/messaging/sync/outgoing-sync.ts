@@ -198,6 +198,7 @@ async function sendRequest(
   const devices = readerNamesOf(transaction, group).includes(name)
     ? supportingDevicesOf(row, name)
     : []
+  const hasReturned = hasJustReturned(deps, row)
   const isUnanswered = attempts < probeRepeatsMax && hasUnansweredProbe(row, name)
   const isMissing =
     devices.length > 0 &&
@@ -214,6 +215,15 @@ async function sendRequest(
       dueAtMs: clock.nowMs() + delayMs,
       ...(isTentative && { isProbe }),
     })
+  } else if (isProbe && attempts === 0 && hasReturned && devices.length > 0) {
+    // No number reveals what we have missed last, so a lost request is repeated once. An answer cancels that.
+    const delayMs = jitteredBackoffMs(
+      probeRepeatsMax,
+      gapRequestAgainMs,
+      timings.wantedMaxMs,
+      random,
+    )
+    requests.push({ name, attempts: probeRepeatsMax, dueAtMs: clock.nowMs() + delayMs, isProbe })
   }
   updateStreamsRow(transaction, row.key, { requests })
   if (devices.length === 0 || !(isMissing || isProbe)) return
@@ -223,7 +233,6 @@ async function sendRequest(
   }
   const unread = isOwn ? await unreadListsOf(transaction, row.key) : []
   // Two users may be away for weeks in turn, so the first request waits as long as a Welcome.
-  const hasReturned = hasJustReturned(deps, row)
   const isLasting = (attempts === 0 || request.isHastened === true) && (hasReturned || isMissing)
   if (hasReturned || isMissing) {
     await repeatLastCommitIfReplaced(deps, transaction, group, name, devices)

@@ -6,6 +6,7 @@ import {
   backUp,
   backUpWithPositions,
   countGapNotes,
+  createSettledGroup,
   day,
   hour,
   minute,
@@ -315,3 +316,26 @@ for (const later of [[], ['Later']])
       ...later,
     ])
   })
+
+for (const isAuthorAway of [true, false])
+  t.test(
+    `a request after an absence is lost, and its author is ${isAuthorAway ? 'away' : 'online'}`,
+    async (t) => {
+      const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(7310)
+      closeAtEnd(t, alice, bob, phone)
+      await bob.messenger.close()
+      await laptop.messenger.sendGroup(key, 'From the laptop')
+      await clock.pass(hour)
+      await laptop.messenger.close()
+      if (isAuthorAway) await phone.messenger.close()
+      await clock.pass(20 * day)
+      world.office.swallowed.add('carol')
+      await bob.open()
+      await clock.pass(day)
+      world.office.swallowed.clear()
+      t.strictSame(await bob.texts(key), [])
+      if (isAuthorAway) await phone.open()
+      await clock.pass(isAuthorAway ? 4 * hour : 11 * day)
+      t.strictSame(await bob.texts(key), ['From the laptop'])
+    },
+  )
