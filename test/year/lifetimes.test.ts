@@ -191,3 +191,20 @@ t.test('a reader on 0.3.0 that has missed a longer timer may keep its own', asyn
     t.strictSame(faults, expected)
   }
 })
+
+t.test('only 0.3.0 may keep a message, and only from the minute of its joining', async (t) => {
+  const faultsOf = async (isReleased: boolean, arrivedAtMs: number) => {
+    const { faults, time, device, lifetimes } = await written()
+    const reader = { ...device, id: 'bob-1', name: 'bob', isReleased } as Device
+    lifetimes.recordMessageShown(reader, messageFromRow({ ...row, kind: 'note', note: 'joined' }))
+    lifetimes.recordMessageShown(reader, messageFromRow({ ...row, arrivedAtMs }))
+    time.elapsedMs = dayMs
+    lifetimes.checkRemovalIsNotEarly(device, removed)
+    time.elapsedMs = 40 * dayMs
+    await lifetimes.reportOverdueMessages()
+    return faults
+  }
+  t.strictSame(await faultsOf(true, 59_999), [])
+  t.strictSame(await faultsOf(true, 60_000), ['outlives'])
+  t.strictSame(await faultsOf(false, 0), ['outlives'])
+})

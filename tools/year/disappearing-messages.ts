@@ -7,7 +7,7 @@ import type { SimulationContext } from './contact-decisions.js'
 import type { Device } from './device.js'
 import { deliveryDeadlineMs, shortAbsenceMs } from './released-promises.js'
 import { deviceSubject } from './rights.js'
-import { hourMs } from './simulated-time.js'
+import { hourMs, minuteMs } from './simulated-time.js'
 import { firstLineOf, forgedPrefix } from './traces.js'
 
 type MessageRemovedEvent = Extract<MessengerEvent, { kind: 'message-removed' }>
@@ -38,6 +38,8 @@ interface ShownMessage {
   readonly editLifetimeMs: number | undefined
   /** Whether the reader runs 0.3.0 and has missed the group's timer. It keeps its own if the author may not set one. */
   readonly hasOutdatedTimer: boolean
+  /** Whether the reader runs 0.3.0 and has just joined. It keeps a member's message that overtakes the timer from its inviter. */
+  readonly mayPrecedeTimer: boolean
   readonly head: string
   readonly device: Device
   readonly key: string
@@ -78,6 +80,8 @@ export class LifetimeChecker {
   readonly #replies = new Map<string, { readonly device: Device; readonly atMs: number }[]>()
   /** The time at which each user first read a message on any device, or it first counts as read, by name and message key. */
   readonly #firstReadAtMs = new Map<string, number>()
+  /** The wall-clock time at which each device's Welcome reached its mailbox, by device and group. */
+  readonly #joinedAtMs = new Map<string, number>()
   /** The number of messages that have disappeared, counted once for each device. */
   gone = 0
 
@@ -174,6 +178,8 @@ export class LifetimeChecker {
 
   recordMessageShown(device: Device, message: Message): void {
     const { key, kind } = message
+    const membership = `${device.id} ${message.conversation}`
+    if (message.note === 'joined') this.#joinedAtMs.set(membership, message.arrivedAtMs)
     // Skip forged messages: an attacker can choose any lifetime for them.
     if (firstLineOf(message.text).includes(forgedPrefix)) return
     if (kind !== 'text' || this.#shown.has(`${device.id} ${key}`)) return
@@ -191,6 +197,9 @@ export class LifetimeChecker {
       isDoubtful: message.isDoubtful === true,
       overtakingMs: device.isReleased ? currentMs : undefined,
       editLifetimeMs: isOlderEdit ? currentMs : undefined,
+      mayPrecedeTimer:
+        device.isReleased === true &&
+        message.arrivedAtMs - (this.#joinedAtMs.get(membership) ?? -Infinity) < minuteMs,
       hasOutdatedTimer:
         device.isReleased === true && this.#hasMissedTimer(device, message.conversation),
     })
@@ -322,7 +331,7 @@ export class LifetimeChecker {
    */
   #latestEndMs(one: ShownMessage): number {
     const { ms, device, isUncertain, leftAtMs } = this.#lifetimes.get(one.head) ?? {}
-    if (!ms || isUncertain) return Number.POSITIVE_INFINITY
+    if (!ms || isUncertain || one.mayPrecedeTimer) return Number.POSITIVE_INFINITY
     if (!one.isOwn) return countsAsReadAtMs(one) + ms
     // On the sending device, the lifetime starts when the message reaches a node. On the sender's other devices it
     // starts when their copy arrives, which may be later.
