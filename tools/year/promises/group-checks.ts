@@ -146,24 +146,17 @@ export class GroupChecks {
     this.#lastSeen.set(`${device.id} ${group}`, chat)
   }
 
-  /**
-   * Returns who must be online for a device to learn of a successor. Once the announcement may have expired, that
-   * takes a member who knows both groups.
-   */
+  /** Returns who must be online for a device to learn of a successor. Another member is needed once the announcement may have expired. */
   #partiesToFindSuccessor(device: Device, group: string, sinceMs: number): string[][] {
     const { facts } = this
     const keys = [...this.#firstSeenAtMs.keys()].filter((key) => facts.originOf(key) === group)
     const replacedAtMs = Math.max(...keys.map((key) => this.#firstSeenAtMs.get(key) ?? 0))
     if (sinceMs - replacedAtMs < outboxMs) return [[device.id]]
-    const listed = facts.chatsOn(device).filter(({ key }) => keys.includes(key))
-    const knowsAll = (one: Device): boolean =>
-      listed.every(({ key }) => facts.viewOf(one).chats.some((chat) => chat.key === key))
-    const helpers = facts
+    return facts
       .membersOf(group)
       .flatMap((name) => facts.devicesOf(name))
-      .filter((one) => one !== device && facts.chatOn(one, group) && knowsAll(one))
-    if (helpers.length === 0) this.verdicts.excuse('0.3.0', `${group.slice(0, 8)} on ${device.id}`)
-    return helpers.map((one) => [device.id, one.id, device.id])
+      .filter((one) => one !== device && facts.chatOn(one, group))
+      .map((one) => [device.id, one.id, device.id])
   }
 
   /** Returns the groups before the last successor that was created while a name was no member. 0.3.0 announces it to members only. */
