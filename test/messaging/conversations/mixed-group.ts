@@ -24,7 +24,8 @@ export async function createMixedGroup(t: Test, seed: number) {
   return { ...place, place, alice, bob, carol, dave, key, current, membersAt }
 }
 
-/** Returns a group that bob has replaced while carol is away. The note in the old group has expired, and her
+/**
+ * Returns a group that bob has replaced while carol is away. The note in the old group has expired, and her
  * invitation has been repeated, unless the group `isQuiet`.
  */
 export async function replaceDuringAbsence(

@@ -1,6 +1,6 @@
 /** Tests the messages of a replaced group that a device gets, changes or confirms in its successor. */
 
-import t from 'tap'
+import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import { countGapNotes, day, hour, unreadTextsOf } from './gaps.js'
 import { takeOver } from './hostile.js'
@@ -8,29 +8,39 @@ import { createMixedGroup } from './mixed-group.js'
 import { openDevices } from './people.js'
 import { closeAll, notesOf } from './three-members.js'
 
-t.test(
-  'a device that has never joined the replaced group gets its messages, and one note',
-  async (t) => {
-    const { place, clock, office, alice, bob, key, current } = await createMixedGroup(t, 5032)
-    const [phone, laptop] = await openDevices(place, 'erin', 2)
-    t.teardown(() => closeAll([phone, laptop]))
-    await laptop.messenger.close()
-    await alice.messenger.invite(key, ['erin'])
-    await clock.pass(hour)
-    await phone.messenger.acceptRequest(key)
-    await clock.pass(15 * day)
-    await phone.messenger.sendGroup(key, 'Own')
-    await clock.pass(hour)
-    const missed = await bob.messenger.sendGroup(key, 'Mised')
-    await bob.messenger.edit(missed.key, 'Missed')
-    await bob.messenger.deleteForAll((await bob.messenger.sendGroup(key, 'Deleted')).key)
-    await clock.pass(hour)
+/** Returns a group that only erin's phone has joined. The invitation of her laptop has expired. */
+async function inviteWhileLaptopIsAway(t: Test) {
+  const { place, clock, office, alice, bob, key, current } = await createMixedGroup(t, 5032)
+  const [phone, laptop] = await openDevices(place, 'erin', 2)
+  t.teardown(() => closeAll([phone, laptop]))
+  await laptop.messenger.close()
+  await alice.messenger.invite(key, ['erin'])
+  await clock.pass(hour)
+  await phone.messenger.acceptRequest(key)
+  await clock.pass(15 * day)
+  const replaceAndOpenLaptop = async () => {
     alice.kill()
     office.forget('alice')
     await bob.messenger.invite(key, ['dave'])
     await clock.pass(hour)
     await laptop.open()
     await clock.pass(day)
+  }
+  return { clock, bob, phone, laptop, key, current, replaceAndOpenLaptop }
+}
+
+t.test(
+  'a device that has never joined the replaced group gets its messages, and one note',
+  async (t) => {
+    const { clock, bob, phone, key, current, laptop, replaceAndOpenLaptop } =
+      await inviteWhileLaptopIsAway(t)
+    await phone.messenger.sendGroup(key, 'Own')
+    await clock.pass(hour)
+    const missed = await bob.messenger.sendGroup(key, 'Mised')
+    await bob.messenger.edit(missed.key, 'Missed')
+    await bob.messenger.deleteForAll((await bob.messenger.sendGroup(key, 'Deleted')).key)
+    await clock.pass(hour)
+    await replaceAndOpenLaptop()
     for (const one of [phone, laptop])
       t.strictSame(await one.texts(current(bob)), ['Own', 'Missed'])
     const own = (await laptop.messenger.history(current(bob))).find(({ text }) => text === 'Own')
@@ -83,9 +93,8 @@ t.test(
 )
 
 t.test('own devices agree on a message that one of them has only in the successor', async (t) => {
-  const { place, clock, office, alice, bob, key, current } = await createMixedGroup(t, 5032)
-  const [phone, laptop] = await openDevices(place, 'erin', 2)
-  t.teardown(() => closeAll([phone, laptop]))
+  const { clock, bob, phone, key, current, laptop, replaceAndOpenLaptop } =
+    await inviteWhileLaptopIsAway(t)
   const keysOf = async ({ messenger }, text: string) =>
     (await messenger.history(current(bob))).filter((one) => one.text === text).map((one) => one.key)
   const read = async (device, text: string) => {
@@ -93,21 +102,11 @@ t.test('own devices agree on a message that one of them has only in the successo
     await device.messenger.noteShown(keys)
     await device.memory.commit(keys.map((remove) => ({ table: 'news', remove })))
   }
-  await laptop.messenger.close()
-  await alice.messenger.invite(key, ['erin'])
-  await clock.pass(hour)
-  await phone.messenger.acceptRequest(key)
-  await clock.pass(15 * day)
   const kept = ['read early', 'read 0', 'read 1', 'unread']
   for (const text of [...kept, 'deleted 0', 'deleted 1']) await bob.messenger.sendGroup(key, text)
   await clock.pass(hour)
   await read(phone, 'read early')
-  alice.kill()
-  office.forget('alice')
-  await bob.messenger.invite(key, ['dave'])
-  await clock.pass(hour)
-  await laptop.open()
-  await clock.pass(day)
+  await replaceAndOpenLaptop()
   t.notSame(await keysOf(phone, 'unread'), await keysOf(laptop, 'unread'))
   for (const [i, device] of [phone, laptop].entries()) {
     await read(device, `read ${i}`)

@@ -32,7 +32,10 @@ export const oldKeysMs = 14 * dayMs
 export const requestLimits = { messages: 500, characters: 200_000 } as const
 /** An author who has supplied this many missed characters of a chat within two days may pause. */
 export const repairCharactersMax = 350_000
-/** So may a restored author after this many answers. She supplies what the reader has already, because its numbers are in doubt. */
+/**
+ * An author whose device was restored may also pause after sending a reader this many gap answers within two days. After a restore
+ * she resends messages that the reader already shows, and `repairCharactersMax` counts only newly shown ones.
+ */
 export const repairAnswersMax = 25
 
 /** These excuses postpone a deadline for as long as they apply. */
