@@ -27,6 +27,8 @@ export interface RemovalNotice {
   readonly isOwn?: true
   /** Set if the requester's name has left the group, and no commit has removed its devices yet. */
   readonly hasLeft?: true
+  /** With `isOwn`, the id of the group that has replaced this one: 32 bytes. */
+  readonly successorId?: Uint8Array
 }
 
 export function encodeRemovalNotice(
@@ -72,5 +74,8 @@ export function decodeRemovalNotice(
     deviceKey,
     ...(claim.isOwn && { isOwn: true }),
     ...(claim.hasLeft && { hasLeft: true }),
+    ...(claim.successorId?.length && {
+      successorId: expectLength(claim.successorId, groupIdBytes, 'Successor'),
+    }),
   }
 }

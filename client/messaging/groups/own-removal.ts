@@ -21,7 +21,7 @@ import { hasPermission, isResyncUnanswered } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../send/outgoing-envelopes.js'
 import { flushReceipts } from '../send/receipts.js'
-import type { ConversationRow } from '../store/rows/conversation-rows.js'
+import type { ConversationRow, SuccessorOffer } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { removeMlsGroupRows } from './group-removal.js'
@@ -76,7 +76,7 @@ export function queueRemovalNotice(
   transaction: Transaction,
   { key, conversation }: Pick<GroupRow, 'key' | 'conversation'>,
   request: RejoinClaim,
-  subject: Pick<RemovalNotice, 'isOwn' | 'hasLeft'> = {},
+  subject: Pick<RemovalNotice, 'isOwn' | 'hasLeft' | 'successorId'> = {},
 ): Promise<void> {
   const { federationId, engine } = deps
   return sealAndQueueEnvelopes(deps, transaction, {
@@ -94,11 +94,22 @@ export function queueRemovalNotice(
   })
 }
 
-/** @param leave Leaves the group again, because a restore has erased our departure. */
+interface NoticeEffects {
+  /** Leaves the group again, because a restore has erased our departure. */
+  leave(deps: MessengerDeps, transaction: Transaction, row: ConversationRow): Promise<void>
+  /** Handles the successor that a former member has named. */
+  follow(
+    deps: MessengerDeps,
+    transaction: Transaction,
+    old: GroupRow,
+    offer: SuccessorOffer,
+  ): Promise<void>
+}
+
 export async function handleRemovalNotice(
   deps: MessengerDeps,
   message: Uint8Array,
-  leave: (deps: MessengerDeps, transaction: Transaction, row: ConversationRow) => Promise<void>,
+  { leave, follow }: NoticeEffects,
 ): Promise<void> {
   const { transactions, federationId, engine } = deps
   let notice: RemovalNotice
@@ -121,13 +132,21 @@ export async function handleRemovalNotice(
       group?.members.find(({ name }) =>
         hasKey(trustedDevicesOf(transaction, name), notice.deviceKey),
       )
-    if (!group || !doubt || !isAnswer || !member) return
+    if (!group || !member) return
     if (notice.isOwn) {
       const { unlistedAtMs } = transaction.find('contacts', member.name) ?? {}
       if (member.name === deps.name || unlistedAtMs?.[bytesToHex(notice.deviceKey)]) return
+      // The successor also counts after the resync, which a message of that very member can end.
+      if (notice.successorId)
+        await follow(deps, transaction, group, {
+          key: bytesToHex(notice.successorId),
+          by: member.name,
+        })
+      if (!doubt || !isAnswer) return
       const departed = [...new Set([...(doubt.departed ?? []), member.name])]
       return transaction.put('resyncs', { ...doubt, departed })
     }
+    if (!doubt || !isAnswer) return
     const mayRemove = hasPermission(group, member.name, 'manage')
     if (notice.hasLeft) {
       const row = transaction.find('conversations', group.conversation)

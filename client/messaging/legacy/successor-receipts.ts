@@ -13,7 +13,6 @@ import { isUnconfirmedAfterAbsence } from '../groups/resync/resync-state.js'
 import { memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import { latestSuccessorKeyOf, predecessorsOf } from '../membership/membership.js'
 import { absentSinceMs } from '../membership/own-absence.js'
-import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
 import { hasLeftWithoutCommit } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
@@ -21,9 +20,10 @@ import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { repeatSuccessorAnnouncement } from '../send/announce-successor.js'
 import { scheduleReceipt } from '../send/receipts.js'
 import { unansweredAbsences } from '../store/group-records.js'
+import type { SuccessorOffer } from '../store/rows/conversation-rows.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { streamsRowOf } from '../streams/streams.js'
+import { hasJustReturned, streamsRowOf } from '../streams/streams.js'
 import { hasHadOlderClient } from './missed-leaf-updates.js'
 import { recordSuccessorOffer } from './successors.js'
 
@@ -100,38 +100,59 @@ export async function takeSuccessorReceipt(
     return ids.some((id) => equalBytes(id, expected))
   }
   const offer = { key: next.key, by: sender, isRelayed: sender !== next.creator }
-  for (const old of joinedUnreplacedGroups(transaction)) {
+  for (const old of transaction.list('groups')) {
     const { key } = old
+    const { standing, continuedIn } = transaction.find('conversations', key) ?? {}
+    if (standing === undefined || continuedIn || key === next.key) continue
+    if (standing === 'left') {
+      if (isNamed(hexToBytes(key))) await leaveSuccessorToo(deps, transaction, old, next, offer)
+      continue
+    }
     const { asked } =
       transaction.find('resyncs', key) ?? unansweredAbsences.find(transaction, key) ?? {}
-    const mayBeUnasked =
-      sender === deps.name ||
-      mayHaveReplacedDuringAbsence(deps, transaction, old, next) ||
-      mayBeLateInvitation(deps, transaction, old, next, arrivedAtMs)
-    if (
-      (mayBeUnasked && isNamed(hexToBytes(key))) ||
-      (asked?.some(isNamed) && (await mayAnswerRequest(transaction, old, next, sender)))
-    )
-      recordSuccessorOffer(transaction, key, offer)
-  }
-  // A creator on 0.3.0 includes a member whose leaving no commit has recorded.
-  for (const { key, standing, continuedIn } of transaction.list('conversations')) {
-    const old = standing === 'left' && !continuedIn ? transaction.find('groups', key) : undefined
-    if (!old || !mayHaveReplacedDuringAbsence(deps, transaction, old, next)) continue
-    const row = transaction.find('conversations', next.key)
-    if (!row || !isNamed(hexToBytes(key)) || (await hasWrittenIn(deps, transaction, next))) continue
-    recordSuccessorOffer(transaction, key, offer)
-    await leaveGroupAndPredecessors(deps, transaction, row)
+    const isAnswer =
+      asked?.some(isNamed) && (await mayAnswerRequest(transaction, old, next, sender))
+    const isUnasked =
+      isNamed(hexToBytes(key)) &&
+      (sender === deps.name ||
+        mayHaveReplacedDuringAbsence(deps, transaction, old, next) ||
+        mayBeLateInvitation(deps, transaction, old, next, arrivedAtMs))
+    if (isAnswer || isUnasked) recordSuccessorOffer(transaction, key, offer)
   }
 }
 
-async function hasWrittenIn(
-  { name }: MessengerDeps,
+/** Handles the successor that a member of `old` has named in the notice of its own departure. */
+export async function takeSuccessorFromFormerMember(
+  deps: MessengerDeps,
   transaction: Transaction,
-  { conversation }: GroupRow,
-): Promise<boolean> {
-  const history = await transaction.readNewestHistory(conversation)
-  return history.some(({ sender, note }) => sender === name && note === undefined)
+  old: GroupRow,
+  { key, by }: SuccessorOffer,
+): Promise<void> {
+  const isCatchingUp =
+    mayHaveMissedNote(transaction, old) || hasJustReturned(deps, streamsRowOf(transaction, old.key))
+  if (isCatchingUp && (await isNewSinceAbsence(transaction, old, key)))
+    recordSuccessorOffer(transaction, old.key, {
+      key,
+      by,
+      isRelayed: true,
+      isFromFormerMember: true,
+    })
+}
+
+/** A creator on 0.3.0 includes a member whose leaving no commit has recorded. */
+async function leaveSuccessorToo(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  old: GroupRow,
+  next: GroupRow,
+  offer: SuccessorOffer,
+): Promise<void> {
+  const row = transaction.find('conversations', next.key)
+  if (!row || !mayHaveReplacedDuringAbsence(deps, transaction, old, next)) return
+  const history = await transaction.readNewestHistory(next.conversation)
+  if (history.some(({ sender, note }) => sender === deps.name && note === undefined)) return
+  recordSuccessorOffer(transaction, old.key, offer)
+  await leaveGroupAndPredecessors(deps, transaction, row)
 }
 
 /** Whether `sender` has the trust that the sender of a Welcome needs to replace our state of `old`. */
@@ -141,17 +162,27 @@ async function mayAnswerRequest(
   next: GroupRow,
   sender: string,
 ): Promise<boolean> {
+  if (!mayHaveMissedNote(transaction, old) && !hasPermission(old, sender, 'manage')) return false
+  return sender === next.creator || isNewSinceAbsence(transaction, old, next.conversation)
+}
+
+function mayHaveMissedNote(reading: RowReader, { key }: GroupRow): boolean {
   // A restored device asks only if the log has not confirmed its state.
-  const mayHaveMissedNote =
-    isUnconfirmedAfterAbsence(transaction, old.key) ||
-    transaction.find('resyncs', old.key)?.isAfterGap
-  if (!mayHaveMissedNote && !hasPermission(old, sender, 'manage')) return false
-  if (sender === next.creator) return true
-  // The group must be new to this device since it went away. Otherwise a member could merge any two of its groups.
+  return (
+    isUnconfirmedAfterAbsence(reading, key) || reading.find('resyncs', key)?.isAfterGap === true
+  )
+}
+
+/** Whether `next` is new to this device since it went away from a group with an older client. Otherwise a member could merge any two of its groups. */
+async function isNewSinceAbsence(
+  transaction: Transaction,
+  old: GroupRow,
+  next: string,
+): Promise<boolean> {
   const { absence } = streamsRowOf(transaction, old.conversation)
   if (!absence || !hasHadOlderClient(transaction, old, absence.sinceMs)) return false
   const before = positionFromTimestamps(absence.sinceMs, absence.sinceMs, 0)
-  return (await transaction.readHistoryPage(next.conversation, before, 1)).length === 0
+  return (await transaction.readHistoryPage(next, before, 1)).length === 0
 }
 
 /** A device stops asking once any member has confirmed its state, and that member may not know the successor either. */

@@ -89,18 +89,19 @@ export async function acceptSuccessor(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
-  { key: offeredKey, by, isRelayed }: SuccessorOffer,
+  { key: offeredKey, by, isRelayed, isFromFormerMember }: SuccessorOffer,
 ): Promise<void> {
   const old = transaction.find('groups', key)
   const offered = transaction.find('groups', offeredKey)
   if (old === undefined || offered?.conversation !== offeredKey) return
   if (offered.creator !== by && !isRelayed) return
-  if (![old, offered].every((group) => recipientNamesWithOwn(group).includes(by))) return
+  const groupsOfSender = isFromFormerMember ? [old] : [old, offered]
+  if (!groupsOfSender.every((group) => recipientNamesWithOwn(group).includes(by))) return
   const currentKey = latestSuccessorKeyOf(transaction, key)
   // Accepting the offer would make the two groups each other's successor.
   if (latestSuccessorKeyOf(transaction, offeredKey) === currentKey) return
   // A member could name an unrelated group, which must get neither our join link nor our lifetime.
-  const keepsSettings = !isRelayed || hasPermission(offered, by, 'manage')
+  const keepsSettings = !isRelayed || (!isFromFormerMember && hasPermission(offered, by, 'manage'))
   if (currentKey === key)
     return switchToSuccessorGroup(deps, transaction, old, offered, { keepsSettings })
   // A member who is behind names an earlier successor, which is no rival of the present one.

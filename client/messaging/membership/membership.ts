@@ -45,6 +45,12 @@ export function recipientNamesWithOwn(group: GroupRow): string[] {
   return [...names].filter((name) => !hasUncommittedRemoval(group, name)).sort()
 }
 
+/** Whether our user has left a group, or has been removed from it. */
+export function isFormerMember(reading: RowReader, key: string): boolean {
+  const { standing } = reading.find('conversations', key) ?? {}
+  return standing === 'left' || standing === 'removed'
+}
+
 /** Returns the key of the group that has automatically taken over from `key`, or `key` itself. */
 export function latestSuccessorKeyOf(reading: RowReader, key: string): string {
   return keyAndSuccessorsOf(reading, key).at(-1) ?? key

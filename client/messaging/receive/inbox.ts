@@ -42,6 +42,7 @@ import { requestRejoinFromOwnDevices } from '../groups/resync/unknown-groups.js'
 import { handleRefusedCommit } from '../groups/roles/role-effects.js'
 import { handleWelcome } from '../groups/welcomes.js'
 import { isCopyOfLeaveNote } from '../legacy/forwarded-leave-notes.js'
+import { takeSuccessorFromFormerMember } from '../legacy/successor-receipts.js'
 import type { ReceivedEnvelope as Arrived } from '../mail/mail.js'
 import { isCommitAllowed, requireAdminLookups } from '../membership/permissions.js'
 import { readMessageHeader } from '../mls/messages.js'
@@ -77,7 +78,10 @@ const handlersOutsideMls = {
   rejoin: (deps: MessengerDeps, message: Uint8Array) =>
     handleRejoinRequest(deps, message, supplyFormerStreams),
   removal: (deps: MessengerDeps, message: Uint8Array) =>
-    handleRemovalNotice(deps, message, leaveGroupAndPredecessors),
+    handleRemovalNotice(deps, message, {
+      leave: leaveGroupAndPredecessors,
+      follow: takeSuccessorFromFormerMember,
+    }),
   knock: handleJoinRequest,
   'knock-refusal': handleJoinRefusal,
 } as const

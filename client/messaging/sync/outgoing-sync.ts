@@ -14,6 +14,7 @@ import { isStateCurrent, resyncStateOf } from '../groups/resync/resync-state.js'
 import { sharedSettingsOf } from '../groups/shared-settings.js'
 import { repeatLastCommitIfReplaced } from '../legacy/missed-leaf-updates.js'
 import { activeGroupOf, groupForSyncing, hasKey } from '../membership/group-states.js'
+import { isFormerMember } from '../membership/membership.js'
 import { departedNamesOf, readerNamesOf } from '../membership/removed-senders.js'
 import {
   answerBytesMax,
@@ -85,7 +86,7 @@ export function runSync(deps: MessengerDeps, key: string): Promise<void> {
 /** Returns the scheduled work that is possible now. The rest stays scheduled, for example until a name is unblocked. */
 function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task[] {
   const { key, requests, answers, missedMembers = [], noteDueAtMs } = row
-  if (row.absence && hasEnded(reading, key)) return closedGroupTasksOf(deps, reading, key)
+  if (row.absence && isFormerMember(reading, key)) return closedGroupTasksOf(deps, reading, key)
   if (requests.length + answers.length + missedMembers.length === 0 && noteDueAtMs === undefined)
     return []
   const conversation = reading.find('conversations', key)
@@ -157,11 +158,6 @@ function isWorthSyncing(reading: RowReader, key: string): boolean {
   )
 }
 
-function hasEnded(reading: RowReader, key: string): boolean {
-  const { standing } = reading.find('conversations', key) ?? {}
-  return standing === 'left' || standing === 'removed'
-}
-
 /** After an absence, asks our other devices in another conversation what they have read of a group that we are no longer in. */
 function closedGroupTasksOf(deps: MessengerDeps, reading: RowReader, key: string): Task[] {
   if (otherOwnDevices(deps, reading).length === 0) return []
@@ -206,24 +202,18 @@ async function sendRequest(
       row.streams.some((stream) => (isOwn || stream.name === name) && hasGap(stream)))
   const requests = row.requests.filter((other) => other.name !== name)
   // The members may be unable to read a probe in a state that is not confirmed.
-  const isTentative = isProbe && !isStateCurrent(transaction, group.key)
-  if ((isMissing || isTentative) && attempts < resendRequestsMax) {
+  const isTentative = !isStateCurrent(transaction, group.key)
+  // No number reveals what we have missed last during an absence, so only an answer ends the probing.
+  const awaitsAnswer = hasReturned && devices.length > 0 && attempts < probeRepeatsMax
+  const probesAgain = isProbe && (isTentative || awaitsAnswer)
+  if ((isMissing || probesAgain) && attempts < resendRequestsMax) {
     const delayMs = jitteredBackoffMs(attempts, gapRequestAgainMs, timings.wantedMaxMs, random)
     requests.push({
       name,
       attempts: attempts + 1,
       dueAtMs: clock.nowMs() + delayMs,
-      ...(isTentative && { isProbe }),
+      ...(probesAgain && { isProbe }),
     })
-  } else if (isProbe && attempts === 0 && hasReturned && devices.length > 0) {
-    // No number reveals what we have missed last, so a lost request is repeated once. An answer cancels that.
-    const delayMs = jitteredBackoffMs(
-      probeRepeatsMax,
-      gapRequestAgainMs,
-      timings.wantedMaxMs,
-      random,
-    )
-    requests.push({ name, attempts: probeRepeatsMax, dueAtMs: clock.nowMs() + delayMs, isProbe })
   }
   updateStreamsRow(transaction, row.key, { requests })
   if (devices.length === 0 || !(isMissing || isProbe)) return

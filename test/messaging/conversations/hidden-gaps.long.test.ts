@@ -319,7 +319,7 @@ for (const later of [[], ['Later']])
 
 for (const isAuthorAway of [true, false])
   t.test(
-    `a request after an absence is lost, and its author is ${isAuthorAway ? 'away' : 'online'}`,
+    `the requests after an absence are lost for days, and their author is ${isAuthorAway ? 'away' : 'online'}`,
     async (t) => {
       const { world, clock, alice, bob, phone, laptop, key } = await createSettledGroup(7310)
       closeAtEnd(t, alice, bob, phone)
@@ -331,11 +331,11 @@ for (const isAuthorAway of [true, false])
       await clock.pass(20 * day)
       world.office.swallowed.add('carol')
       await bob.open()
-      await clock.pass(day)
+      await clock.pass(3 * day)
       world.office.swallowed.clear()
       t.strictSame(await bob.texts(key), [])
       if (isAuthorAway) await phone.open()
-      await clock.pass(isAuthorAway ? 4 * hour : 11 * day)
+      await clock.pass(isAuthorAway ? 4 * hour : 6 * day)
       t.strictSame(await bob.texts(key), ['From the laptop'])
     },
   )

@@ -1,6 +1,7 @@
-/** Tests the receipt with which members name a successor to a device that has not asked for it. */
+/** Tests how members and former members name a successor to a device that has missed its announcement. */
 
 import t, { type Test } from 'tap'
+import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
 import { groupReplacedReceiptIdOf } from '../../../client/messaging/legacy/successor-receipts.js'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { day, hour } from './gaps.js'
@@ -114,40 +115,95 @@ t.test('a leaver who is invited to the successor during her absence stays invite
   t.strictSame(bob.messenger.conversation(next).members, ['alice', 'carol', 'dave'])
 })
 
+for (const hasLeft of [false, true])
+  for (const daysLater of [0, 5])
+    t.test(
+      `a member who ${hasLeft ? 'has left' : 'was removed'} names the successor ${daysLater} days after a return`,
+      async (t) => {
+        const { clock, office, alice, bob, carol, dave, key, current } = await createMixedGroup(
+          t,
+          7306,
+        )
+        office.keepCommitLog()
+        await carol.messenger.close()
+        const next = await bob.messenger.recreate(key, sequencerGoneReason)
+        await bob.messenger.invite(next, ['dave'])
+        await clock.pass(hour)
+        await dave.messenger.acceptRequest(next)
+        await dave.messenger.remove(next, 'alice')
+        await clock.pass(hour)
+        await closeAll([alice])
+        await (hasLeft ? bob.messenger.leave(next) : dave.messenger.remove(next, 'bob'))
+        await clock.pass(hour)
+        await closeAll([bob])
+        await dave.messenger.remove(next, 'carol')
+        await clock.pass(30 * day)
+        await dave.messenger.invite(next, ['carol'])
+        await clock.pass(hour)
+        await carol.open()
+        await clock.pass(hour + daysLater * day)
+        t.strictSame(carol.messenger.conversation(next).members, ['dave'])
+        t.equal(current(carol), key, 'no remaining member knows the old group')
+        await bob.open()
+        await clock.pass(hour)
+        t.equal(current(carol), next)
+      },
+    )
+
 interface Forgery {
   readonly isAway?: boolean
   readonly isMixed?: boolean
   readonly isOlder?: boolean
   readonly members?: readonly string[]
   readonly daysLater?: number
+  /** True if dave names the group in a notice of his own departure. */
+  readonly isNotice?: boolean
 }
 
-/** Returns whether carol follows dave, who is no admin, when he names a group of his own as the successor. */
+async function pretendRemovalFromSuccessor(device: Device, old: string, next: string) {
+  const rowOf = (key: string) => device.memory.get('conversations', key)
+  await device.memory.commit([
+    { table: 'conversations', put: { ...(await rowOf(old)), continuedIn: next } },
+    { table: 'conversations', put: { ...(await rowOf(next)), standing: 'removed' } },
+  ])
+}
+
+/** Returns whether carol follows dave, who is no admin, when he names an unrelated group as the successor. */
 async function followsForgery(t: Test, forgery: Forgery): Promise<boolean> {
-  const { isAway = true, isMixed = true, isOlder, members, daysLater = 0 } = forgery
+  const { isAway = true, isMixed = true, isOlder, members, daysLater = 0, isNotice } = forgery
   const { place, clock, office, alice, bob, carol, dave } = await createMixedGroup(t, 7303)
   office.keepCommitLog()
   closeAtEnd(t, await openUser(place, 'erin'))
   const names = [isMixed ? alice.name : 'erin', 'carol', 'dave']
   const key = await bob.messenger.createGroup('Club', names, { hasAdmins: true })
+  // Any member may replace the group by one of his own, so the notice names another's group.
+  const [creator, guest] = isNotice ? [bob, dave] : [dave, bob]
   const createOther = () =>
-    dave.messenger.createGroup('Club', members ?? [names[0], 'bob', 'carol'])
+    creator.messenger.createGroup('Club', members ?? [names[0], guest.name, 'carol'])
   const older = isOlder ? await createOther() : undefined
   await clock.pass(2 * day)
   if (isAway) await carol.messenger.close()
   await clock.pass(13 * day)
   const other = older ?? (await createOther())
+  if (isNotice) {
+    await clock.pass(hour)
+    await closeAll([alice, dave])
+    await pretendRemovalFromSuccessor(dave, key, other)
+  }
   if (isAway) await carol.open()
   await clock.pass(hour + daysLater * day)
+  if (isNotice) await dave.open()
+  await clock.pass(hour)
   const forge = await takeOver(dave, other)
   const ids = [groupReplacedReceiptIdOf(hexToBytes(key))]
-  await forge(carol, { kind: 'receipt', ids, knowsReactions: true })
+  if (!isNotice) await forge(carol, { kind: 'receipt', ids, knowsReactions: true })
   await closeAll([alice, bob])
   return carol.messenger.currentGroup(key) === other
 }
 
 t.test('a returning device accepts a new group with the same members from anybody', async (t) => {
   t.equal(await followsForgery(t, {}), true)
+  t.equal(await followsForgery(t, { isNotice: true }), true, 'also from a former member')
 })
 
 const refused: Record<string, Forgery> = {
@@ -156,6 +212,15 @@ const refused: Record<string, Forgery> = {
   'the group has no older client': { isMixed: false },
   'the named group is from before the absence': { isOlder: true },
   'the named group has only half of the members': { members: ['carol'] },
+  'he has departed, and the device has been back for twelve days': {
+    isNotice: true,
+    daysLater: 12,
+  },
+  'he has departed, and the group has no older client': { isNotice: true, isMixed: false },
+  'he has departed, and the named group is from before the absence': {
+    isNotice: true,
+    isOlder: true,
+  },
 }
 for (const [condition, forgery] of Object.entries(refused))
   t.test(`a member cannot name a successor if ${condition}`, async (t) => {

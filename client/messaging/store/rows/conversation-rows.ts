@@ -99,6 +99,8 @@ export interface SuccessorOffer {
   readonly by: string
   /** True if the member has not created the successor, and has named it in an answer to this device. */
   readonly isRelayed?: boolean
+  /** True if that member is no longer in the successor. */
+  readonly isFromFormerMember?: boolean
 }
 
 /**
