@@ -5,14 +5,13 @@
 
 import type { RejoinClaim } from '../content/rejoin-request.js'
 import { queueRemovalNotice } from '../groups/own-removal.js'
-import { queueDepartureNotice } from '../groups/resync/former-members.js'
 import {
   hasSameState,
   isUnconfirmedAfterAbsence,
   logVerdictOf,
 } from '../groups/resync/resync-state.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
-import { isFormerMember, latestSuccessorKeyOf } from '../membership/membership.js'
+import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { scheduleReceipt } from '../send/receipts.js'
@@ -32,12 +31,7 @@ export async function answerInSuccessor(
   request: RejoinClaim,
 ): Promise<void> {
   const { name, deviceKey } = request
-  const { readers, nextIndex } = streamsRowOf(transaction, old.key)
-  const reader = findByDevice(readers, deviceKey)
-  const latest = latestSuccessorKeyOf(transaction, old.key)
-  if (isFormerMember(transaction, latest) && reader?.isSupported && !request.isReplaced)
-    await queueDepartureNotice(deps, transaction, request)
-  const next = transaction.find('groups', latest)
+  const next = transaction.find('groups', latestSuccessorKeyOf(transaction, old.key))
   if (next === undefined) return
   // Without a notice, a removed member would take the old group for the current one, and add new devices to it.
   const isOut = memberDevicesOf(old, name).length === 0
@@ -48,6 +42,8 @@ export async function answerInSuccessor(
   )
     return queueRemovalNotice(deps, transaction, old, request)
   if (isOut || !hasKey(memberDevicesOf(next, name), deviceKey)) return
+  const { readers, nextIndex } = streamsRowOf(transaction, old.key)
+  const reader = findByDevice(readers, deviceKey)
   const getsCommits = await sendMissedLeafUpdates(deps, transaction, old, request)
   const hasNeverJoined = request.epoch === 0
   // A device that does not know the successor yet would show a message of both groups twice.

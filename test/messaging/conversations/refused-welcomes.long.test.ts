@@ -3,7 +3,8 @@
 import t, { type Test } from 'tap'
 import { hasReceipt } from '../../../client/messaging/conversations/delivery-states.js'
 import { refusedWelcomesFollowedMax } from '../../../client/messaging/runtime/limits.js'
-import { closeAtEnd } from './hostile.js'
+import { dayMs } from '../../../proto/basics/days.js'
+import { closeAtEnd, takeOver } from './hostile.js'
 import { createWorld, Device, openUser, register } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { notesOf } from './three-members.js'
@@ -211,3 +212,27 @@ t.test('a released client whose receipts are lost gets no second copy', async (t
   t.strictSame(await alice.texts(key), ['I am here', 'Before the successor'])
   t.strictSame(await alice.texts(next), [])
 })
+
+t.test(
+  'a second device gets each late message of a direct group that it never joined',
+  async (t) => {
+    const { world, clock, phone, laptop } = await createWalks(t)
+    await laptop.messenger.close()
+    const [dave] = await openReleasedDevices(world, 'dave', await loadReleasedMessenger('cc07c4f'))
+    await dave.messenger.send('carol', 'One')
+    await clock.pass(hourMs)
+    await phone.messenger.acceptRequest('@dave')
+    await clock.pass(hourMs)
+    const writeInOldGroup = await takeOver(dave, '@carol')
+    await clock.pass(16 * dayMs)
+    await phone.messenger.recreate('@dave', '')
+    await laptop.open()
+    for (const text of ['Two', 'Three']) {
+      await clock.pass(10 * dayMs)
+      const content = { kind: 'text', id: world.random(16), sentAtMs: clock.nowMs(), text } as const
+      for (const device of [phone, laptop]) await writeInOldGroup(device, content)
+      await clock.pass(5 * 60_000)
+      t.equal((await laptop.texts('@dave')).at(-1), text)
+    }
+  },
+)

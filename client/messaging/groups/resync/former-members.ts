@@ -3,10 +3,9 @@
  * member of a group would otherwise wait for their help for ever.
  */
 
-import { bytesToHex, hexToBytes } from '../../../../proto/basics/bytes.js'
-import type { RejoinClaim } from '../../content/rejoin-request.js'
+import { bytesToHex } from '../../../../proto/basics/bytes.js'
+import type { RejoinRequest } from '../../content/rejoin-request.js'
 import { addSystemMessage } from '../../conversations/history.js'
-import { isFormerMember, latestSuccessorKeyOf } from '../../membership/membership.js'
 import { queueGroupChange } from '../../membership/pending-changes.js'
 import { recordRemovedDevices, removedAtMs } from '../../membership/removed-senders.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
@@ -20,11 +19,11 @@ import { queueRemovalNotice } from '../own-removal.js'
 export async function reportOwnDeparture(
   deps: MessengerDeps,
   transaction: Transaction,
-  request: RejoinClaim,
+  request: RejoinRequest,
 ): Promise<void> {
   const key = bytesToHex(request.groupId)
-  const { groups } = transaction.find('conversations', key) ?? {}
-  if (!isFormerMember(transaction, key) || groups?.length !== 0) return
+  const { standing, groups } = transaction.find('conversations', key) ?? {}
+  if ((standing !== 'left' && standing !== 'removed') || groups?.length !== 0) return
   const { formerReaders = [] } = streamsRowOf(transaction, key)
   const reader = findByDevice(formerReaders, request.deviceKey)
   if (reader?.name !== request.name || !reader.isSupported || request.name === deps.name) return
@@ -35,21 +34,7 @@ export async function reportOwnDeparture(
   updateStreamsRow(transaction, key, {
     formerReaders: formerReaders.map((one) => (one === reader ? answered : one)),
   })
-  await queueDepartureNotice(deps, transaction, request)
-}
-
-/** The notice also names the group's successor, because no remaining member of that may know the old group. */
-export function queueDepartureNotice(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  request: RejoinClaim,
-): Promise<void> {
-  const key = bytesToHex(request.groupId)
-  const latest = latestSuccessorKeyOf(transaction, key)
-  return queueRemovalNotice(deps, transaction, { key, conversation: key }, request, {
-    isOwn: true,
-    ...(latest !== key && { successorId: hexToBytes(latest) }),
-  })
+  await queueRemovalNotice(deps, transaction, { key, conversation: key }, request, { isOwn: true })
 }
 
 /**

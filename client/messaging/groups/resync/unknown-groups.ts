@@ -16,7 +16,7 @@ import type { Transaction } from '../../store/transactions.js'
 import { isAwaitingDecision } from '../unwanted-invitations.js'
 
 /**
- * The attempts to decrypt the group's oldest message after which our other devices are asked: a minute after its
+ * The attempts to decrypt the first message of a series after which our other devices are asked: a minute after its
  * arrival, then less and less often for days. The request is repeated because a device that was also away answers only
  * after its own resync.
  */
@@ -33,10 +33,14 @@ export async function requestRejoinFromOwnDevices(
   const { engine, name } = deps
   const waiting = transaction.list('waiting').filter((row) => row.group === group)
   waiting.sort((a, b) => (a.place ?? 0) - (b.place ?? 0))
-  // A device that was added since has not been asked yet, so the first message after that starts the attempts again.
+  // A new series begins after a pause, because an earlier answer lacks the message, and with a device that has not been asked yet.
   const { devicesSinceMs = 0 } = transaction.find('contacts', name) ?? {}
-  const oldest = waiting.find(({ arrivedAtMs }) => arrivedAtMs >= devicesSinceMs) ?? waiting[0]
-  if (!tried.some(({ key }) => key === oldest?.key && askedAfterAttempts.includes(oldest.attempts)))
+  const first = waiting.findLast(({ arrivedAtMs }, index) => {
+    const previousMs = waiting[index - 1]?.arrivedAtMs ?? -Infinity
+    const followsNewDevice = previousMs < devicesSinceMs && devicesSinceMs <= arrivedAtMs
+    return followsNewDevice || arrivedAtMs - previousMs > deps.timings.catchUpMs
+  })
+  if (!tried.some(({ key }) => key === first?.key && askedAfterAttempts.includes(first.attempts)))
     return
   const devices: Uint8Array[] = []
   for (const deviceKey of transaction.find('contacts', name)?.devices ?? []) {
