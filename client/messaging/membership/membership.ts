@@ -56,6 +56,14 @@ export function latestSuccessorKeyOf(reading: RowReader, key: string): string {
   return keyAndSuccessorsOf(reading, key).at(-1) ?? key
 }
 
+/** Returns the latest successor of a group that we know of, if any. We may not have joined it. Of rivals, the lower id wins. */
+export function knownSuccessorOf(reading: RowReader, key: string): string | undefined {
+  const latest = latestSuccessorKeyOf(reading, key)
+  const { successorOffers = [] } = reading.find('conversations', latest) ?? {}
+  const [offered] = successorOffers.map((offer) => offer.key).sort()
+  return offered ?? (latest === key ? undefined : latest)
+}
+
 /**
  * Returns `key`, and then the groups that have automatically taken over from it. A device that never joined `key` stores its
  * messages in one of those, and our other devices must name them accordingly.

@@ -150,6 +150,40 @@ for (const hasLeft of [false, true])
       },
     )
 
+t.test('a member who left before the successor was created names it', async (t) => {
+  const { place, clock, office, alice, bob, carol, dave, key, current } = await createMixedGroup(
+    t,
+    7307,
+  )
+  const erin = await openUser(place, 'erin')
+  closeAtEnd(t, erin)
+  await bob.messenger.invite(key, ['erin'])
+  await clock.pass(hour)
+  await erin.messenger.acceptRequest(key)
+  await closeAll([bob, carol])
+  office.silent.add('alice')
+  await erin.messenger.leave(key)
+  await clock.pass(2 * day)
+  const next = current(alice)
+  t.not(next, key)
+  office.silent.clear()
+  await alice.messenger.invite(next, ['dave'])
+  await clock.pass(day)
+  await dave.messenger.acceptRequest(next)
+  await closeAll([alice, erin])
+  await dave.messenger.remove(next, 'carol')
+  await clock.pass(30 * day)
+  await dave.messenger.invite(next, ['carol'])
+  await carol.open()
+  await clock.pass(2 * day)
+  t.ok(carol.messenger.conversation(next))
+  t.equal(current(carol), key)
+  t.equal(erin.messenger.conversation(next), undefined, 'erin has only read its announcement')
+  await erin.open()
+  await clock.pass(hour)
+  t.equal(current(carol), next)
+})
+
 interface Forgery {
   readonly isAway?: boolean
   readonly isMixed?: boolean

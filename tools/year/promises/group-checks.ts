@@ -152,11 +152,18 @@ export class GroupChecks {
     const keys = [...this.#firstSeenAtMs.keys()].filter((key) => facts.originOf(key) === group)
     const replacedAtMs = Math.max(...keys.map((key) => this.#firstSeenAtMs.get(key) ?? 0))
     if (sinceMs - replacedAtMs < outboxMs) return [[device.id]]
-    return facts
-      .membersOf(group)
-      .flatMap((name) => facts.devicesOf(name))
-      .filter((one) => one !== device && facts.chatOn(one, group))
-      .map((one) => [device.id, one.id, device.id])
+    const others = facts.devices.filter((one) => one !== device && facts.isOwned(one))
+    const members = others.filter(
+      (one) => facts.membersOf(group).includes(one.name) && facts.chatOn(one, group),
+    )
+    const listed = facts.chatsOn(device).filter(({ key }) => keys.includes(key))
+    const knownBy = (one: Device): Conversation[] =>
+      facts.viewOf(one).chats.filter((chat) => listed.some(({ key }) => key === chat.key))
+    // If no member knows both groups, a former member has to answer. Without one, the finding stands.
+    const former = members.some((one) => knownBy(one).length === listed.length)
+      ? []
+      : others.filter((one) => !one.isReleased && !members.includes(one) && knownBy(one).length > 0)
+    return (former.length > 0 ? former : members).map((one) => [device.id, one.id, device.id])
   }
 
   /** Returns the groups before the last successor that was created while a name was no member. 0.3.0 announces it to members only. */

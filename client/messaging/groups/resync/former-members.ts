@@ -3,38 +3,70 @@
  * member of a group would otherwise wait for their help for ever.
  */
 
-import { bytesToHex } from '../../../../proto/basics/bytes.js'
+import { bytesToHex, hexToBytes } from '../../../../proto/basics/bytes.js'
 import type { RejoinRequest } from '../../content/rejoin-request.js'
 import { addSystemMessage } from '../../conversations/history.js'
+import {
+  isFormerMember,
+  knownSuccessorOf,
+  latestSuccessorKeyOf,
+} from '../../membership/membership.js'
 import { queueGroupChange } from '../../membership/pending-changes.js'
 import { recordRemovedDevices, removedAtMs } from '../../membership/removed-senders.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { failMessagesToLeaver } from '../../send/resend.js'
+import { handledRejoins } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { findByDevice, streamsRowOf, updateStreamsRow } from '../../streams/streams.js'
 import { queueRemovalNotice } from '../own-removal.js'
 
-/** Answers a device with which we have shared a group, at most once in `timings.catchUpMs`. */
+/** The notice also names the group's successor, if any, because no remaining member of that may know the old group. */
 export async function reportOwnDeparture(
   deps: MessengerDeps,
   transaction: Transaction,
   request: RejoinRequest,
 ): Promise<void> {
   const key = bytesToHex(request.groupId)
-  const { standing, groups } = transaction.find('conversations', key) ?? {}
-  if ((standing !== 'left' && standing !== 'removed') || groups?.length !== 0) return
+  if (request.name === deps.name || request.isReplaced) return
+  if (!isFormerMember(transaction, latestSuccessorKeyOf(transaction, key))) return
+  const successor = knownSuccessorOf(transaction, key)
+  const mayAnswer = transaction.find('groups', key)
+    ? successor !== undefined && admitReader(transaction, key, request)
+    : admitFormerReader(deps, transaction, key, request)
+  if (!mayAnswer) return
+  await queueRemovalNotice(deps, transaction, { key, conversation: key }, request, {
+    isOwn: true,
+    ...(successor && { successorId: hexToBytes(successor) }),
+  })
+}
+
+/** Whether the requester is a device of the group that understands the notice. Each request is admitted once. */
+function admitReader(transaction: Transaction, key: string, request: RejoinRequest): boolean {
+  const reader = findByDevice(streamsRowOf(transaction, key).readers, request.deviceKey)
+  if (reader?.name !== request.name || !reader.isSupported) return false
+  handledRejoins.put(transaction, key, { atMs: request.sentAtMs }, bytesToHex(request.deviceKey))
+  return true
+}
+
+/** The same for a group whose keys and records are gone. A device is admitted once in `timings.catchUpMs`. */
+function admitFormerReader(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  request: RejoinRequest,
+): boolean {
   const { formerReaders = [] } = streamsRowOf(transaction, key)
   const reader = findByDevice(formerReaders, request.deviceKey)
-  if (reader?.name !== request.name || !reader.isSupported || request.name === deps.name) return
+  if (reader?.name !== request.name || !reader.isSupported) return false
   const { answeredAtMs = 0 } = reader
   if (request.sentAtMs <= answeredAtMs || deps.timeMs() - answeredAtMs < deps.timings.catchUpMs)
-    return
+    return false
   const answered = { ...reader, answeredAtMs: deps.timeMs() }
   updateStreamsRow(transaction, key, {
     formerReaders: formerReaders.map((one) => (one === reader ? answered : one)),
   })
-  await queueRemovalNotice(deps, transaction, { key, conversation: key }, request, { isOwn: true })
+  return true
 }
 
 /**

@@ -81,10 +81,8 @@ async function answerRejoinRequest(
   const known = handledRejoins.find(transaction, key, bytesToHex(deviceKey))
   const isHandled = known !== undefined && sentAtMs <= known.atMs
   if (isHandled || Math.abs(deps.timeMs() - sentAtMs) > rejoinRequestAgeMsMax) return
-  if (row === undefined) {
-    await reportOwnDeparture(deps, transaction, request)
-    return onFormerGroup(deps, transaction, request)
-  }
+  await reportOwnDeparture(deps, transaction, request)
+  if (row === undefined) return onFormerGroup(deps, transaction, request)
   const isOut = memberDevicesOf(row, name).length === 0
   // The request of a device that is not in the group is ignored. If its name lists it, it is added without a request.
   if (!isOut && !hasKey(memberDevicesOf(row, name), deviceKey)) return
