@@ -1,6 +1,6 @@
 /** A group and its successors are one chat, and a message can reach a device in two of them (`resend-in-successor.ts`). */
 
-import { otherGroupsOfChat } from '../membership/membership.js'
+import { keyAndSuccessorsOf, otherGroupsOfChat } from '../membership/membership.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { earlyUpdates } from '../store/seen-records.js'
@@ -8,7 +8,8 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 
 /**
  * Returns the key under which a message of the chat is stored or was deleted, or else its key in `conversation`.
- * @param sender The name that wants to change the message. Groups that it is no longer in are not searched.
+ * @param sender The name that wants to change the message. Groups that it is not in are searched only if
+ *   `conversation` has replaced them.
  */
 export async function findMessageKey(
   transaction: Transaction,
@@ -21,7 +22,8 @@ export async function findMessageKey(
   if (sender === writer) others.push(...possibleRivalsOf(transaction, conversation))
   const chat = others.length === 0 ? [] : [conversation, ...others]
   const mayChange = (key: string): boolean => {
-    if (sender === undefined || key === conversation) return true
+    if (sender === undefined || keyAndSuccessorsOf(transaction, key).includes(conversation))
+      return true
     const group = transaction.find('groups', key)
     return group !== undefined && readerNamesOf(transaction, group).includes(sender)
   }
@@ -29,6 +31,21 @@ export async function findMessageKey(
   for (const key of keys) if (await transaction.get('history', key)) return key
   for (const key of keys) if ((await earlyUpdates.get(transaction, key))?.isDeleted) return key
   return messageKeyOf(conversation, writer, id)
+}
+
+/** Whether a message is stored in a later group of the chat, where its writer may not change it. */
+export async function isOutOfWritersReach(
+  transaction: Transaction,
+  conversation: string,
+  writer: string,
+  id: Uint8Array,
+): Promise<boolean> {
+  if (keyAndSuccessorsOf(transaction, conversation).length === 1) return false
+  const key = await findMessageKey(transaction, conversation, writer, id)
+  return (
+    key !== messageKeyOf(conversation, writer, id) &&
+    key !== (await findMessageKey(transaction, conversation, writer, id, writer))
+  )
 }
 
 /**

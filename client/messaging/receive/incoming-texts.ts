@@ -20,7 +20,7 @@ import { addMessageToHistory, putChangedMessage } from '../conversations/history
 import { copyExpiryMs } from '../conversations/message-expiry.js'
 import { positionFromTimestamps } from '../conversations/message-positions.js'
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
-import { findMessageKey } from '../legacy/message-keys.js'
+import { findMessageKey, isOutOfWritersReach } from '../legacy/message-keys.js'
 import { startExpiryOnReply } from '../legacy/read-by-reply.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { nextCopyDueAtMs, releaseCopiesAfterReply } from '../send/own-copies.js'
@@ -47,6 +47,7 @@ export async function handleText(
   const isEdit = content.kind === 'edit'
   const { id, text } = content
   const textId = isEdit ? content.of : id
+  if (await isOutOfWritersReach(transaction, conversation.key, sender.name, textId)) return
   const key = await findMessageKey(transaction, conversation.key, sender.name, textId, sender.name)
   const version = { id, text, atMs: isEdit ? content.editedAtMs : content.sentAtMs }
   const before = await transaction.get('history', key)

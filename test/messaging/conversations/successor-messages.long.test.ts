@@ -2,6 +2,7 @@
 
 import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
+import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
 import { countGapNotes, day, hour, unreadTextsOf } from './gaps.js'
 import { takeOver } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
@@ -243,4 +244,43 @@ t.test('a new device stores a message once that is resent in two rival successor
   } as const
   for (const key of rivals) await (await takeOver(bob, key))(carol, text)
   t.strictSame([await carol.texts(rivals[0]), await carol.texts(rivals[1])], [['Once'], []])
+})
+
+t.test(
+  'a message of the successor counts once although its author was removed there',
+  async (t) => {
+    const { clock, bob, carol, key } = await createMixedGroup(t, 5083)
+    const next = await bob.messenger.recreate(key, sequencerGoneReason)
+    await clock.pass(hour)
+    const sent = await carol.messenger.sendGroup(next, 'Once')
+    await clock.pass(hour)
+    const { id, sentAtMs } = await carol.memory.get('history', sent.key)
+    const write = await takeOver(carol, key)
+    await bob.messenger.remove(next, 'carol')
+    await clock.pass(hour)
+    // She wrote both before her removal, and they were delayed.
+    await write(bob, { kind: 'text', id, sentAtMs, text: 'Once' }, sentAtMs)
+    await write(bob, { kind: 'text', id: id.toReversed(), sentAtMs, text: 'Other' }, sentAtMs)
+    t.strictSame((await bob.texts(key)).slice(3), ['Other'])
+    t.strictSame(await bob.texts(next), ['Once'])
+  },
+)
+
+t.test('a message of the old group counts once although its author has left that', async (t) => {
+  const { clock, office, bob, carol, key, current } = await createMixedGroup(t, 5084)
+  const sent = await carol.messenger.sendGroup(key, 'Once')
+  await clock.pass(hour)
+  const { id, sentAtMs } = await carol.memory.get('history', sent.key)
+  await bob.messenger.remove(key, 'carol')
+  await clock.pass(hour)
+  office.silent.add('alice')
+  await bob.messenger.invite(key, ['carol'])
+  await clock.pass(2 * day)
+  const next = current(bob)
+  t.not(next, key)
+  const write = await takeOver(carol, next)
+  await write(bob, { kind: 'text', id, sentAtMs, text: 'Once' })
+  t.equal(await bob.memory.get('history', sent.key.replace(key, next)), undefined)
+  await write(bob, { kind: 'deletion', id: id.toReversed(), of: id })
+  t.match(await bob.memory.get('history', sent.key), { isDeleted: true }, 'she can still delete it')
 })
