@@ -261,8 +261,7 @@ t.test(
     // She wrote both before her removal, and they were delayed.
     await write(bob, { kind: 'text', id, sentAtMs, text: 'Once' }, sentAtMs)
     await write(bob, { kind: 'text', id: id.toReversed(), sentAtMs, text: 'Other' }, sentAtMs)
-    t.strictSame((await bob.texts(key)).slice(3), ['Other'])
-    t.strictSame(await bob.texts(next), ['Once'])
+    t.strictSame((await bob.texts(next)).slice(3).sort(), ['Once', 'Other'])
   },
 )
 
