@@ -128,6 +128,9 @@ export async function takeSuccessorFromFormerMember(
   old: GroupRow,
   { key, by }: SuccessorOffer,
 ): Promise<void> {
+  // An offer admits the Welcome of the named group, also one from a blocked name.
+  if (transaction.find('contacts', by)?.isBlocked) return
+  if (transaction.find('conversations', old.key)?.successor !== undefined) return
   const isCatchingUp =
     mayHaveMissedNote(transaction, old) || hasJustReturned(deps, streamsRowOf(transaction, old.key))
   if (isCatchingUp && (await isNewSinceAbsence(transaction, old, key)))

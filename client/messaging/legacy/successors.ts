@@ -22,6 +22,7 @@ import { abandonPendingCommit } from '../groups/commits/abandoned-commits.js'
 import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
 import { isUnconfirmedAfterAbsence } from '../groups/resync/resync-state.js'
 import { isRoleChangeByUser } from '../groups/roles/role-changes.js'
+import { memberNamesOf } from '../membership/group-states.js'
 import {
   hasUncommittedRemoval,
   latestSuccessorKeyOf,
@@ -95,8 +96,10 @@ export async function acceptSuccessor(
   const offered = transaction.find('groups', offeredKey)
   if (old === undefined || offered?.conversation !== offeredKey) return
   if (offered.creator !== by && !isRelayed) return
-  const groupsOfSender = isFromFormerMember ? [old] : [old, offered]
-  if (!groupsOfSender.every((group) => recipientNamesWithOwn(group).includes(by))) return
+  const isLinkedByMember = isFromFormerMember
+    ? memberNamesOf(old).includes(offered.creator)
+    : recipientNamesWithOwn(offered).includes(by)
+  if (!isLinkedByMember || !recipientNamesWithOwn(old).includes(by)) return
   const currentKey = latestSuccessorKeyOf(transaction, key)
   // Accepting the offer would make the two groups each other's successor.
   if (latestSuccessorKeyOf(transaction, offeredKey) === currentKey) return

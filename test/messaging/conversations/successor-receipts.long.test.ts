@@ -192,14 +192,8 @@ interface Forgery {
   readonly daysLater?: number
   /** True if dave names the group in a notice of his own departure. */
   readonly isNotice?: boolean
-}
-
-async function pretendRemovalFromSuccessor(device: Device, old: string, next: string) {
-  const rowOf = (key: string) => device.memory.get('conversations', key)
-  await device.memory.commit([
-    { table: 'conversations', put: { ...(await rowOf(old)), continuedIn: next } },
-    { table: 'conversations', put: { ...(await rowOf(next)), standing: 'removed' } },
-  ])
+  readonly isBlocked?: boolean
+  readonly isByOutsider?: boolean
 }
 
 /** Returns whether carol follows dave, who is no admin, when he names an unrelated group as the successor. */
@@ -207,30 +201,37 @@ async function followsForgery(t: Test, forgery: Forgery): Promise<boolean> {
   const { isAway = true, isMixed = true, isOlder, members, daysLater = 0, isNotice } = forgery
   const { place, clock, office, alice, bob, carol, dave } = await createMixedGroup(t, 7303)
   office.keepCommitLog()
-  closeAtEnd(t, await openUser(place, 'erin'))
+  const erin = await openUser(place, 'erin')
+  closeAtEnd(t, erin)
   const names = [isMixed ? alice.name : 'erin', 'carol', 'dave']
   const key = await bob.messenger.createGroup('Club', names, { hasAdmins: true })
   // Any member may replace the group by one of his own, so the notice names another's group.
-  const [creator, guest] = isNotice ? [bob, dave] : [dave, bob]
+  const [creator, guest] = isNotice ? [forgery.isByOutsider ? erin : bob, dave] : [dave, bob]
   const createOther = () =>
     creator.messenger.createGroup('Club', members ?? [names[0], guest.name, 'carol'])
   const older = isOlder ? await createOther() : undefined
   await clock.pass(2 * day)
+  if (forgery.isBlocked) await carol.messenger.block('dave')
   if (isAway) await carol.messenger.close()
   await clock.pass(13 * day)
   const other = older ?? (await createOther())
   if (isNotice) {
+    await creator.messenger.remove(other, 'dave')
     await clock.pass(hour)
     await closeAll([alice, dave])
-    await pretendRemovalFromSuccessor(dave, key, other)
+    const row = await dave.memory.get('conversations', key)
+    await dave.memory.commit([{ table: 'conversations', put: { ...row, continuedIn: other } }])
   }
   if (isAway) await carol.open()
   await clock.pass(hour + daysLater * day)
-  if (isNotice) await dave.open()
-  await clock.pass(hour)
-  const forge = await takeOver(dave, other)
-  const ids = [groupReplacedReceiptIdOf(hexToBytes(key))]
-  if (!isNotice) await forge(carol, { kind: 'receipt', ids, knowsReactions: true })
+  if (isNotice) {
+    await dave.open()
+    await clock.pass(hour)
+  } else {
+    const forge = await takeOver(dave, other)
+    const ids = [groupReplacedReceiptIdOf(hexToBytes(key))]
+    await forge(carol, { kind: 'receipt', ids, knowsReactions: true })
+  }
   await closeAll([alice, bob])
   return carol.messenger.currentGroup(key) === other
 }
@@ -249,6 +250,11 @@ const refused: Record<string, Forgery> = {
   'he has departed, and the device has been back for twelve days': {
     isNotice: true,
     daysLater: 12,
+  },
+  'he has departed, and is blocked': { isNotice: true, isBlocked: true },
+  'he has departed, and an outsider has created the named group': {
+    isNotice: true,
+    isByOutsider: true,
   },
   'he has departed, and the group has no older client': { isNotice: true, isMixed: false },
   'he has departed, and the named group is from before the absence': {

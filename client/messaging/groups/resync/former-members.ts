@@ -15,13 +15,16 @@ import { queueGroupChange } from '../../membership/pending-changes.js'
 import { recordRemovedDevices, removedAtMs } from '../../membership/removed-senders.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { failMessagesToLeaver } from '../../send/resend.js'
-import { handledRejoins } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
+import type { FormerReader } from '../../store/rows/stream-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { findByDevice, streamsRowOf, updateStreamsRow } from '../../streams/streams.js'
 import { queueRemovalNotice } from '../own-removal.js'
 
-/** The notice also names the group's successor, if any, because no remaining member of that may know the old group. */
+/**
+ * Answers a device with which we have shared a group, at most once in `timings.catchUpMs`. The notice also names the
+ * group's successor, if any, because no remaining member of that may know the old group.
+ */
 export async function reportOwnDeparture(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -31,42 +34,23 @@ export async function reportOwnDeparture(
   if (request.name === deps.name || request.isReplaced) return
   if (!isFormerMember(transaction, latestSuccessorKeyOf(transaction, key))) return
   const successor = knownSuccessorOf(transaction, key)
-  const mayAnswer = transaction.find('groups', key)
-    ? successor !== undefined && admitReader(transaction, key, request)
-    : admitFormerReader(deps, transaction, key, request)
-  if (!mayAnswer) return
+  const hasKeys = transaction.find('groups', key) !== undefined
+  if (hasKeys && successor === undefined) return
+  const list = hasKeys ? 'readers' : 'formerReaders'
+  const readers: readonly FormerReader[] = streamsRowOf(transaction, key)[list] ?? []
+  const reader = findByDevice(readers, request.deviceKey)
+  if (reader?.name !== request.name || !reader.isSupported) return
+  const { answeredAtMs = 0 } = reader
+  if (request.sentAtMs <= answeredAtMs || deps.timeMs() - answeredAtMs < deps.timings.catchUpMs)
+    return
+  const answered = { ...reader, answeredAtMs: deps.timeMs() }
+  updateStreamsRow(transaction, key, {
+    [list]: readers.map((one) => (one === reader ? answered : one)),
+  })
   await queueRemovalNotice(deps, transaction, { key, conversation: key }, request, {
     isOwn: true,
     ...(successor && { successorId: hexToBytes(successor) }),
   })
-}
-
-/** Whether the requester is a device of the group that understands the notice. Each request is admitted once. */
-function admitReader(transaction: Transaction, key: string, request: RejoinRequest): boolean {
-  const reader = findByDevice(streamsRowOf(transaction, key).readers, request.deviceKey)
-  if (reader?.name !== request.name || !reader.isSupported) return false
-  handledRejoins.put(transaction, key, { atMs: request.sentAtMs }, bytesToHex(request.deviceKey))
-  return true
-}
-
-/** The same for a group whose keys and records are gone. A device is admitted once in `timings.catchUpMs`. */
-function admitFormerReader(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  key: string,
-  request: RejoinRequest,
-): boolean {
-  const { formerReaders = [] } = streamsRowOf(transaction, key)
-  const reader = findByDevice(formerReaders, request.deviceKey)
-  if (reader?.name !== request.name || !reader.isSupported) return false
-  const { answeredAtMs = 0 } = reader
-  if (request.sentAtMs <= answeredAtMs || deps.timeMs() - answeredAtMs < deps.timings.catchUpMs)
-    return false
-  const answered = { ...reader, answeredAtMs: deps.timeMs() }
-  updateStreamsRow(transaction, key, {
-    formerReaders: formerReaders.map((one) => (one === reader ? answered : one)),
-  })
-  return true
 }
 
 /**

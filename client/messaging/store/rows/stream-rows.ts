@@ -32,14 +32,12 @@ export interface Reader {
   readonly listedAtMs?: number
   /** The time at which the device has paid for our answers, at the allowed rate. It gets no answer before then. */
   readonly paidAtMs?: number
-}
-
-export interface FormerReader
-  extends Pick<Reader, 'device' | 'fromIndex'>,
-    Partial<Pick<Reader, 'name' | 'isSupported'>> {
   /** When we last told the device that we have left. */
   readonly answeredAtMs?: number
 }
+
+export type FormerReader = Pick<Reader, 'device' | 'fromIndex' | 'answeredAtMs'> &
+  Partial<Pick<Reader, 'name' | 'isSupported'>>
 
 /** A gap request that is scheduled, or that waits for its answer. */
 export interface PendingRequest {
