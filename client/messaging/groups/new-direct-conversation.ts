@@ -9,12 +9,7 @@ import { assertKeysTrusted } from '../contacts/contacts.js'
 import { recordDeliveryReport } from '../conversations/history.js'
 import { resendInNewDirectGroup } from '../legacy/resend-to-new-devices.js'
 import { surplusGroupsOf } from '../membership/direct-group-order.js'
-import {
-  activeGroupOf,
-  hasKey,
-  memberDevicesOf,
-  mlsGroupRowKeysOf,
-} from '../membership/group-states.js'
+import { activeGroupOf, mlsGroupRowKeysOf } from '../membership/group-states.js'
 import {
   directConversationKey,
   hasOutboxExpired,
@@ -94,8 +89,8 @@ export async function createDirectGroup(
   transaction.put('conversations', { ...before, standing, groups: [...kept, row.key] })
   const former = transaction.find('groups', others.at(-1) ?? '')
   await refreshReaders(deps, transaction, row)
-  const known = [deps.engine.deviceKey, ...memberDevicesOf(former ?? row, deps.name)]
-  const added = row.members.filter(({ deviceKey }) => !hasKey(known, deviceKey))
+  // A device with a leaf in the former group may never have joined it.
+  const added = row.members.filter(({ leafIndex }) => leafIndex !== row.ownLeaf)
   if (standing === 'request') await syncNewOwnDevices(deps, transaction, row.key, added)
   if (former !== undefined) probeAllMembers(deps, transaction, row.conversation)
   if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, row)

@@ -33,7 +33,7 @@ import { believedInviters, creationTimes, unvouchedJoins } from '../store/group-
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { KeyPackageRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { probeAllMembers } from '../streams/gap-requests.js'
+import { probeAllMembers, scheduleRequest } from '../streams/gap-requests.js'
 import { refreshReaders, scheduleOwnSnapshots } from '../streams/readers.js'
 import { retryWaitingMessages } from './commits/after-commit.js'
 import { hasHeldCommit } from './commits/commit-order.js'
@@ -58,7 +58,7 @@ import {
   resyncStateOf,
 } from './resync/resync-state.js'
 import { completeRejoin, finishResync, startResync } from './resync/stale-groups.js'
-import { withdrawRequestsWithoutState } from './resync/unknown-groups.js'
+import { mayHaveMissedGroup, withdrawRequestsWithoutState } from './resync/unknown-groups.js'
 import { requestFurtherSnapshots } from './shared-settings.js'
 import {
   isUnwantedWelcome,
@@ -313,6 +313,8 @@ async function acceptWelcome(
   if (before && !isBrought) probeAllMembers(deps, transaction, conversation.key)
   else if (conversation.kind === 'group' && group.epoch > 1)
     requestFurtherSnapshots(deps, transaction, group, inviter)
+  else if (!isBrought && conversation.kind === 'pair' && mayHaveMissedGroup(deps, transaction, key))
+    scheduleRequest(deps, transaction, conversation.key, deps.name, { isProbe: true })
   if (known === undefined && conversation.kind === 'pair') {
     const former = transaction.find('groups', before?.groups.at(-1) ?? '')
     if (former !== undefined) await resendInNewDirectGroup(deps, transaction, former, group)

@@ -236,3 +236,22 @@ t.test(
     }
   },
 )
+
+t.test('a returning device gets a request whose direct group is recreated for it', async (t) => {
+  const { world, clock, office, phone, laptop } = await createWalks(t)
+  await laptop.messenger.close()
+  const dave = await openUser(world, 'dave')
+  office.keepsWelcomes = false
+  await dave.messenger.send('carol', 'One')
+  await clock.pass(hourMs)
+  await dave.messenger.close()
+  await clock.pass(16 * dayMs)
+  office.silent.add('dave')
+  await laptop.open()
+  await clock.pass(3 * hourMs)
+  const { groups } = await phone.memory.get('conversations', '@dave')
+  t.equal(groups.length, 2, 'the group was recreated')
+  t.strictSame(await laptop.texts('@dave'), ['One'])
+  for (const { messenger } of [phone, laptop])
+    t.equal(messenger.conversation('@dave')?.standing, 'request')
+})

@@ -7,12 +7,13 @@ import { equalBytes, hexToBytes } from '../../../../proto/basics/bytes.js'
 import { epochAuthenticatorBytes, messageIdBytes } from '../../../../proto/limits.js'
 import { encodeRejoinRequest } from '../../content/rejoin-request.js'
 import { loadMlsState } from '../../membership/group-states.js'
+import { hasRecentlyReturned } from '../../membership/own-absence.js'
 import { supportsMessageStates } from '../../mls/leaf-capabilities.js'
 import { resyncGroupsSearchedMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { sealAndQueueEnvelopes } from '../../send/outgoing-envelopes.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
-import type { Transaction } from '../../store/transactions.js'
+import type { RowReader, Transaction } from '../../store/transactions.js'
 import { isAwaitingDecision } from '../unwanted-invitations.js'
 
 /**
@@ -78,6 +79,18 @@ export async function queueRequestWithoutState(
     isExpendable: true,
     awaitsFetch: true,
   })
+}
+
+/** Whether the direct group `joined` may replace one that this device never joined. No number would reveal its last messages. */
+export function mayHaveMissedGroup(
+  deps: MessengerDeps,
+  reading: RowReader,
+  joined: string,
+): boolean {
+  return (
+    hasRecentlyReturned(deps, reading) ||
+    reading.list('waiting').some(({ group, why }) => why === 'unknown-group' && group !== joined)
+  )
 }
 
 /** Drops the unsent requests for a group whose Welcome has arrived after all. Their answer would replace our keys. */
