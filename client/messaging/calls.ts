@@ -59,7 +59,7 @@ import {
 import { openNotesToSelf } from './groups/notes-to-self.js'
 import { continueInNewMlsGroup } from './groups/recreate-group.js'
 import { queueRoleChange, type RoleChange } from './groups/roles/role-changes.js'
-import { latestSuccessorKeyOf, predecessorsOf } from './membership/membership.js'
+import { latestSuccessorKeyOf, predecessorsOf } from './legacy/successor-chain.js'
 import { historyPageMax } from './runtime/limits.js'
 import {
   directConversationKey,

@@ -15,7 +15,7 @@ import {
 import { positionsPerMs } from '../conversations/message-positions.js'
 import { removeMessages } from '../conversations/message-removal.js'
 import { findMessageKey } from '../legacy/message-keys.js'
-import { keyAndSuccessorsOf } from '../membership/membership.js'
+import { keyAndSuccessorsOf } from '../legacy/successor-chain.js'
 import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { sendToOwnDevices } from '../send/sync-own-devices.js'

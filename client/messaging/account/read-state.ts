@@ -17,7 +17,7 @@ import {
   storeReadReceipt,
 } from '../conversations/read-receipts.js'
 import { findMessageKey } from '../legacy/message-keys.js'
-import { keyAndSuccessorsOf, predecessorsOf } from '../membership/membership.js'
+import { keyAndSuccessorsOf, predecessorsOf } from '../legacy/successor-chain.js'
 import { historyPageMax, syncedUnreadMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { randomDelayMs } from '../runtime/timings.js'

@@ -22,7 +22,7 @@ import {
 } from '../conversations/message-times.js'
 import { marksOf } from '../conversations/stored-marks.js'
 import { leaveGroupAndPredecessors } from '../groups/change-group.js'
-import { predecessorsOf } from '../membership/membership.js'
+import { predecessorsOf } from '../legacy/successor-chain.js'
 import {
   deletedMessageIdsMax,
   historyPageMax,

@@ -2,13 +2,13 @@
 
 import { ClientError } from '../../core/errors.js'
 import type { Conversation } from '../events.js'
+import { latestSuccessorKeyOf } from '../legacy/successor-chain.js'
 import {
   activeGroupOf,
   memberDevicesOf,
   memberNamesOf,
   namesWithOlderClients,
 } from '../membership/group-states.js'
-import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { isLeafUpdateChange } from '../membership/pending-changes.js'
 import { groupPictures } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'

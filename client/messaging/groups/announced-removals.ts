@@ -7,11 +7,11 @@
 
 import { describeReason } from '../../../proto/reasons.js'
 import { addSystemMessage } from '../conversations/history.js'
+import { latestSuccessorKeyOf } from '../legacy/successor-chain.js'
 import { loadMlsState, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
 import { commitEndOfMembership } from '../membership/kept-names.js'
 import {
   hasUncommittedRemoval,
-  latestSuccessorKeyOf,
   possibleMembersWithoutDevice,
   recipientNamesWithOwn,
   stopAwaiting,

@@ -5,12 +5,13 @@ import { assertKeysTrusted } from '../contacts/contacts.js'
 import { assertNotSuspended } from '../contacts/suspended-names.js'
 import { assertNotNotes, conversationOf } from '../conversations/conversation-view.js'
 import { addSystemMessage } from '../conversations/history.js'
+import { predecessorsOf } from '../legacy/successor-chain.js'
 import {
   activeGroupOf,
   memberNamesOf,
   requireGroupConversation,
 } from '../membership/group-states.js'
-import { possibleMembersWithoutDevice, predecessorsOf } from '../membership/membership.js'
+import { possibleMembersWithoutDevice } from '../membership/membership.js'
 import {
   dropPendingChanges,
   giveUpChange,

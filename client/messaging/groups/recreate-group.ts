@@ -8,6 +8,7 @@ import { assertNotSuspended } from '../contacts/suspended-names.js'
 import { formerNamesMax } from '../content/group-link-content.js'
 import { addSystemMessage } from '../conversations/history.js'
 import { sequencerGoneReason } from '../legacy/recreation-reasons.js'
+import { latestSuccessorKeyOf } from '../legacy/successor-chain.js'
 import { acceptSuccessor } from '../legacy/successors.js'
 import {
   activeGroupOf,
@@ -15,7 +16,7 @@ import {
   memberDevicesOf,
   memberNamesOf,
 } from '../membership/group-states.js'
-import { latestSuccessorKeyOf, recipientNamesWithOwn } from '../membership/membership.js'
+import { recipientNamesWithOwn } from '../membership/membership.js'
 import { isRemovalQueued } from '../membership/pending-changes.js'
 import { assertPermission, isAdmin, mayRecreateGroup } from '../membership/permissions.js'
 import { readerNamesOf } from '../membership/removed-senders.js'

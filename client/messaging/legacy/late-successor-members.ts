@@ -4,7 +4,6 @@
  */
 
 import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
-import { predecessorsOf } from '../membership/membership.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import { journalRowsMax } from '../runtime/limits.js'
@@ -13,6 +12,7 @@ import { encryptAndQueueContent } from '../send/outgoing-messages.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { readJournal } from '../streams/journal.js'
+import { predecessorsOf } from './successor-chain.js'
 
 /** Call this after a commit, while the conversation still has its former members of `before`. */
 export async function noteGapsOfLateMembers(

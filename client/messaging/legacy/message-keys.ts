@@ -1,10 +1,10 @@
 /** A group and its successors are one chat, and a message can reach a device in two of them (`resend-in-successor.ts`). */
 
-import { keyAndSuccessorsOf, otherGroupsOfChat } from '../membership/membership.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { earlyUpdates } from '../store/seen-records.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
+import { keyAndSuccessorsOf, otherGroupsOfChat } from './successor-chain.js'
 
 /**
  * Returns the key under which a message of the chat is stored or was deleted, or else its key in `conversation`.

@@ -5,13 +5,13 @@
 
 import type { RejoinClaim } from '../content/rejoin-request.js'
 import { queueRemovalNotice } from '../groups/own-removal.js'
+import { queueRejoinRequest, rejoinClaimOf } from '../groups/resync/ask-members.js'
 import {
   hasSameState,
   isUnconfirmedAfterAbsence,
   logVerdictOf,
 } from '../groups/resync/resync-state.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from '../membership/group-states.js'
-import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { scheduleReceipt } from '../send/receipts.js'
@@ -21,7 +21,31 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../streams/streams.js'
 import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 import { resendInSuccessor } from './resend-in-successor.js'
+import { latestSuccessorKeyOf } from './successor-chain.js'
 import { groupReplacedReceiptIdOf, hasJoinedLater } from './successor-receipts.js'
+
+/**
+ * Accompanies a gap request in a replaced group. No member can add this device there again, so its state may stay too old for
+ * that request to be read. The name then resends the missed commits, or else its messages in the successor.
+ */
+export async function askOutsideReplacedGroup(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: GroupRow,
+  name: string,
+  devices: readonly Uint8Array[],
+): Promise<void> {
+  if (transaction.find('conversations', row.key)?.continuedIn === undefined) return
+  const claim = await rejoinClaimOf(deps, transaction, row)
+  await queueRejoinRequest(
+    deps,
+    transaction,
+    row,
+    { ...claim, isReplaced: true, turn: 0 },
+    name,
+    devices,
+  )
+}
 
 /** Answers the request of a device in `old`, which a successor has replaced. */
 export async function answerInSuccessor(

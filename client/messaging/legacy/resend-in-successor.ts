@@ -5,7 +5,6 @@ import { trustedDevicesOf } from '../contacts/contacts.js'
 import { type Content, decodeContent } from '../content/content.js'
 import type { StreamProgress } from '../content/content-extensions.js'
 import { hasKey, memberDevicesOf, peekMlsState } from '../membership/group-states.js'
-import { latestSuccessorKeyOf } from '../membership/membership.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
 import { supportsStreams } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -20,6 +19,7 @@ import { listedSinceMs, refreshReaders, scheduleUnaskedAnswers } from '../stream
 import { streamsRowOf } from '../streams/streams.js'
 import { progressAfter } from '../sync/expected-progress.js'
 import { isDisappearing, selectStreamParts } from '../sync/stream-parts.js'
+import { latestSuccessorKeyOf } from './successor-chain.js'
 
 const pagesMax = 4
 

@@ -23,11 +23,7 @@ import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
 import { isUnconfirmedAfterAbsence } from '../groups/resync/resync-state.js'
 import { isRoleChangeByUser } from '../groups/roles/role-changes.js'
 import { memberNamesOf } from '../membership/group-states.js'
-import {
-  hasUncommittedRemoval,
-  latestSuccessorKeyOf,
-  recipientNamesWithOwn,
-} from '../membership/membership.js'
+import { hasUncommittedRemoval, recipientNamesWithOwn } from '../membership/membership.js'
 import {
   giveUpChange,
   hasRoomForChange,
@@ -44,6 +40,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { sequencerGoneReason } from './recreation-reasons.js'
 import { resendToWaitingDevices } from './resend-in-successor.js'
+import { latestSuccessorKeyOf } from './successor-chain.js'
 
 /** Records that a member has created a successor of the group `key`. Its Welcome may arrive before or after this. */
 export function recordSuccessorOffer(

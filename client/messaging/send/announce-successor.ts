@@ -2,11 +2,8 @@
 
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { sequencerGoneReason } from '../legacy/recreation-reasons.js'
-import {
-  founderOf,
-  latestSuccessorKeyOf,
-  needsRelayedAnnouncement,
-} from '../membership/membership.js'
+import { latestSuccessorKeyOf } from '../legacy/successor-chain.js'
+import { founderOf, needsRelayedAnnouncement } from '../membership/membership.js'
 import { hasPermission } from '../membership/permissions.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'

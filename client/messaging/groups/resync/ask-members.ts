@@ -78,7 +78,7 @@ async function sendRejoinRequests(
   able: readonly LeafRow[],
 ): Promise<void> {
   const { name } = deps
-  const claim = await claimOf(deps, transaction, row)
+  const claim = await rejoinClaimOf(deps, transaction, row)
   const devices = deviceKeysByName(able)
   if (!devices.has(name) && hasOtherOwnDevices(deps, transaction, row)) devices.set(name, [])
   // A suspended member cannot answer, and the others would wait for its turn.
@@ -88,7 +88,10 @@ async function sendRejoinRequests(
     // The member may have changed its devices in the commits that we have missed.
     const listed = row.upkeep ? trustedDevicesOf(transaction, recipient) : []
     const known = (devices.get(recipient) ?? []).filter((one) => !hasKey(listed, one))
-    await queueRequest(deps, transaction, row, { ...claim, turn }, recipient, [...listed, ...known])
+    await queueRejoinRequest(deps, transaction, row, { ...claim, turn }, recipient, [
+      ...listed,
+      ...known,
+    ])
   }
   transaction.put('resyncs', {
     ...resync,
@@ -96,23 +99,8 @@ async function sendRejoinRequests(
   })
 }
 
-/**
- * Accompanies a gap request in a replaced group. No member can add this device there again, so its state may stay too old for
- * that request to be read. The name then resends the missed commits, or else its messages in the successor.
- */
-export async function askOutsideReplacedGroup(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  row: GroupRow,
-  name: string,
-  devices: readonly Uint8Array[],
-): Promise<void> {
-  if (transaction.find('conversations', row.key)?.continuedIn === undefined) return
-  const claim = await claimOf(deps, transaction, row)
-  await queueRequest(deps, transaction, row, { ...claim, isReplaced: true, turn: 0 }, name, devices)
-}
-
-async function claimOf(
+/** Returns a new claim about this device's state of a group. */
+export async function rejoinClaimOf(
   deps: MessengerDeps,
   transaction: Transaction,
   { key, epoch }: GroupRow,
@@ -128,7 +116,7 @@ async function claimOf(
   }
 }
 
-function queueRequest(
+export function queueRejoinRequest(
   deps: MessengerDeps,
   transaction: Transaction,
   { conversation, key: group }: GroupRow,

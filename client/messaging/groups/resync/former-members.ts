@@ -6,11 +6,8 @@
 import { bytesToHex, hexToBytes } from '../../../../proto/basics/bytes.js'
 import type { RejoinRequest } from '../../content/rejoin-request.js'
 import { addSystemMessage } from '../../conversations/history.js'
-import {
-  isFormerMember,
-  knownSuccessorOf,
-  latestSuccessorKeyOf,
-} from '../../membership/membership.js'
+import { knownSuccessorOf, latestSuccessorKeyOf } from '../../legacy/successor-chain.js'
+import { isFormerMember } from '../../membership/membership.js'
 import { queueGroupChange } from '../../membership/pending-changes.js'
 import { recordRemovedDevices, removedAtMs } from '../../membership/removed-senders.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'

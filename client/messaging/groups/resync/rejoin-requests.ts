@@ -12,8 +12,8 @@ import { decodeRejoinRequest, type RejoinRequest } from '../../content/rejoin-re
 import { forwardToNewestMembers } from '../../legacy/forwarded-rejoins.js'
 import { sendMissedLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { answerInSuccessor } from '../../legacy/missed-successors.js'
+import { latestSuccessorKeyOf } from '../../legacy/successor-chain.js'
 import { hasKey, memberDevicesOf } from '../../membership/group-states.js'
-import { latestSuccessorKeyOf } from '../../membership/membership.js'
 import {
   joinedUnreplacedGroups,
   pendingChangeRowKey,
