@@ -174,9 +174,10 @@ async function afterAbsence(
   t: Test,
   missed: number,
   awayDays: number,
-  { hasReleasedClient = false } = {},
+  { hasReleasedClient = false, hasLog = false } = {},
 ) {
   const place = createWorld(805)
+  if (hasLog) place.office.keepCommitLog()
   const members = await createGroupOfThree(place)
   const { alice, bob, carol } = members
   closeAtEnd(t, alice, bob, carol)
@@ -195,17 +196,19 @@ async function afterAbsence(
   return { ...members, ...place }
 }
 
-for (const [missed, awayDays] of [
-  [pastEpochsMax, 1],
-  [pastEpochsMax + 1, 1],
-  [keptUpdatesMax, 15],
-  [keptUpdatesMax + 1, 15],
+for (const [missed, awayDays, hasLog] of [
+  [pastEpochsMax, 1, false],
+  [pastEpochsMax + 1, 1, false],
+  [keptUpdatesMax, 15, false],
+  [keptUpdatesMax + 1, 15, false],
+  [keptUpdatesMax + 1, 15, true],
 ] as const) {
   t.test(
-    `a member writes before she has read ${missed} updates from ${awayDays} days ago`,
+    `a member writes before she has read ${missed} updates from ${awayDays} days ago${hasLog ? ' in the log' : ''}`,
     async (t) => {
       const { alice, carol, key, clock, office } = await afterAbsence(t, missed, awayDays, {
-        hasReleasedClient: true,
+        hasReleasedClient: !hasLog,
+        hasLog,
       })
       const epoch = await epochOf(alice)
       await carol.messenger.sendGroup(key, 'Back again')
@@ -215,7 +218,7 @@ for (const [missed, awayDays] of [
       await clock.pass(4 * minuteMs)
       t.strictSame(await alice.texts(key), ['Back again'])
       matches(t, alice.messenger.conversation(key), { title: 'Hikes', entry: 'by-hand' })
-      const additions = missed > keptUpdatesMax ? 1 : 0
+      const additions = missed > keptUpdatesMax && !hasLog ? 1 : 0
       t.equal(await epochOf(carol), epoch + additions, 'she is added again only beyond the limit')
       // A device that was added again updates its leaf within the hour.
       await clock.pass(hourMs)
@@ -226,15 +229,17 @@ for (const [missed, awayDays] of [
   )
 }
 
-for (const [missed, awayDays] of [
-  [pastEpochsMax + 1, 1],
-  [pastEpochsMax + 1, 15],
-  [keptUpdatesMax + 1, 15],
+for (const [missed, awayDays, hasLog] of [
+  [pastEpochsMax + 1, 1, false],
+  [pastEpochsMax + 1, 15, false],
+  [keptUpdatesMax + 1, 15, false],
+  [pastEpochsMax + 1, 15, true],
 ] as const) {
   t.test(
-    `a member leaves before she has read ${missed} updates from ${awayDays} days ago`,
+    `a member leaves before she has read ${missed} updates from ${awayDays} days ago${hasLog ? ' in the log' : ''}`,
     async (t) => {
-      const { alice, carol, key, clock, office } = await afterAbsence(t, missed, awayDays)
+      const absence = await afterAbsence(t, missed, awayDays, { hasLog })
+      const { alice, carol, key, clock, office } = absence
       await carol.messenger.leave(key)
       office.isDown = false
       await clock.pass(hourMs)
