@@ -163,7 +163,8 @@ export class GroupChecks {
     const former = members.some((one) => knownBy(one).length === listed.length)
       ? []
       : others.filter((one) => !one.isReleased && !members.includes(one) && knownBy(one).length > 0)
-    if (former.length > 0) this.verdicts.excuse('0.3.0', `${group.slice(0, 8)} on ${device.id}`)
+    if (former.length > 0)
+      this.verdicts.excuse('former member', `${group.slice(0, 8)} on ${device.id}`)
     return (former.length > 0 ? former : members).map((one) => [device.id, one.id, device.id])
   }
 

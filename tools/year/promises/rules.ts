@@ -58,6 +58,8 @@ const postponements = {
     'the author has just supplied much of the gap, and limits what a reader can cost her in a day',
   'older group':
     'a client of 0.3.0 accepts a new device only from an admin, and none is online who can add it',
+  'former member':
+    'only a former member may know which group has replaced one with a client of 0.3.0, and has yet to answer',
 } as const
 
 /** These excuses end an expectation. */

@@ -1,0 +1,73 @@
+/** Tests when the year simulation reports a group that is listed beside its successor. */
+import t from 'tap'
+import { GroupChecks } from '../../tools/year/promises/group-checks.js'
+import { OnlineTimes } from '../../tools/year/promises/online-times.js'
+import { outboxMs, turnMs } from '../../tools/year/promises/rules.js'
+import { Verdicts } from '../../tools/year/promises/verdicts.js'
+
+/** Alice returns after the announcement has expired, and lists both groups. Bob is a member and online. Dave has left, and is offline. */
+async function returnToReplacedGroup({
+  bobKnows = ['new'],
+  daveKnows = ['old'],
+  isDaveReleased = false,
+}) {
+  const alice = { id: 'alice', name: 'alice', isOpen: false }
+  const bob = { id: 'bob', name: 'bob' }
+  const dave = { id: 'dave', name: 'dave', isReleased: isDaveReleased }
+  const devices = [alice, bob, dave]
+  const known = { alice: ['old', 'new'], bob: bobKnows, dave: daveKnows }
+  const listed = { alice: ['old', 'new'], bob: ['new'], dave: [] }
+  const chatsOn = ({ name }) => listed[name].map((key) => ({ key }))
+  const time = { elapsedMs: 0 }
+  const online = new OnlineTimes()
+  for (const id of ['alice', 'bob']) online.record(id, 0, { isOnline: true })
+  const facts = {
+    get nowMs() {
+      return time.elapsedMs
+    },
+    online,
+    devices,
+    simulation: { ledger: { changes: { pending: [] }, confirmMembership: () => {} } },
+    viewOf: ({ name }) => ({ chats: known[name].map((key) => ({ key })) }),
+    originOf: () => 'old',
+    membersOf: () => ['alice', 'bob'],
+    devicesOf: (name) => devices.filter((one) => one.name === name),
+    chatsOn,
+    chatOn: (device) => chatsOn(device)[0],
+    isOwned: () => true,
+  }
+  const findings: string[] = []
+  const verdicts = new Verdicts(time, ({ kind }) => findings.push(kind))
+  const checks = new GroupChecks(facts, verdicts)
+  await checks.check()
+  alice.isOpen = true
+  const timeAfter = (turns: number) => outboxMs + turns * turnMs
+  const findingsAfter = async (turns: number) => {
+    time.elapsedMs = timeAfter(turns)
+    await checks.check()
+    return [...findings]
+  }
+  await findingsAfter(0)
+  return { online, verdicts, timeAfter, findingsAfter }
+}
+
+for (const [condition, options] of [
+  ['a member knows both groups', { bobKnows: ['old', 'new'] }],
+  ['no former member knows either group', { daveKnows: [] }],
+  ['the only former member runs 0.3.0', { isDaveReleased: true }],
+])
+  t.test(`a split is reported after three turns if ${condition}`, async (t) => {
+    const { verdicts, findingsAfter } = await returnToReplacedGroup(options)
+    t.strictSame(await findingsAfter(2), [])
+    t.strictSame(await findingsAfter(3), ['group split'])
+    t.equal(verdicts.countOf('former member'), 0)
+  })
+
+t.test('a split that only a former member can end is reported once he has answered', async (t) => {
+  const { online, verdicts, timeAfter, findingsAfter } = await returnToReplacedGroup({})
+  t.strictSame(await findingsAfter(10), [])
+  t.equal(verdicts.countOf('former member'), 1)
+  online.record('dave', timeAfter(10), { isOnline: true })
+  t.strictSame(await findingsAfter(11), [])
+  t.strictSame(await findingsAfter(12), ['group split'])
+})
