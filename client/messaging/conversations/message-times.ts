@@ -1,6 +1,7 @@
 /** Dates messages in a way on which all our devices agree, so that they delete or archive the same ones. */
 
 import { mlsGroupRowKeysOf } from '../membership/group-states.js'
+import { mayHaveMissedBeforeMs } from '../membership/own-absence.js'
 import { historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import {
@@ -8,8 +9,9 @@ import {
   deletionFetchDelayMs,
   deletionLateMsMax,
 } from '../runtime/timings.js'
+import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { positionsPerMs } from './message-positions.js'
 
 /**
@@ -18,6 +20,22 @@ import { positionsPerMs } from './message-positions.js'
  */
 export function messageTimeMs({ direction, sentAtMs, arrivedAtMs }: HistoryRow): number {
   return direction === 'out' ? sentAtMs : arrivedAtMs
+}
+
+/**
+ * Whether the original of an edit, which this device lacks, was deleted with its conversation. Otherwise the edit may have
+ * overtaken an original that has arrived too late for the deletion.
+ */
+export function wasMissedOriginalDeleted(
+  deps: MessengerDeps,
+  reading: RowReader,
+  { deletedUntilMs = -1 }: ConversationRow,
+  sentAtMs: number,
+): boolean {
+  return (
+    sentAtMs <= deletedUntilMs &&
+    sentAtMs < Math.max(mayHaveMissedBeforeMs(deps, reading), deps.timeMs() - deletionLateMsMax)
+  )
 }
 
 /**

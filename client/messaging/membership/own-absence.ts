@@ -24,6 +24,15 @@ export function absentSinceMs(deps: MessengerDeps, reading: RowReader): number {
   return Math.min(...recentReturns(deps, reading).map((row) => row.absentSinceMs ?? Infinity))
 }
 
+/** Returns the time before which this device may have missed messages, because it was not listed, was away, or was restored. */
+export function mayHaveMissedBeforeMs(deps: MessengerDeps, reading: RowReader): number {
+  if (isBackAfterAbsence(deps, reading)) return deps.timeMs()
+  const times = reading
+    .list('homeNodes')
+    .flatMap(({ returnedAtMs = 0, resyncedAtMs = 0 }) => [returnedAtMs, resyncedAtMs])
+  return Math.max(reading.find('contacts', deps.name)?.firstSeenMs ?? 0, ...times)
+}
+
 /** Whether a gap in a mailbox has suggested, around this time, that the device was restored from a copy. */
 export function wasRestoredAround(
   { timings }: MessengerDeps,

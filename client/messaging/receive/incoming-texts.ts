@@ -19,6 +19,7 @@ import { deliveryFromEarlyReceipt } from '../conversations/early-receipts.js'
 import { addMessageToHistory, putChangedMessage } from '../conversations/history.js'
 import { copyExpiryMs } from '../conversations/message-expiry.js'
 import { positionFromTimestamps } from '../conversations/message-positions.js'
+import { wasMissedOriginalDeleted } from '../conversations/message-times.js'
 import { isNeitherTextAPoll, readOpenPoll } from '../conversations/open-poll.js'
 import { findMessageKey, isOutOfWritersReach } from '../legacy/message-keys.js'
 import { startExpiryOnReply } from '../legacy/read-by-reply.js'
@@ -60,19 +61,15 @@ export async function handleText(
   if (isEdit && before === undefined && readOpenPoll(text) !== undefined) {
     return handleEditedPoll(deps, transaction, context, undefined, content)
   }
-  // The user has deleted the original with its conversation, on a device that is older than this one. That device answers.
-  const { firstSeenMs = 0 } = transaction.find('contacts', deps.name) ?? {}
-  if (
-    isEdit &&
-    !before &&
-    content.sentAtMs < Math.min(firstSeenMs, conversation.deletedUntilMs ?? 0)
-  )
+  const isDeleted = before === undefined && (await findEarlyUpdates(transaction, key)).isDeleted
+  const isMissed = isEdit && !before && !isDeleted
+  // The device that had the original sends the receipt.
+  if (isMissed && wasMissedOriginalDeleted(deps, transaction, conversation, content.sentAtMs))
     return
   // The receipt for an edit also confirms the original, which is no longer needed.
   const receiptTargets = (isEdit ? [textId, id] : [id]).map((one) =>
     receiptTargetOf(conversation.key, context, one),
   )
-  const isDeleted = before === undefined && (await findEarlyUpdates(transaction, key)).isDeleted
   const isNew = before === undefined ? !isDeleted : edited !== undefined
   if (!isOwn && isNew) {
     const length = text.length + (content.file?.preview?.length ?? 0)

@@ -73,6 +73,57 @@ t.test('an edit does not bring a deleted chat back on a later device', async (t)
   )
 })
 
+/** Carol deletes the chat with bob on her phone. Her laptop is closed until his last message has expired in its mailbox. */
+async function deleteMissedMessage(t) {
+  const chats = await createChats(t)
+  const { clock, bob, phone, laptop } = chats
+  await laptop.messenger.close()
+  const missed = await bob.messenger.send('carol', 'Missed')
+  await clock.pass(hour)
+  await phone.messenger.deleteConversation('@bob')
+  await clock.pass(20 * day)
+  const storedTexts = async () =>
+    (await laptop.memory.all('history'))
+      .filter(({ kind, conversation }) => kind === 'text' && conversation === '@bob')
+      .map(({ text }) => text)
+  return { ...chats, missed, storedTexts }
+}
+
+t.test('an edit does not bring back a missed message of a deleted chat', async (t) => {
+  const { clock, bob, laptop, missed, storedTexts } = await deleteMissedMessage(t)
+  await laptop.open()
+  await clock.pass(2 * hour)
+  await bob.messenger.edit(missed.key, 'Edited')
+  await clock.pass(2 * hour)
+  t.strictSame(await storedTexts(), [])
+  const later = await bob.messenger.send('carol', 'Later')
+  await bob.messenger.edit(later.key, 'Later, and edited')
+  await clock.pass(hour)
+  t.strictSame(await storedTexts(), ['Later, and edited'])
+})
+
+t.test('the device that has deleted a chat confirms the edit of an old message', async (t) => {
+  const { clock, bob, missed } = await deleteMissedMessage(t)
+  await clock.pass(20 * day)
+  await bob.messenger.edit(missed.key, 'Edited')
+  await clock.pass(2 * hour)
+  const waiting = (await bob.memory.all('outbox')).filter(({ text }) => text !== undefined)
+  t.equal(waiting.length, 0)
+})
+
+t.test('a late deletion of a chat removes a message that only an edit has shown', async (t) => {
+  const { clock, bob, phone, laptop, missed, storedTexts } = await deleteMissedMessage(t)
+  await bob.messenger.edit(missed.key, 'Edited')
+  await clock.pass(hour)
+  for (const device of [phone, bob]) await device.messenger.close()
+  await laptop.open()
+  await clock.pass(hour)
+  t.ok((await storedTexts()).includes('Edited'))
+  await phone.open()
+  await clock.pass(2 * hour)
+  t.strictSame(await storedTexts(), [])
+})
+
 t.test(
   'a message ends the archiving on a device that gets it only after it has disappeared',
   async (t) => {
