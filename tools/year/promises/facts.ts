@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto'
 import type { Conversation } from '../../../client/messaging/events.js'
 import { standbyNodesOf } from '../../../client/messaging/send/log-copies.js'
 import type { RowChange } from '../../../client/messaging/store/message-store.js'
+import type { GroupRow } from '../../../client/messaging/store/rows/group-rows.js'
 import { hasExpectedGap } from '../../../client/messaging/streams/streams.js'
 import type { SenderTag } from '../../../client/mixnet/transport.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
@@ -51,6 +52,9 @@ interface Envelope extends Pick<Arrival, 'group' | 'epoch'> {
   readonly keys: readonly string[]
 }
 
+/** What decides which node gives out the slots of an MLS group. */
+type Ordering = Pick<GroupRow, 'key' | 'creator' | 'sequencer'>
+
 export const isDirect = (conversation: string): boolean => conversation.startsWith('@')
 export const keyOf = ({ signer }: Device): string =>
   bytesToHex(signer?.publicKey ?? new Uint8Array())
@@ -82,8 +86,8 @@ export class Facts {
   readonly #refusals = new Map<string, number[]>()
   /** The senders of Welcomes with the time of their last one, by MLS group and invited device. */
   readonly #inviters = new Map<string, Map<Device, number>>()
-  /** Each MLS group with each node that has been its sequencer. */
-  readonly #sequencers = new Set<string>()
+  /** The present and former sequencers of each MLS group, by the node's key. */
+  readonly #sequencers = new Map<string, Map<string, Ordering>>()
   /** The home nodes of each name, as of the last check at which a node was off. */
   readonly #homeNodes = new Map<string, readonly Uint8Array[]>()
   readonly #arrivals = new Map<string, Arrival[]>()
@@ -117,14 +121,16 @@ export class Facts {
 
   /** Returns whether a node is off or gone that has a part of the log of an MLS group. */
   isSequencerOff(group: string): boolean {
-    const { nodes } = this.simulation.town
-    return nodes.some(({ isOn, key }) => !isOn && this.#sequencers.has(`${group} ${key}`))
+    return [...(this.#sequencers.get(group)?.values() ?? [])].some((row) => this.#isOff(row))
   }
 
   /** Returns whether the sequencer is off that a device uses for a group now. */
   isPresentSequencerOff(device: Device, origin: string): boolean {
     const row = this.viewOf(device).groups.get(this.chatOn(device, origin)?.key ?? '')
-    if (row === undefined) return false
+    return row !== undefined && this.#isOff(row)
+  }
+
+  #isOff(row: Ordering): boolean {
     // Once the creator has left the sequencer, another of her home nodes gives out the slots.
     const homes = this.#homeNodes.get(row.creator) ?? []
     const standby = standbyNodesOf(homes, row.key, row.sequencer)
@@ -313,8 +319,11 @@ export class Facts {
         const [conversation = '', author = ''] = change.put.key.split('/')
         if (keyOf(device).startsWith(author)) view.sentAtMs.set(conversation, this.nowMs)
       }
-      if (change.table === 'groups' && 'put' in change)
-        this.#sequencers.add(`${change.put.key} ${bytesToHex(change.put.sequencer)}`)
+      if (change.table === 'groups' && 'put' in change) {
+        const { key, creator, sequencer } = change.put
+        const known = this.#sequencers.get(key) ?? new Map<string, Ordering>()
+        this.#sequencers.set(key, known.set(bytesToHex(sequencer), { key, creator, sequencer }))
+      }
       if (change.table === 'history') this.changedAtMs = this.nowMs
       if (change.table !== 'outbox' || !('put' in change)) continue
       const { text = '', messageId, group, epoch = Infinity, invited = [] } = change.put
