@@ -6,6 +6,7 @@ import { type Content, decodeContent } from '../content/content.js'
 import type { StreamProgress } from '../content/content-extensions.js'
 import { hasKey, memberDevicesOf, peekMlsState } from '../membership/group-states.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
+import type { Member } from '../mls/group.js'
 import { supportsStreams } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { hasHeardFrom } from '../send/invitations.js'
@@ -14,16 +15,44 @@ import { resentInSuccessor } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { Reader } from '../store/rows/stream-rows.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { listedSinceMs, refreshReaders, scheduleUnaskedAnswers } from '../streams/readers.js'
-import { streamsRowOf } from '../streams/streams.js'
+import { findByDevice, streamsRowOf } from '../streams/streams.js'
 import { progressAfter } from '../sync/expected-progress.js'
 import { isDisappearing, selectStreamParts } from '../sync/stream-parts.js'
-import { latestSuccessorKeyOf } from './successor-chain.js'
+import { latestSuccessorKeyOf, predecessorsOf } from './successor-chain.js'
 
 const pagesMax = 4
+/** Limits what a member can cost us who asks to be added again and again. */
+const timesMax = 3
 
-/** Sends what a few gap answers would contain, once for each device. A note stands for the rest. */
+/** Whether the messages of the replaced group `key` are not to be resent to a device again. */
+export function wasResentInSuccessor(reading: RowReader, key: string, device: Uint8Array): boolean {
+  const { sentIn, times = 0 } = resentInSuccessor.find(reading, key, bytesToHex(device)) ?? {}
+  return sentIn !== undefined || times >= timesMax
+}
+
+/** Offers the resent messages again to the devices that a commit has added to `next` again before they had the keys for them. */
+export function offerResentMessagesAgain(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  next: string,
+  added: readonly Pick<Member, 'deviceKey'>[],
+): void {
+  if (added.length === 0) return
+  for (const { key } of predecessorsOf(transaction, next))
+    for (const { deviceKey } of added) {
+      const id = bytesToHex(deviceKey)
+      const { sentIn, atMs = 0, times = 0 } = resentInSuccessor.find(transaction, key, id) ?? {}
+      if (sentIn === undefined) continue
+      const reader = findByDevice(streamsRowOf(transaction, sentIn.group).readers, deviceKey)
+      if ((reader?.reportedEpoch ?? 0) >= sentIn.epoch) continue
+      resentInSuccessor.put(transaction, key, { atMs, times }, id)
+      scheduleUnaskedAnswers(deps, transaction, next, [deviceKey])
+    }
+}
+
+/** Sends what a few gap answers would contain, once for each device that can read it. A note stands for the rest. */
 export async function resendInSuccessor(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -35,13 +64,11 @@ export async function resendInSuccessor(
   const isEntitled =
     hasKey(trustedDevicesOf(transaction, name), device) &&
     [old, next].every((group) => readerNamesOf(transaction, group).includes(name))
-  if (
-    !isSupported ||
-    !isEntitled ||
-    resentInSuccessor.find(transaction, old.key, bytesToHex(device))
-  )
-    return
-  resentInSuccessor.put(transaction, old.key, { atMs: deps.timeMs() }, bytesToHex(device))
+  if (!isSupported || !isEntitled || wasResentInSuccessor(transaction, old.key, device)) return
+  const id = bytesToHex(device)
+  const times = (resentInSuccessor.find(transaction, old.key, id)?.times ?? 0) + 1
+  const sentIn = { group: next.key, epoch: next.epoch }
+  resentInSuccessor.put(transaction, old.key, { atMs: deps.timeMs(), sentIn, times }, id)
   const isOwn = name === deps.name
   const send = (content: Content, isLasting: boolean): Promise<void> =>
     encryptAndQueueContent(

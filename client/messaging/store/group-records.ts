@@ -65,7 +65,12 @@ export const earlierRemovals: GroupRecords<{ readonly rejoinedEpoch: number }> =
   recordsOfKind('earlier-removal')
 
 /** When the messages of a replaced group were resent to a device that could not read them there. The id is its key (hex). */
-export const resentInSuccessor: GroupRecords = recordsOfKind('resent-in-successor')
+export const resentInSuccessor: GroupRecords<{
+  /** The successor and its epoch in which they were encrypted. Absent once the device is known to lack the keys. */
+  readonly sentIn?: { readonly group: string; readonly epoch: number }
+  /** How often they were resent. */
+  readonly times?: number
+}> = recordsOfKind('resent-in-successor')
 
 /** Our commit that had no answer when a resync began or a successor replaced the group. It is kept until its epoch ends. */
 export const abandonedCommits: GroupRecords<{ readonly pending: PendingCommitRow }> =

@@ -6,12 +6,12 @@
 import { bytesToHex, hexToBytes } from '../../../proto/basics/bytes.js'
 import { answerGroupsMax } from '../content/sync-content.js'
 import { queueRequestWithoutState } from '../groups/resync/unknown-groups.js'
+import { wasResentInSuccessor } from '../legacy/resend-in-successor.js'
 import { groupForSendingReceipts, hasKey, memberDevicesOf } from '../membership/group-states.js'
 import { joinedUnreplacedGroups } from '../membership/pending-changes.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { resentInSuccessor } from '../store/group-records.js'
 import type { Reader } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../streams/streams.js'
@@ -35,7 +35,7 @@ export function groupsSharedWith(
       ({ key }) =>
         reading.find('conversations', key)?.continuedIn &&
         !findByDevice(streamsRowOf(reading, key).readers, device)?.reportedEpoch &&
-        !resentInSuccessor.find(reading, key, bytesToHex(device)),
+        !wasResentInSuccessor(reading, key, device),
     )
   return [...missed, ...(hasAsked ? joinedUnreplacedGroups(reading) : [])]
     .filter((group) => group.key !== except && hasKey(memberDevicesOf(group, name), device))

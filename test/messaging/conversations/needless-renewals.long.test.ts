@@ -2,11 +2,10 @@
 import t, { type Test } from 'tap'
 import type { ReceivedEnvelope } from '../../../client/messaging/mail/mail.js'
 import { hasKey } from '../../../client/messaging/membership/group-states.js'
-import type { GroupChangeRow } from '../../../client/messaging/store/rows/group-rows.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { countGapNotes, day, hour, minute } from './gaps.js'
-import { createWorld, type Device, openUser, register } from './people.js'
-import { closeAll, notesOf } from './three-members.js'
+import { createWorld, openUser, register } from './people.js'
+import { closeAll, notesOf, queueChange } from './three-members.js'
 
 async function createUsers(t: Test) {
   const world = createWorld(7202)
@@ -21,18 +20,6 @@ async function createUsers(t: Test) {
   t.teardown(() => closeAll([alice, bob, carol]))
   await clock.pass(hour)
   return { world, clock, office, alice, bob, carol }
-}
-
-/** Saves a pending change in the store of a closed device. */
-function queueChange(
-  device: Device,
-  group: string,
-  change: Pick<GroupChangeRow, 'want' | 'name' | 'deviceKey'>,
-) {
-  const { want, name, deviceKey = new Uint8Array() } = change
-  const key = `${group}/${want}/${name}/${bytesToHex(deviceKey)}`
-  const put = { ...change, key, group, shelf: group, attempts: 0, dueAtMs: 0 }
-  return device.memory.commit([{ table: 'wishes', put }])
 }
 
 /** Invites carol while she is away. Bob writes, the admin adds carol's device again, and writes too. */

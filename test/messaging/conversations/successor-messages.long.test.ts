@@ -3,11 +3,11 @@
 import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
-import { countGapNotes, day, hour, unreadTextsOf } from './gaps.js'
+import { countGapNotes, day, hour, unreadTextsOf, whileLosing } from './gaps.js'
 import { takeOver } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
 import { openDevices } from './people.js'
-import { closeAll, notesOf } from './three-members.js'
+import { closeAll, notesOf, queueChange } from './three-members.js'
 
 /** Returns a group that only erin's phone has joined. The invitation of her laptop has expired. */
 async function inviteWhileLaptopIsAway(t: Test) {
@@ -48,6 +48,37 @@ t.test(
     t.strictSame(Object.keys(own.deliveries), ['alice', 'bob', 'carol'], 'dave is no recipient')
     const notes = await notesOf(laptop, current(bob))
     t.equal(notes.filter((note) => note.includes('messages-lost')).length, 1)
+  },
+)
+
+t.test(
+  'a device that has joined neither group gets the messages once it is added again',
+  async (t) => {
+    const { clock, bob, dave, key } = await createMixedGroup(t, 5033)
+    await dave.messenger.send('bob', 'Hello')
+    await clock.pass(hour)
+    await bob.messenger.acceptRequest('@dave')
+    let next = ''
+    await whileLosing(dave, async () => {
+      await bob.messenger.invite(key, ['dave'])
+      await clock.pass(hour)
+      await bob.messenger.sendGroup(key, 'Missed')
+      await clock.pass(hour)
+      next = await bob.messenger.recreate(key, sequencerGoneReason)
+    })
+    await dave.messenger.close()
+    await clock.pass(40 * day)
+    await dave.open()
+    await clock.pass(day)
+    t.strictSame(await dave.texts(next), ['Missed'])
+    const resends = async () =>
+      (await bob.memory.all('returns')).find((row) => row.key.includes('resent-in-successor')).times
+    t.equal(await resends(), 2)
+    await bob.messenger.close()
+    await queueChange(bob, next, { want: 'renew', name: 'dave', deviceKey: dave.signer.publicKey })
+    await bob.open()
+    await clock.pass(day)
+    t.equal(await resends(), 2, 'a device that could read the messages does not get them again')
   },
 )
 

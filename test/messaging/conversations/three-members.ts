@@ -1,6 +1,9 @@
 /** Fixture of a group of three, with which many tests begin. */
+
 import type { Test } from 'tap'
 import type { Messenger } from '../../../client/messaging/messenger.js'
+import type { GroupChangeRow } from '../../../client/messaging/store/rows/group-rows.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { type Device, openUser, type World } from './people.js'
 
 export const joined = (messenger: Messenger, key: string, members: readonly string[]) => () =>
@@ -51,4 +54,16 @@ export async function updateLeaf(device: Device, times = 1): Promise<void> {
     await device.world.clock.pass(60_000)
     if ((await epochOf(device)) !== group.epoch + 1) throw new Error('No update was made.')
   }
+}
+
+/** Saves a pending change in the store of a closed device. */
+export function queueChange(
+  device: Device,
+  group: string,
+  change: Pick<GroupChangeRow, 'want' | 'name' | 'deviceKey'>,
+) {
+  const { want, name, deviceKey = new Uint8Array() } = change
+  const key = `${group}/${want}/${name}/${bytesToHex(deviceKey)}`
+  const put = { ...change, key, group, shelf: group, attempts: 0, dueAtMs: 0 }
+  return device.memory.commit([{ table: 'wishes', put }])
 }

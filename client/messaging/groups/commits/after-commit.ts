@@ -7,6 +7,7 @@ import { reviewGaps } from '../../conversations/gap-notes.js'
 import { addSystemMessage } from '../../conversations/history.js'
 import { noteGapsOfLateMembers } from '../../legacy/late-successor-members.js'
 import { keepCommitForResend } from '../../legacy/missed-leaf-updates.js'
+import { offerResentMessagesAgain } from '../../legacy/resend-in-successor.js'
 import { resendToNewDevices } from '../../legacy/resend-to-new-devices.js'
 import { namePredecessorsTo, nameSuccessorTo } from '../../legacy/successor-receipts.js'
 import { shareSettingsAfterGainingRight } from '../../legacy/unprovable-settings.js'
@@ -145,6 +146,7 @@ export async function runStepsAfterCommit(
   recordAddedDevices(transaction, commit)
   await nameSuccessorTo(deps, transaction, key, isOwn ? added : [committer, ...added])
   namePredecessorsTo(deps, transaction, key, added)
+  offerResentMessagesAgain(deps, transaction, key, added)
   await sendLeaveNoteToNewDevices(deps, transaction, key, added)
   await repeatAnnouncements(deps, transaction, key)
   retryWaitingMessages(transaction, key)
