@@ -5,6 +5,7 @@ import { trustedDevicesOf } from '../contacts/contacts.js'
 import { type Content, decodeContent } from '../content/content.js'
 import type { StreamProgress } from '../content/content-extensions.js'
 import { hasKey, memberDevicesOf, peekMlsState } from '../membership/group-states.js'
+import { mayHaveMissedBeforeMs } from '../membership/own-absence.js'
 import { readerNamesOf } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import { supportsStreams } from '../mls/leaf-capabilities.js'
@@ -151,6 +152,8 @@ export async function resendToSilentOlderClient(
   row: HistoryRow,
   name: string,
 ): Promise<void> {
+  // Its receipts may have expired while we were away.
+  if (row.sentAtMs < mayHaveMissedBeforeMs(deps, transaction)) return
   const { conversation } = row
   const next = transaction.find('groups', latestSuccessorKeyOf(transaction, conversation))
   if (next === undefined || next.key === conversation) return

@@ -165,7 +165,7 @@ for (const absent of ['the other name', 'the same name'])
   }
 
 /** Carol creates a group and retires her name. Bob writes in it, and then replaces it. Alice runs 0.3.0. */
-async function writeBeforeSuccessor(t: Test, hasAliceJoined: boolean) {
+async function writeBeforeSuccessor(t: Test, hasAliceJoined: boolean, { isSilent = false } = {}) {
   const place = createWorld(5271)
   const { clock, office } = place
   const [alice] = await openReleasedDevices(place, 'alice', await loadReleasedMessenger('cc07c4f'))
@@ -180,7 +180,7 @@ async function writeBeforeSuccessor(t: Test, hasAliceJoined: boolean) {
   const key = await carol.messenger.createGroup('Club', ['alice', 'bob'])
   await clock.pass(hourMs)
   if (hasAliceJoined) {
-    await alice.messenger.sendGroup(key, 'I am here')
+    if (!isSilent) await alice.messenger.sendGroup(key, 'I am here')
     await clock.pass(hourMs)
     await alice.messenger.close()
   }
@@ -203,6 +203,29 @@ t.test('a released client that has refused the old group gets its messages', asy
   const { deliveries } = await bob.memory.get('history', sent.key)
   t.ok(hasReceipt(deliveries.alice))
 })
+
+t.test(
+  'a released client gets no second copy from an author who has missed its receipts',
+  async (t) => {
+    const { clock, office, alice, bob, key, next } = await writeBeforeSuccessor(t, true, {
+      isSilent: true,
+    })
+    office.swallowed.add('bob')
+    await alice.open()
+    await clock.pass(hourMs)
+    await alice.messenger.close()
+    // Bob resends the message. Her second receipt is lost during his absence, as if it had expired.
+    await clock.pass(48 * hourMs)
+    await bob.messenger.close()
+    await alice.open()
+    await clock.pass(12.5 * 24 * hourMs)
+    office.swallowed.delete('bob')
+    await bob.open()
+    await clock.pass(7 * 24 * hourMs)
+    t.strictSame(await alice.texts(key), ['Before the successor'])
+    t.strictSame(await alice.texts(next), [])
+  },
+)
 
 t.test('a released client whose receipts are lost gets no second copy', async (t) => {
   const { clock, office, alice, key, next } = await writeBeforeSuccessor(t, true)
