@@ -312,5 +312,5 @@ t.test('a message of the old group counts once although its author has left that
   await write(bob, { kind: 'text', id, sentAtMs, text: 'Once' })
   t.equal(await bob.memory.get('history', sent.key.replace(key, next)), undefined)
   await write(bob, { kind: 'deletion', id: id.toReversed(), of: id })
-  t.match(await bob.memory.get('history', sent.key), { isDeleted: true }, 'she can still delete it')
+  t.equal((await bob.memory.get('history', sent.key)).isDeleted, true, 'she can still delete it')
 })
