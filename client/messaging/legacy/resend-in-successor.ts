@@ -24,13 +24,12 @@ import { isDisappearing, selectStreamParts } from '../sync/stream-parts.js'
 import { latestSuccessorKeyOf, predecessorsOf } from './successor-chain.js'
 
 const pagesMax = 4
-/** Limits what a member can cost us who asks to be added again and again. */
+/** Limits what a member can cost us who asks to be added again and again. After that, it gets only a note. */
 const timesMax = 3
 
 /** Whether the messages of the replaced group `key` are not to be resent to a device again. */
 export function wasResentInSuccessor(reading: RowReader, key: string, device: Uint8Array): boolean {
-  const { sentIn, times = 0 } = resentInSuccessor.find(reading, key, bytesToHex(device)) ?? {}
-  return sentIn !== undefined || times >= timesMax
+  return resentInSuccessor.find(reading, key, bytesToHex(device))?.sentIn !== undefined
 }
 
 /** Offers the resent messages again to the devices that a commit has added to `next` again before they had the keys for them. */
@@ -86,7 +85,7 @@ export async function resendInSuccessor(
   // The streams of our other devices are included, because those may be away. A message id counts only once.
   let reported: readonly StreamProgress[] = []
   let hasMore = true
-  for (let pages = 0; hasMore && pages < pagesMax; pages++) {
+  for (let pages = 0; hasMore && pages < pagesMax && times <= timesMax; pages++) {
     const page = await selectStreamParts(
       deps,
       transaction,

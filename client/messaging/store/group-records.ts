@@ -68,7 +68,7 @@ export const earlierRemovals: GroupRecords<{ readonly rejoinedEpoch: number }> =
 export const resentInSuccessor: GroupRecords<{
   /** The successor and its epoch in which they were encrypted. Absent once the device is known to lack the keys. */
   readonly sentIn?: { readonly group: string; readonly epoch: number }
-  /** How often they were resent. */
+  /** How often they were resent, or a note was sent in their place. */
   readonly times?: number
 }> = recordsOfKind('resent-in-successor')
 

@@ -3,6 +3,7 @@
 import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import { sequencerGoneReason } from '../../../client/messaging/legacy/recreation-reasons.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { countGapNotes, day, hour, unreadTextsOf, whileLosing } from './gaps.js'
 import { takeOver } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
@@ -51,34 +52,62 @@ t.test(
   },
 )
 
+/** Dave misses a message and both invitations, and returns after 40 days. Bob has already resent the messages `earlierResends` times. */
+async function returnToNeitherGroup(t: Test, earlierResends: number) {
+  const { clock, bob, dave, key } = await createMixedGroup(t, 5033)
+  await dave.messenger.send('bob', 'Hello')
+  await clock.pass(hour)
+  await bob.messenger.acceptRequest('@dave')
+  let next = ''
+  await whileLosing(dave, async () => {
+    await bob.messenger.invite(key, ['dave'])
+    await clock.pass(hour)
+    await bob.messenger.sendGroup(key, 'Missed')
+    await clock.pass(hour)
+    next = await bob.messenger.recreate(key, sequencerGoneReason)
+  })
+  await dave.messenger.close()
+  const record = `${key}/resent-in-successor/${bytesToHex(dave.signer.publicKey)}`
+  if (earlierResends > 0) {
+    await bob.messenger.close()
+    const put = { key: record, shelf: key, atMs: Date.now(), times: earlierResends }
+    await bob.memory.commit([{ table: 'returns', put }])
+    await bob.open()
+  }
+  await clock.pass(40 * day)
+  await dave.open()
+  await clock.pass(day)
+  const resends = async () => (await bob.memory.get('returns', record)).times
+  return { clock, bob, dave, next, resends }
+}
+
 t.test(
   'a device that has joined neither group gets the messages once it is added again',
   async (t) => {
-    const { clock, bob, dave, key } = await createMixedGroup(t, 5033)
-    await dave.messenger.send('bob', 'Hello')
-    await clock.pass(hour)
-    await bob.messenger.acceptRequest('@dave')
-    let next = ''
-    await whileLosing(dave, async () => {
-      await bob.messenger.invite(key, ['dave'])
-      await clock.pass(hour)
-      await bob.messenger.sendGroup(key, 'Missed')
-      await clock.pass(hour)
-      next = await bob.messenger.recreate(key, sequencerGoneReason)
-    })
-    await dave.messenger.close()
-    await clock.pass(40 * day)
-    await dave.open()
-    await clock.pass(day)
+    const { clock, bob, dave, next, resends } = await returnToNeitherGroup(t, 0)
     t.strictSame(await dave.texts(next), ['Missed'])
-    const resends = async () =>
-      (await bob.memory.all('returns')).find((row) => row.key.includes('resent-in-successor')).times
     t.equal(await resends(), 2)
     await bob.messenger.close()
     await queueChange(bob, next, { want: 'renew', name: 'dave', deviceKey: dave.signer.publicKey })
     await bob.open()
     await clock.pass(day)
     t.equal(await resends(), 2, 'a device that could read the messages does not get them again')
+  },
+)
+
+t.test('the messages of a replaced group are resent a third time', async (t) => {
+  const { dave, next, resends } = await returnToNeitherGroup(t, 1)
+  t.strictSame(await dave.texts(next), ['Missed'])
+  t.equal(await resends(), 3)
+})
+
+t.test(
+  'a device that could not read the third resend gets a note instead of a fourth',
+  async (t) => {
+    const { dave, next } = await returnToNeitherGroup(t, 2)
+    t.strictSame(await dave.texts(next), [])
+    const history = await dave.messenger.history(next)
+    t.equal(history.filter((row) => row.note === 'messages-lost' && row.sender === 'bob').length, 1)
   },
 )
 
