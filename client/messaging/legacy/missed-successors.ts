@@ -21,7 +21,7 @@ import type { RowReader, Transaction } from '../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../streams/streams.js'
 import { sendMissedLeafUpdates } from './missed-leaf-updates.js'
 import { resendInSuccessor } from './resend-in-successor.js'
-import { latestSuccessorKeyOf } from './successor-chain.js'
+import { hasUnverifiedLink, latestSuccessorKeyOf } from './successor-chain.js'
 import { groupReplacedReceiptIdOf, hasJoinedLater } from './successor-receipts.js'
 
 /**
@@ -83,7 +83,7 @@ export async function answerInSuccessor(
     await resendInSuccessor(deps, transaction, { old, next }, reader, { needsNote })
   }
   if (request.isReplaced) return
-  const id = groupReplacedReceiptIdOf(request.id)
+  const id = groupReplacedReceiptIdOf(request.id, hasUnverifiedLink(transaction, old.key))
   const { conversation } = next
   scheduleReceipt(deps, transaction, { conversation, sender: name, id, isUrgent: true })
 }

@@ -8,6 +8,12 @@ export function latestSuccessorKeyOf(reading: RowReader, key: string): string {
   return keyAndSuccessorsOf(reading, key).at(-1) ?? key
 }
 
+/** Whether one of the links from the group `key` to its latest successor is unverified. We must not vouch for it then. */
+export function hasUnverifiedLink(reading: RowReader, key: string): boolean {
+  const keys = keyAndSuccessorsOf(reading, key)
+  return keys.some((one) => reading.find('conversations', one)?.isLinkUnverified)
+}
+
 /** Returns the latest successor of a group that we know of, if any. We may not have joined it. Of rivals, the lower id wins. */
 export function knownSuccessorOf(reading: RowReader, key: string): string | undefined {
   const latest = latestSuccessorKeyOf(reading, key)

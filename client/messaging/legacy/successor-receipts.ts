@@ -24,13 +24,14 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasJustReturned, streamsRowOf } from '../streams/streams.js'
 import { hasHadOlderClient } from './missed-leaf-updates.js'
-import { latestSuccessorKeyOf, predecessorsOf } from './successor-chain.js'
+import { hasUnverifiedLink, latestSuccessorKeyOf, predecessorsOf } from './successor-chain.js'
 import { recordSuccessorOffer } from './successors.js'
 
 type Device = Pick<Member, 'name' | 'deviceKey'>
 
-export function groupReplacedReceiptIdOf(request: Uint8Array): Uint8Array {
-  const label = new TextEncoder().encode(`replaced ${bytesToHex(request)}`)
+export function groupReplacedReceiptIdOf(request: Uint8Array, isUnverified = false): Uint8Array {
+  const word = isUnverified ? 'unverified' : 'replaced'
+  const label = new TextEncoder().encode(`${word} ${bytesToHex(request)}`)
   return sha256(label).slice(0, messageIdBytes)
 }
 
@@ -72,7 +73,7 @@ function scheduleSuccessorReceipt(
     hasJoinedLater(transaction, conversation, name)
   )
     return
-  const id = groupReplacedReceiptIdOf(hexToBytes(key))
+  const id = groupReplacedReceiptIdOf(hexToBytes(key), hasUnverifiedLink(transaction, key))
   scheduleReceipt(deps, transaction, { conversation, sender: name, id, isUrgent: true })
 }
 
@@ -95,23 +96,24 @@ export async function takeSuccessorReceipt(
   next: GroupRow,
   { sender, ids, arrivedAtMs }: Receipt,
 ): Promise<void> {
-  const isNamed = (request: Uint8Array): boolean => {
-    const expected = groupReplacedReceiptIdOf(request)
-    return ids.some((id) => equalBytes(id, expected))
-  }
-  const offer = { key: next.key, by: sender, isRelayed: sender !== next.creator }
+  const has = (expected: Uint8Array): boolean => ids.some((id) => equalBytes(id, expected))
+  const isDoubted = (request: Uint8Array): boolean => has(groupReplacedReceiptIdOf(request, true))
+  const isNamed = (request: Uint8Array): boolean =>
+    has(groupReplacedReceiptIdOf(request)) || isDoubted(request)
   for (const old of transaction.list('groups')) {
     const { key } = old
     const { standing, continuedIn } = transaction.find('conversations', key) ?? {}
     if (standing === undefined || continuedIn || key === next.key) continue
+    const { asked = [] } =
+      transaction.find('resyncs', key) ?? unansweredAbsences.find(transaction, key) ?? {}
+    const isUnverified = [hexToBytes(key), ...asked].some(isDoubted)
+    const isRelayed = isUnverified || sender !== next.creator
+    const offer = { key: next.key, by: sender, isRelayed, isUnverified }
     if (standing === 'left') {
       if (isNamed(hexToBytes(key))) await leaveSuccessorToo(deps, transaction, old, next, offer)
       continue
     }
-    const { asked } =
-      transaction.find('resyncs', key) ?? unansweredAbsences.find(transaction, key) ?? {}
-    const isAnswer =
-      asked?.some(isNamed) && (await mayAnswerRequest(transaction, old, next, sender))
+    const isAnswer = asked.some(isNamed) && (await mayAnswerRequest(transaction, old, offer))
     const isUnasked =
       isNamed(hexToBytes(key)) &&
       (sender === deps.name ||
@@ -139,6 +141,7 @@ export async function takeSuccessorFromFormerMember(
       by,
       isRelayed: true,
       isFromFormerMember: true,
+      isUnverified: true,
     })
 }
 
@@ -158,15 +161,14 @@ async function leaveSuccessorToo(
   await leaveGroupAndPredecessors(deps, transaction, row)
 }
 
-/** Whether `sender` has the trust that the sender of a Welcome needs to replace our state of `old`. */
+/** Whether the sender of an offer has the trust that the sender of a Welcome needs to replace our state of `old`. */
 async function mayAnswerRequest(
   transaction: Transaction,
   old: GroupRow,
-  next: GroupRow,
-  sender: string,
+  { key, by, isRelayed }: SuccessorOffer,
 ): Promise<boolean> {
-  if (!mayHaveMissedNote(transaction, old) && !hasPermission(old, sender, 'manage')) return false
-  return sender === next.creator || isNewSinceAbsence(transaction, old, next.conversation)
+  if (!mayHaveMissedNote(transaction, old) && !hasPermission(old, by, 'manage')) return false
+  return !isRelayed || isNewSinceAbsence(transaction, old, key)
 }
 
 function mayHaveMissedNote(reading: RowReader, { key }: GroupRow): boolean {

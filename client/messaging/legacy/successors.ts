@@ -23,7 +23,11 @@ import { dropPendingChangesAndCommits } from '../groups/commits/commit-order.js'
 import { isUnconfirmedAfterAbsence } from '../groups/resync/resync-state.js'
 import { isRoleChangeByUser } from '../groups/roles/role-changes.js'
 import { memberNamesOf } from '../membership/group-states.js'
-import { hasUncommittedRemoval, recipientNamesWithOwn } from '../membership/membership.js'
+import {
+  hasUncommittedRemoval,
+  isFormerMember,
+  recipientNamesWithOwn,
+} from '../membership/membership.js'
 import {
   giveUpChange,
   hasRoomForChange,
@@ -40,7 +44,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { sequencerGoneReason } from './recreation-reasons.js'
 import { resendToWaitingDevices } from './resend-in-successor.js'
-import { latestSuccessorKeyOf } from './successor-chain.js'
+import { hasUnverifiedLink, latestSuccessorKeyOf } from './successor-chain.js'
 
 /** Records that a member has created a successor of the group `key`. Its Welcome may arrive before or after this. */
 export function recordSuccessorOffer(
@@ -87,12 +91,14 @@ export async function acceptSuccessor(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
-  { key: offeredKey, by, isRelayed, isFromFormerMember }: SuccessorOffer,
+  { key: offeredKey, by, isRelayed, isFromFormerMember, isUnverified }: SuccessorOffer,
 ): Promise<void> {
   const old = transaction.find('groups', key)
   const offered = transaction.find('groups', offeredKey)
   if (old === undefined || offered?.conversation !== offeredKey) return
   if (offered.creator !== by && !isRelayed) return
+  // A leaver would leave the named group too, which may be unrelated.
+  if (isFromFormerMember && isFormerMember(transaction, key)) return
   const isLinkedByMember = isFromFormerMember
     ? memberNamesOf(old).includes(offered.creator)
     : recipientNamesWithOwn(offered).includes(by)
@@ -100,10 +106,9 @@ export async function acceptSuccessor(
   const currentKey = latestSuccessorKeyOf(transaction, key)
   // Accepting the offer would make the two groups each other's successor.
   if (latestSuccessorKeyOf(transaction, offeredKey) === currentKey) return
-  // A member could name an unrelated group, which must get neither our join link nor our lifetime.
-  const keepsSettings = !isRelayed || (!isFromFormerMember && hasPermission(offered, by, 'manage'))
+  const isVerified = !isUnverified && (!isRelayed || hasPermission(offered, by, 'manage'))
   if (currentKey === key)
-    return switchToSuccessorGroup(deps, transaction, old, offered, { keepsSettings })
+    return switchToSuccessorGroup(deps, transaction, old, offered, { isVerified })
   // A member who is behind names an earlier successor, which is no rival of the present one.
   if (isRelayed) return
   const rival = transaction.find('groups', currentKey)
@@ -111,18 +116,21 @@ export async function acceptSuccessor(
   // A name that was removed from the successor is still in the old group, and must not replace the successor from there.
   if (rival === undefined || hasUncommittedRemoval(rival, by) || formerMembers.includes(by)) return
   const [winner, loser] = offeredKey < currentKey ? [offered, rival] : [rival, offered]
-  await switchToSuccessorGroup(deps, transaction, loser, winner)
+  await switchToSuccessorGroup(deps, transaction, loser, winner, {
+    isVerified: !hasUnverifiedLink(transaction, key),
+  })
   // A member who never joined the old group has not seen that the two are rivals.
   if (winner.creator === deps.name)
     await announceSuccessor(deps, transaction, loser, winner, { text: sequencerGoneReason })
 }
 
+/** If the link is not verified, `next` may be unrelated, and gets neither our join link nor our lifetime. */
 async function switchToSuccessorGroup(
   deps: MessengerDeps,
   transaction: Transaction,
   old: GroupRow,
   next: GroupRow,
-  { keepsSettings = true } = {},
+  { isVerified }: { readonly isVerified: boolean },
 ): Promise<void> {
   const row = transaction.find('conversations', old.key)
   if (row === undefined || row.continuedIn !== undefined) return
@@ -136,17 +144,22 @@ async function switchToSuccessorGroup(
     await noteUnreadableMessage(deps, transaction, old.key, unread.arrivedAtMs)
   const note = { note: 'recreated', sender: next.creator, text: sequencerGoneReason } as const
   addSystemMessage(deps, transaction, { ...note, conversation: old.key })
-  putConversationAndEmit(deps, transaction, { ...row, successor: next.key, continuedIn: next.key })
+  putConversationAndEmit(deps, transaction, {
+    ...row,
+    successor: next.key,
+    continuedIn: next.key,
+    ...(!isVerified && { isLinkUnverified: true }),
+  })
   const successor = transaction.find('conversations', next.key)
   if (successor === undefined) return
   // Each device carries over its own marks and the join link, unless they have been set in the successor since.
   const { door } =
-    keepsSettings && (row.door?.setAtMs ?? 0) > (successor.door?.setAtMs ?? 0) ? row : successor
+    isVerified && (row.door?.setAtMs ?? 0) > (successor.door?.setAtMs ?? 0) ? row : successor
   const marks = winningMarks(successor, marksOf(row), deps.timeMs())
   const marked = Object.keys(marks).length > 0 ? withMarks(successor, marks) : successor
   // The creator's message with the lifetime may have expired.
   const { lifetime, lifetimeBy, lifetimeSinceMs } = row
-  const timer = keepsSettings &&
+  const timer = isVerified &&
     lifetime &&
     !successor.lifetime && {
       lifetime,

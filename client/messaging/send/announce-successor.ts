@@ -2,7 +2,7 @@
 
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { sequencerGoneReason } from '../legacy/recreation-reasons.js'
-import { latestSuccessorKeyOf } from '../legacy/successor-chain.js'
+import { hasUnverifiedLink, latestSuccessorKeyOf } from '../legacy/successor-chain.js'
 import { founderOf, needsRelayedAnnouncement } from '../membership/membership.js'
 import { hasPermission } from '../membership/permissions.js'
 import type { Member } from '../mls/group.js'
@@ -71,7 +71,10 @@ async function announcementToRepeat(
 ): Promise<Announcement | undefined> {
   const isFounder = founderOf(transaction, next) === name
   const { continuedIn, isJoinedLate } = transaction.find('conversations', old.key) ?? {}
-  if (continuedIn) return isFounder ? { text: sequencerGoneReason } : undefined
+  if (continuedIn)
+    return isFounder && !hasUnverifiedLink(transaction, old.key)
+      ? { text: sequencerGoneReason }
+      : undefined
   const relayFor = (newcomers: readonly string[]): Announcement | undefined =>
     needsRelayedAnnouncement(transaction, old, next.key, newcomers) &&
     hasPermission(old, name, 'manage')

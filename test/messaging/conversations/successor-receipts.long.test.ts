@@ -194,6 +194,8 @@ interface Forgery {
   readonly isNotice?: boolean
   readonly isBlocked?: boolean
   readonly isByOutsider?: boolean
+  /** True if carol leaves the group after her return, and no admin commits that. */
+  readonly hasLeft?: boolean
 }
 
 /** Returns whether carol follows dave, who is no admin, when he names an unrelated group as the successor. */
@@ -224,6 +226,10 @@ async function followsForgery(t: Test, forgery: Forgery): Promise<boolean> {
   }
   if (isAway) await carol.open()
   await clock.pass(hour + daysLater * day)
+  if (forgery.hasLeft) {
+    await closeAll([bob])
+    await carol.messenger.leave(key)
+  }
   if (isNotice) {
     await dave.open()
     await clock.pass(hour)
@@ -233,6 +239,7 @@ async function followsForgery(t: Test, forgery: Forgery): Promise<boolean> {
     await forge(carol, { kind: 'receipt', ids, knowsReactions: true })
   }
   await closeAll([alice, bob])
+  t.not(carol.messenger.conversation(other).standing, 'left')
   return carol.messenger.currentGroup(key) === other
 }
 
@@ -251,6 +258,7 @@ const refused: Record<string, Forgery> = {
     isNotice: true,
     daysLater: 12,
   },
+  'he has departed, and the user has left too': { isNotice: true, hasLeft: true },
   'he has departed, and is blocked': { isNotice: true, isBlocked: true },
   'he has departed, and an outsider has created the named group': {
     isNotice: true,
@@ -266,6 +274,47 @@ for (const [condition, forgery] of Object.entries(refused))
   t.test(`a member cannot name a successor if ${condition}`, async (t) => {
     t.equal(await followsForgery(t, forgery), false)
   })
+
+for (const creator of ['bob', 'erin'])
+  t.test(
+    `a device does not vouch for ${creator}'s group that a former member has named`,
+    async (t) => {
+      const { place, clock, office, alice, bob, dave } = await createMixedGroup(t, 7308)
+      office.keepCommitLog()
+      const [phone, laptop] = await openDevices(place, 'erin', 2)
+      closeAtEnd(t, phone, laptop)
+      const key = await bob.messenger.createGroup('Club', ['alice', 'dave', 'erin'])
+      await clock.pass(hour)
+      await phone.messenger.acceptRequest(key)
+      await bob.messenger.setLifetime(key, 7 * day)
+      await bob.messenger.changeLink(key, { entry: 'anybody' })
+      await clock.pass(2 * day)
+      await laptop.messenger.close()
+      await clock.pass(13 * day)
+      const [founder, guest] = creator === 'bob' ? [bob, 'erin'] : [phone, 'bob']
+      const other = await founder.messenger.createGroup('Work', [guest, 'carol'])
+      await clock.pass(hour)
+      await closeAll([alice, dave])
+      const row = await dave.memory.get('conversations', key)
+      const successorOffers = [{ key: other, by: 'dave' }]
+      await dave.memory.commit([
+        { table: 'conversations', put: { ...row, standing: 'left', successorOffers } },
+      ])
+      await laptop.open()
+      await clock.pass(hour)
+      await dave.open()
+      await clock.pass(hour)
+      t.equal(laptop.messenger.currentGroup(key), other)
+      for (const one of [phone, bob]) await one.messenger.sendGroup(key, 'Hello')
+      await clock.pass(day)
+      t.equal(phone.messenger.currentGroup(key), other, 'her own devices agree')
+      t.equal(bob.messenger.currentGroup(key), key)
+      for (const one of [laptop, phone, bob]) {
+        const { door, lifetime } = await one.memory.get('conversations', other)
+        t.strictSame([door?.link, lifetime], [undefined, undefined])
+      }
+    },
+  )
 
 const invitations = [
   { when: 'as a later member', isLate: true, daysLater: 0, follows: true },

@@ -35,6 +35,8 @@ export interface ConversationRow extends Row {
   readonly successor?: string
   /** The key of the successor, if it took over automatically (`../../legacy/successors.ts`). */
   readonly continuedIn?: string
+  /** True if we have `continuedIn` only on the word of a member who could have named an unrelated group. */
+  readonly isLinkUnverified?: true
   readonly successorOffers?: readonly SuccessorOffer[]
   /** The number of messages that arrived while the conversation was a request, and of their characters. */
   readonly requestTexts: number
@@ -101,6 +103,8 @@ export interface SuccessorOffer {
   readonly isRelayed?: boolean
   /** True if that member is no longer in the successor. */
   readonly isFromFormerMember?: boolean
+  /** True if that member only passes on what it could not verify. */
+  readonly isUnverified?: boolean
 }
 
 /**
