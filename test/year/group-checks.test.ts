@@ -2,7 +2,7 @@
 import t from 'tap'
 import { GroupChecks } from '../../tools/year/promises/group-checks.js'
 import { OnlineTimes } from '../../tools/year/promises/online-times.js'
-import { outboxMs, turnMs } from '../../tools/year/promises/rules.js'
+import { formerMemberMs, outboxMs, turnMs } from '../../tools/year/promises/rules.js'
 import { Verdicts } from '../../tools/year/promises/verdicts.js'
 
 /** Alice returns after the announcement has expired, and lists both groups. Bob is a member and online. Dave has left, and is offline. */
@@ -54,6 +54,7 @@ async function returnToReplacedGroup({
 for (const [condition, options] of [
   ['a member knows both groups', { bobKnows: ['old', 'new'] }],
   ['no former member knows either group', { daveKnows: [] }],
+  ['the only former member knows only the successor', { daveKnows: ['new'] }],
   ['the only former member runs 0.3.0', { isDaveReleased: true }],
 ])
   t.test(`a split is reported after three turns if ${condition}`, async (t) => {
@@ -71,3 +72,12 @@ t.test('a split that only a former member can end is reported once he has answer
   t.strictSame(await findingsAfter(11), [])
   t.strictSame(await findingsAfter(12), ['group split'])
 })
+
+t.test(
+  'a split is reported after twelve days although no former member has answered',
+  async (t) => {
+    const { findingsAfter } = await returnToReplacedGroup({})
+    t.strictSame(await findingsAfter(formerMemberMs / turnMs - 1), [])
+    t.strictSame(await findingsAfter(formerMemberMs / turnMs), ['group split'])
+  },
+)

@@ -1,11 +1,12 @@
 /** Tests the deadlines, the excuses and the device views with which the year simulation judges the six promises. */
 import t from 'tap'
+import { standbyNodesOf } from '../../client/messaging/send/log-copies.js'
 import type { RowChange } from '../../client/messaging/store/message-store.js'
 import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.js'
 import { DeliveryLedger, isValidTransition, type TrackedMessage } from '../../tools/year/ledger.js'
 import { DeliveryChecks } from '../../tools/year/promises/delivery-checks.js'
 import { DeviceView } from '../../tools/year/promises/device-view.js'
-import { Facts } from '../../tools/year/promises/facts.js'
+import { Facts, logNodesOf } from '../../tools/year/promises/facts.js'
 import { awake, OnlineTimes, running } from '../../tools/year/promises/online-times.js'
 import { Verdicts } from '../../tools/year/promises/verdicts.js'
 import { formatFindings } from '../../tools/year/report.js'
@@ -211,6 +212,19 @@ t.test(
     t.notOk(facts.isRepairCutOff(alice, 'ab', bob))
   },
 )
+
+t.test('a standby node counts only after the creator has left the latest sequencer', async (t) => {
+  const [first, ...homes] = [1, 2, 3].map((byte) => new Uint8Array(32).fill(byte))
+  const [standby, spare] = standbyNodesOf(homes, 'ab', first)
+  const nodesOf = (sequencers, homeNodes) =>
+    logNodesOf(
+      sequencers.map((sequencer) => ({ key: 'ab', creator: 'alice', sequencer })),
+      new Map([['alice', homeNodes]]),
+    )
+  t.strictSame(nodesOf([first], [first, ...homes]), [first])
+  t.strictSame(nodesOf([first], homes), [first, standby])
+  t.strictSame(nodesOf([first, spare], homes), [first, spare])
+})
 
 t.test('a removal from a recreated group also counts in the old one', async (t) => {
   const ledger = new DeliveryLedger(() => {})

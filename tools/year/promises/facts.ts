@@ -55,6 +55,19 @@ interface Envelope extends Pick<Arrival, 'group' | 'epoch'> {
 /** What decides which node gives out the slots of an MLS group. */
 type Ordering = Pick<GroupRow, 'key' | 'creator' | 'sequencer'>
 
+/** Returns the nodes that have given out a group's slots. Once the creator has left the latest sequencer, another of her home nodes does. */
+export function logNodesOf(
+  sequencers: readonly Ordering[],
+  homeNodes: ReadonlyMap<string, readonly Uint8Array[]>,
+): Uint8Array[] {
+  const latest = sequencers.at(-1)
+  if (latest === undefined) return []
+  const homes = homeNodes.get(latest.creator) ?? []
+  const standby = standbyNodesOf(homes, latest.key, latest.sequencer)
+  const hasLeft = standby.length === homes.length
+  return [...sequencers.map(({ sequencer }) => sequencer), ...(hasLeft ? standby.slice(0, 1) : [])]
+}
+
 export const isDirect = (conversation: string): boolean => conversation.startsWith('@')
 export const keyOf = ({ signer }: Device): string =>
   bytesToHex(signer?.publicKey ?? new Uint8Array())
@@ -121,23 +134,17 @@ export class Facts {
 
   /** Returns whether a node is off or gone that has a part of the log of an MLS group. */
   isSequencerOff(group: string): boolean {
-    return [...(this.#sequencers.get(group)?.values() ?? [])].some((row) => this.#isOff(row))
+    return this.#isOff([...(this.#sequencers.get(group)?.values() ?? [])])
   }
 
   /** Returns whether the sequencer is off that a device uses for a group now. */
   isPresentSequencerOff(device: Device, origin: string): boolean {
     const row = this.viewOf(device).groups.get(this.chatOn(device, origin)?.key ?? '')
-    return row !== undefined && this.#isOff(row)
+    return row !== undefined && this.#isOff([row])
   }
 
-  #isOff(row: Ordering): boolean {
-    // Once the creator has left the sequencer, another of her home nodes gives out the slots.
-    const homes = this.#homeNodes.get(row.creator) ?? []
-    const standby = standbyNodesOf(homes, row.key, row.sequencer)
-    const keys = [
-      row.sequencer,
-      ...(standby.length === homes.length ? standby.slice(0, 1) : []),
-    ].map(bytesToHex)
+  #isOff(rows: readonly Ordering[]): boolean {
+    const keys = logNodesOf(rows, this.#homeNodes).map(bytesToHex)
     return this.simulation.town.nodes.some(({ isOn, key }) => !isOn && keys.includes(key))
   }
 

@@ -3,7 +3,7 @@ import type { Conversation } from '../../../client/messaging/events.js'
 import type { Device } from '../device.js'
 import { type Facts, isDirect } from './facts.js'
 import { running } from './online-times.js'
-import { joinMs, outboxMs, turnMs } from './rules.js'
+import { formerMemberMs, joinMs, outboxMs, turnMs } from './rules.js'
 import type { Expectation, Verdicts } from './verdicts.js'
 
 const settings = ['title', 'lifetimeMs', 'entry', 'isMuted', 'isPinned'] as const
@@ -160,9 +160,14 @@ export class GroupChecks {
     const knownBy = (one: Device): Conversation[] =>
       facts.viewOf(one).chats.filter((chat) => listed.some(({ key }) => key === chat.key))
     // If no member knows both groups, a former member has to answer. Without one, the finding stands.
-    const former = members.some((one) => knownBy(one).length === listed.length)
-      ? []
-      : others.filter((one) => !one.isReleased && !members.includes(one) && knownBy(one).length > 0)
+    const needsFormerMember =
+      facts.nowMs - sinceMs < formerMemberMs &&
+      !members.some((one) => knownBy(one).length === listed.length)
+    const oldest = keys.find((key) => listed.some((chat) => chat.key === key))
+    const former = (needsFormerMember ? others : []).filter(
+      (one) =>
+        !one.isReleased && !members.includes(one) && knownBy(one).some(({ key }) => key === oldest),
+    )
     if (former.length > 0)
       this.verdicts.excuse('former member', `${group.slice(0, 8)} on ${device.id}`)
     return (former.length > 0 ? former : members).map((one) => [device.id, one.id, device.id])

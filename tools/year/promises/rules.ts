@@ -26,6 +26,8 @@ export const joinMs = dayMs
 export const releasedSuccessorMs = 5 * dayMs
 /** The time after which a client gives up an envelope that it could not send. */
 export const outboxMs = 14 * dayMs
+/** A returning device accepts a successor from a former member for this long. */
+export const formerMemberMs = 12 * dayMs
 /** The time after the end of an epoch from which a device need not read what 0.3.0 still sends in it. */
 export const oldKeysMs = 14 * dayMs
 /** A client may hold back the messages of an unaccepted sender beyond these amounts. */
