@@ -17,10 +17,9 @@ import {
   type MlsGroupHandle,
   memberAt,
   membersOf,
-  requireUnspentState,
   runAndMarkGroupSpent,
 } from './group.js'
-import { decryptCommitProposals, type ReceivedCommit, receiveCommit } from './receive-commit.js'
+import { type ReceivedCommit, receiveCommit } from './receive-commit.js'
 import { countLeaves } from './tree-checks.js'
 
 /** The unencrypted part of an MLS message, which is visible to anyone who has opened its envelope. */
@@ -237,27 +236,6 @@ async function decryptApplicationMessage(
     audience,
     epoch: Number(message.epoch),
     content: result.message,
-  }
-}
-
-/** Whether this device has signed a commit for the group's epoch with keys that this state has not used. The group is unchanged. */
-export async function isOwnSignedCommit(
-  engine: DeviceMlsEngine,
-  group: MlsGroupHandle,
-  bytes: Uint8Array,
-): Promise<boolean> {
-  const state = requireUnspentState(group)
-  const message = decodeMessage(bytes)
-  if (
-    message?.wireformat !== 'mls_private_message' ||
-    message.privateMessage.epoch !== state.groupContext.epoch
-  )
-    return false
-  try {
-    await decryptCommitProposals(engine, state, message.privateMessage)
-    return (await unverifiedSenderOf(engine, state, message.privateMessage)) === 'own'
-  } catch {
-    return false
   }
 }
 

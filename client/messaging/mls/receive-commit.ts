@@ -61,7 +61,7 @@ const acceptAllCredentials: AuthenticationService = { validateCredential: async 
 /**
  * Decrypts a commit to read its proposals before ts-mls processes it. ts-mls then decrypts it again with the same key.
  */
-export async function decryptCommitProposals(
+async function decryptCommitProposals(
   { suite }: DeviceMlsEngine,
   { keySchedule, secretTree, ratchetTree, groupContext, clientConfig }: ClientState,
   message: PrivateMessage,

@@ -5,6 +5,7 @@
 
 import type { CommitOrder } from '../../../proto/requests/messages.js'
 import type { SettingSignature } from '../content/content-extensions.js'
+import type { CommitRatchet } from '../mls/own-commit-digest.js'
 import type { GroupRow, PendingCommitRow } from './rows/group-rows.js'
 import type { StoredEnvelope } from './rows/queue-rows.js'
 import type { RowReader, Transaction } from './transactions.js'
@@ -75,6 +76,16 @@ export const resentInSuccessor: GroupRecords<{
 /** Our commit that had no answer when a resync began or a successor replaced the group. It is kept until its epoch ends. */
 export const abandonedCommits: GroupRecords<{ readonly pending: PendingCommitRow }> =
   recordsOfKind('abandoned-commit')
+
+/** The commits that this device has made in an epoch. The record is kept until that epoch ends. */
+export interface MadeCommits {
+  readonly epoch: number
+  /** The ratchet from before the first of them. */
+  readonly ratchet: CommitRatchet
+  readonly digests: readonly Uint8Array[]
+}
+
+export const madeCommits: GroupRecords<MadeCommits> = recordsOfKind('made-commits')
 
 /** When this device was added by a member whose word for the settings does not count. It ends with an admin's first answer. */
 export const unvouchedJoins: GroupRecords = recordsOfKind('unvouched-join')

@@ -2,7 +2,15 @@
 import t from 'tap'
 import { pendingChangeRowKey } from '../../../client/messaging/membership/pending-changes.js'
 import { createClub } from './club.js'
-import { backUp, createSettledGroup, day, hour, minute, whileLosing } from './gaps.js'
+import {
+  backUp,
+  backUpWithPositions,
+  createSettledGroup,
+  day,
+  hour,
+  minute,
+  whileLosing,
+} from './gaps.js'
 import { Device, register } from './people.js'
 import { closeAll, epochOf, updateLeaf } from './three-members.js'
 
@@ -18,6 +26,27 @@ async function queueRenewal(by: Device, { name, signer }: Device, key: string): 
     dueAtMs: 0,
   }
   await by.memory.commit([{ table: 'wishes', put }])
+}
+
+/** Makes a device create a commit while the sequencer is silent, and then notice a gap in its mailbox. */
+async function abandonLeafUpdate(device: Device, key: string): Promise<void> {
+  const { office, clock } = device.world
+  await device.messenger.close()
+  office.silent.add('alice')
+  const group = await device.memory.get('groups', key)
+  if (group === undefined) throw new Error('No group.')
+  const homes = await device.memory.all('homes')
+  await device.memory.commit([
+    { table: 'groups', put: { ...group, leafUpdate: { dueAtMs: 0, isReady: true } } },
+    { table: 'doubts', remove: key },
+    ...homes.map((home) => ({ table: 'homes', put: { ...home, resyncedAtMs: 0 } }) as const),
+  ])
+  const reopen = await backUpWithPositions(device)
+  await reopen()
+  await clock.pass(1000)
+  const records = await device.memory.all('returns')
+  if (!records.some((row) => row.key === `${key}/abandoned-commit`))
+    throw new Error('No commit was abandoned.')
 }
 
 t.test(
@@ -37,6 +66,22 @@ t.test(
     t.ok(await reads(carol, bob))
   },
 )
+
+for (const restarts of [1, 2]) {
+  t.test(`a restored device recognises its commit after ${restarts} abandoned ones`, async (t) => {
+    const { clock, office, alice, bob, carol, key, reads } = await createClub(t)
+    const restore = await backUp(carol)
+    await updateLeaf(carol)
+    await alice.messenger.close()
+    await restore()
+    for (let done = 0; done < restarts; done++) await abandonLeafUpdate(carol, key)
+    office.silent.delete('alice')
+    await bob.messenger.sendGroup(key, 'News')
+    await clock.pass(15 * minute)
+    t.ok(await reads(carol, bob))
+    t.ok((await carol.texts(key)).includes('News'))
+  })
+}
 
 t.test('a device that finds its renewal in the log asks for the Welcome at once', async (t) => {
   const { clock, alice, carol, key } = await createClub(t)

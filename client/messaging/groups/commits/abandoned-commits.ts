@@ -22,7 +22,7 @@ export function abandonPendingCommit(
   const row = transaction.find('pendingCommits', key)
   if (row === undefined) return
   transaction.remove('pendingCommits', key)
-  const { welcome, stateBefore: _state, silentSinceMs: _silence, ...pending } = row
+  const { welcome, silentSinceMs: _silence, ...pending } = row
   const next = encodeGroup(withPastEpochsOf(decodeGroup(deps.engine, row.next), undefined))
   abandonedCommits.put(transaction, key, {
     atMs: deps.timeMs(),

@@ -31,6 +31,7 @@ import {
   addedDevices,
   endedEpochs,
   lastSlots,
+  madeCommits,
   unprovenDepartures,
 } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
@@ -61,6 +62,7 @@ export async function closeEpoch(
   const stored = await loadMlsState(deps, transaction, key)
   retainDroppedEpochs(deps, transaction, key, stored, next)
   abandonedCommits.remove(transaction, key)
+  madeCommits.remove(transaction, key)
   const { epoch } = describeGroup(next)
   // After a rollback, the stored state belongs to the branch that has lost.
   if (describeGroup(stored).epoch !== epoch - 1) return lastSlots.remove(transaction, key)

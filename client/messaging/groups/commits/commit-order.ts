@@ -16,6 +16,7 @@ import { createPendingMlsCommit, type MembershipChange } from '../../mls/committ
 import { deriveEpochKeyPair } from '../../mls/epoch-key.js'
 import { decodeGroup, encodeGroup, type MlsGroupHandle } from '../../mls/group.js'
 import { nextCommitOrder } from '../../mls/order.js'
+import { commitRatchetOf } from '../../mls/own-commit-digest.js'
 import type { ReceivedCommit } from '../../mls/receive-commit.js'
 import { unprovenCommitsMax } from '../../runtime/limits.js'
 import { type MessengerDeps, queueTimeMs } from '../../runtime/messenger-deps.js'
@@ -27,6 +28,7 @@ import type {
   UnprovenCommitRow,
 } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
+import { recordMadeCommit } from './made-commits.js'
 
 /** Creates a commit, and returns the fields that every pending commit has. The caller stores the row. */
 export async function createSealedCommit(
@@ -36,19 +38,19 @@ export async function createSealedCommit(
   group: MlsGroupHandle,
   change: MembershipChange,
 ): Promise<Omit<PendingCommitRow, 'added' | 'dueAtMs'>> {
-  const stateBefore = encodeGroup(group)
+  const ratchet = commitRatchetOf(group)
   const { commit, welcome, current, next } = await createPendingMlsCommit(deps.engine, group, {
     ...change,
     awaited: possibleMembersWithoutDevice(row),
     madeAtMs: Math.floor(deps.timeMs()),
   })
+  await recordMadeCommit(deps, transaction, row.key, current, { commit, ratchet })
   saveMlsStateAndRow(transaction, current, row)
   return {
     key: row.key,
     epoch: row.epoch,
     commit,
     next: encodeGroup(next),
-    stateBefore,
     ...(welcome && { welcome }),
     ...(await sealForSequencer(deps, transaction, row, current, commit)),
     attempts: 0,

@@ -252,5 +252,5 @@ export async function handleCommitConflict(
   // The winner is either our own commit, whose resulting state we have lost, or belongs to another branch. In both
   // cases a member must add this device again.
   markStateStale(deps, transaction, row.key)
-  await resyncIfRestored(deps, transaction, row.key, winner, pending.stateBefore)
+  await resyncIfRestored(deps, transaction, row.key, winner)
 }

@@ -24,8 +24,6 @@ import {
   joinedUnreplacedGroups,
   pendingChangesOf,
 } from '../../membership/pending-changes.js'
-import { decodeGroup } from '../../mls/group.js'
-import { isOwnSignedCommit } from '../../mls/messages.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import { decryptTriesMax } from '../../runtime/limits.js'
 import {
@@ -53,6 +51,7 @@ import type { Transaction } from '../../store/transactions.js'
 import { updatesPartitionOf } from '../../store/update-rows.js'
 import { abandonPendingCommit } from '../commits/abandoned-commits.js'
 import { dropPendingChangesAndCommits } from '../commits/commit-order.js'
+import { isForgottenOwnCommit } from '../commits/made-commits.js'
 import { canMove } from '../commits/sequencer-moves.js'
 import { confirmDoubtedMembers, doubtMembers } from '../departures.js'
 import { groupsLeftSince } from '../leave-notes.js'
@@ -371,20 +370,16 @@ async function awaitMemberAnswer(
 /**
  * Starts a resync as after an absence if the commit in our epoch's slot is our own. This device was then restored from an
  * older copy, and anything may have changed since. No member can fake that, because the commit is signed.
- * @param before The state from before a pending commit, which has used the same key.
  */
 export async function resyncIfRestored(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
   commit: Uint8Array | undefined,
-  before?: Uint8Array,
 ): Promise<void> {
   if (commit === undefined) return
-  const state = before
-    ? decodeGroup(deps.engine, before)
-    : await loadMlsState(deps, transaction, key)
-  if (!(await isOwnSignedCommit(deps.engine, state, commit))) return
+  const state = await loadMlsState(deps, transaction, key)
+  if (!(await isForgottenOwnCommit(deps, transaction, key, state, commit))) return
   if (!transaction.find('resyncs', key)?.hasLostOwnCommit)
     dropRestoredChanges(deps, transaction, key)
   markStateStale(deps, transaction, key, { isAfterAbsence: true, hasLostOwnCommit: true })

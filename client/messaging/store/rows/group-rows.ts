@@ -94,8 +94,6 @@ export interface PendingCommitRow extends Row, StoredCommitEnvelope {
   readonly isUnordered?: boolean
   /** The secret state of the group after the commit, which is used if the commit wins. */
   readonly next: Uint8Array
-  /** The secret state before the commit. After a restore, it can verify a winner as our own. Earlier versions may have left it out. */
-  readonly stateBefore?: Uint8Array
   readonly added: readonly { readonly name: string; readonly deviceKey: Uint8Array }[]
   /** The indices of the leaves that the commit removes only because their names no longer list them. */
   readonly unlisted?: readonly number[]
