@@ -57,6 +57,7 @@ t.test('no replayed commit shows a restore, also beyond the limit of the record'
 t.test("neither another member's commit nor damaged bytes show a restore", async (t) => {
   const { lost, foreign, isForgotten } = await createRestoredDevice()
   const flipped = lost.map((byte, at) => (at === lost.length - 1 ? byte ^ 1 : byte))
-  for (const bytes of [foreign, flipped, lost.subarray(0, 50), new Uint8Array()])
+  const extended = Uint8Array.of(...lost, 0)
+  for (const bytes of [foreign, flipped, extended, lost.subarray(0, 50), new Uint8Array()])
     t.equal(await isForgotten(bytes), false)
 })

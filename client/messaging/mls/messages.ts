@@ -239,7 +239,8 @@ async function decryptApplicationMessage(
   }
 }
 
-function decodeMessage(bytes: Uint8Array): MLSMessage | undefined {
+/** Returns undefined unless the bytes are exactly one MLS message. */
+export function decodeMessage(bytes: Uint8Array): MLSMessage | undefined {
   try {
     const [message, length] = decodeMlsMessage(bytes, 0) ?? []
     return length === bytes.length ? message : undefined

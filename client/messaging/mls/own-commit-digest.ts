@@ -1,11 +1,11 @@
 /** Verifies commits that this device has signed, also after their encryption keys have been used up. */
 
 import { encodeFramedContent } from 'ts-mls/framedContent.js'
-import { decodeMlsMessage } from 'ts-mls/message.js'
 import { unprotectPrivateMessage } from 'ts-mls/messageProtection.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { DeviceMlsEngine } from './engine.js'
 import { type MlsGroupHandle, requireUnspentState } from './group.js'
+import { decodeMessage } from './messages.js'
 
 /** A position of this device's handshake ratchet. It decrypts only the device's own commits of one epoch. */
 export interface CommitRatchet {
@@ -34,9 +34,9 @@ export async function digestOfOwnCommit(
   const state = requireUnspentState(group)
   const { leafIndex } = state.privatePath
   const handshake = { ...ratchet, unusedGenerations: {} }
+  const message = decodeMessage(bytes)
+  if (message?.wireformat !== 'mls_private_message') return undefined
   try {
-    const [message] = decodeMlsMessage(bytes, 0) ?? []
-    if (message?.wireformat !== 'mls_private_message') return undefined
     const { content: signed } = await unprotectPrivateMessage(
       state.keySchedule.senderDataSecret,
       message.privateMessage,
@@ -52,7 +52,7 @@ export async function digestOfOwnCommit(
       ? sha256(encodeFramedContent(signed.content))
       : undefined
   } catch {
-    // The bytes are malformed, or their key or signature is wrong.
+    // The message is damaged, or its key or signature is wrong.
     return undefined
   }
 }
