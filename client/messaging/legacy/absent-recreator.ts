@@ -3,14 +3,13 @@
  * the admins' successor may create that group, and that member may be away or locked out.
  */
 
-import { loadMlsState } from '../membership/group-states.js'
+import { devicesBlockingUpkeep } from '../membership/device-upkeep.js'
 import { pendingChangesOf } from '../membership/pending-changes.js'
 import { mayRecreateGroup } from '../membership/permissions.js'
-import { supportsUpkeep } from '../mls/leaf-capabilities.js'
 import { isKnownUnregistered, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
-import type { RowReader, Transaction } from '../store/transactions.js'
+import type { RowReader } from '../store/transactions.js'
 
 /**
  * Whether we add waiting devices without a slot, because we may not recreate the group. Older clients may not recover
@@ -23,7 +22,9 @@ export async function mustAddWithoutSlot(deps: MessengerDeps, group: GroupRow): 
     async (transaction) =>
       !mayRecreateGroup(deps, transaction, group, deps.name) &&
       (isRecreatorLockedOut(deps, transaction, group) ||
-        (await areOlderLeavesUnlisted(deps, transaction, group.key))),
+        devicesBlockingUpkeep(group).every(
+          ({ name, deviceKey }) => !deps.nameCache.isDeviceListed(name, deviceKey),
+        )),
   )
 }
 
@@ -34,20 +35,5 @@ function isRecreatorLockedOut(deps: MessengerDeps, reading: RowReader, group: Gr
     pendingChangesOf(reading, group.key).some(
       ({ name, request }) => request && mayRecreateGroup(deps, reading, group, name),
     )
-  )
-}
-
-/** @throws LookupNeeded */
-async function areOlderLeavesUnlisted(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  key: string,
-): Promise<boolean> {
-  const group = transaction.find('groups', key)
-  if (group === undefined) return false
-  const state = await loadMlsState(deps, transaction, key)
-  return group.members.every(
-    ({ leafIndex, name, deviceKey }) =>
-      supportsUpkeep(state, leafIndex) || !deps.nameCache.isDeviceListed(name, deviceKey),
   )
 }

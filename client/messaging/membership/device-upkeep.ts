@@ -4,6 +4,8 @@
  * Members accept the removal of a device only if its name has dropped it, and an admin's new device only if it is listed.
  * They accept any other new device, because a late reader cannot tell whether it was listed then. Such a device has no
  * role to abuse. If it is not listed, members show nothing from it, and remove it.
+ *
+ * An older client would refuse such a commit. So each device of one must be unlisted first, like that of a retired name.
  */
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import type { ReceivedCommit } from '../mls/receive-commit.js'
@@ -13,14 +15,26 @@ import { ConfirmationNeeded, LookupNeeded } from '../runtime/name-cache.js'
 import { goneForDevicesMs } from '../runtime/timings.js'
 import type { GroupChangeRow, GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
-import { hasKey, memberDevicesOf } from './group-states.js'
+import { hasKey, isUnlistedByContact, memberDevicesOf } from './group-states.js'
 import { mayReaddAutomatically } from './membership.js'
 import { removedAtMs } from './removed-senders.js'
 
-/** Whether any member may change the devices of a name. */
+/** Returns the devices that must be unlisted before any member may change the devices of others. */
+export function devicesBlockingUpkeep({
+  members,
+  upkeep,
+  devicesWithoutUpkeep,
+}: GroupRow): Device[] {
+  if (upkeep) return []
+  return members.filter(
+    ({ deviceKey }) =>
+      devicesWithoutUpkeep === undefined || hasKey(devicesWithoutUpkeep, deviceKey),
+  )
+}
+
+/** Whether any member may change the devices of a name, unless a device blocks that. */
 function isOpenToUpkeep(group: GroupRow, name: string): boolean {
-  const isMember = memberDevicesOf(group, name).length > 0 || group.roles?.seniority.includes(name)
-  return group.upkeep !== undefined && isMember === true
+  return memberDevicesOf(group, name).length > 0 || group.roles?.seniority.includes(name) === true
 }
 
 /**
@@ -101,7 +115,7 @@ export function isOwnNameNew(
 }
 
 /**
- * Whether any member may add, remove or re-add this device. The verdict depends only on the agreed state.
+ * Whether any member may add, remove or re-add this device, unless a device blocks that. The verdict depends only on the agreed state.
  * @param staying The devices of the group after the commit.
  */
 export function isUpkeepAllowed(
@@ -121,7 +135,7 @@ export function isUpkeepAllowed(
  * @param changes All changes of the same commit.
  */
 export function isOwnUpkeepJustified(
-  { timeMs }: MessengerDeps,
+  { timeMs, name: ownName }: MessengerDeps,
   reading: RowReader,
   group: GroupRow,
   { want, name, deviceKey }: GroupChangeRow,
@@ -129,6 +143,17 @@ export function isOwnUpkeepJustified(
 ): boolean {
   const contact = reading.find('contacts', name)
   if (deviceKey === undefined || contact === undefined || !isOpenToUpkeep(group, name)) return false
+  const isGone = (one: Device): boolean =>
+    one.name === ownName
+      ? changes.some(
+          (change) =>
+            change.want === 'remove' &&
+            change.deviceKey &&
+            equalBytes(change.deviceKey, one.deviceKey),
+        )
+      : isUnlistedByContact(reading, one.name, one.deviceKey) ||
+        reading.find('contacts', one.name)?.retiredAtMs !== undefined
+  if (!devicesBlockingUpkeep(group).every(isGone)) return false
   const leaves = group.members.filter((leaf) => leaf.name === name)
   if (isDeparting(reading, group, name)) return false
   if (leaves.length === 0) return want === 'add' && mayReaddAutomatically(group, contact)
@@ -158,8 +183,13 @@ export function plantedDevicesAfter(
 ): Uint8Array[] {
   const { planted = [], roles } = before
   if (roles === undefined || roles.admins.includes(committer.name)) return [...planted]
-  const isPlanted = ({ name }: Device): boolean =>
-    name === committer.name ? hasKey(planted, committer.deviceKey) : isOpenToUpkeep(before, name)
+  // An older client lets a member add a device again on request, and must reach the same verdicts afterwards.
+  const isNew = ({ name, deviceKey }: Device): boolean =>
+    before.upkeep !== undefined || !hasKey(memberDevicesOf(before, name), deviceKey)
+  const isPlanted = (one: Device): boolean =>
+    one.name === committer.name
+      ? hasKey(planted, committer.deviceKey)
+      : isOpenToUpkeep(before, one.name) && isNew(one)
   return [...planted, ...unlisted.filter(isPlanted).map(({ deviceKey }) => deviceKey)]
 }
 

@@ -109,6 +109,7 @@ function putEncodedStateAndRow(
     roles,
     olderDevices,
     upkeep,
+    devicesWithoutUpkeep,
   } = describeGroup(group)
   const { conversation, isConfirmed, isSuperseded, encrypted } = marks
   const isIn = (key: Uint8Array) => members.some(({ deviceKey }) => equalBytes(deviceKey, key))
@@ -137,6 +138,7 @@ function putEncodedStateAndRow(
     ...(unchecked.length > 0 && { unchecked }),
     ...(planted.length > 0 && { planted }),
     ...(upkeep && { upkeep }),
+    ...(devicesWithoutUpkeep.length > 0 && { devicesWithoutUpkeep }),
     ...(removals.length > 0 && { removals }),
     ...(awaited.length > 0 && { awaited }),
     ...(doubted.length > 0 && { doubted }),
@@ -166,6 +168,7 @@ function isSameGroup(a: GroupRow, b: GroupRow): boolean {
     areSame(a.olderDevices ?? [], b.olderDevices ?? []) &&
     areSame(a.unchecked ?? [], b.unchecked ?? []) &&
     (a.upkeep === undefined) === (b.upkeep === undefined) &&
+    areSame(a.devicesWithoutUpkeep ?? [], b.devicesWithoutUpkeep ?? []) &&
     areSame(a.upkeep?.neverUpdated ?? [], b.upkeep?.neverUpdated ?? []) &&
     areSame(keysOf(a), keysOf(b))
   )

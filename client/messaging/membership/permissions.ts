@@ -21,6 +21,7 @@ import { unlistedTrustMs } from '../runtime/timings.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 import {
+  devicesBlockingUpkeep,
   isDropped,
   isNewDeviceOfMember,
   isSuccessionTampered,
@@ -191,10 +192,13 @@ function conditionsOf(
     [added, removed, requesters].every((devices) => includesDevice(devices, device))
   const isInvited = ({ name }: Device): boolean =>
     hasPermission(group, sender, 'invite') && !members.some((leaf) => leaf.name === name)
-  const mayChange = (device: Device): boolean =>
-    device.name === sender || isRenewed(device) || isUpkeepAllowed(group, staying, device)
-  if (!removed.every(mayChange) || !added.every((one) => mayChange(one) || isInvited(one)))
-    return undefined
+  const maintained = [...removed, ...added.filter((one) => !isInvited(one))].filter(
+    (device) => device.name !== sender && !isRenewed(device),
+  )
+  if (!maintained.every((device) => isUpkeepAllowed(group, staying, device))) return undefined
+  const blocking = maintained.length > 0 ? devicesBlockingUpkeep(group) : []
+  // The commit may be from an older client that does not know the roles. It stays forbidden when that device is unlisted later.
+  if (blocking.some((one) => one.name === sender && !includesDevice(removed, one))) return undefined
   // A device that was planted under a name must not remove that name's real devices.
   const mayBePlanted = memberDevicesOf(group, sender).some((key) =>
     hasKey(group.upkeep ? unchecked : (group.planted ?? []), key),
@@ -204,7 +208,7 @@ function conditionsOf(
   )
   const listed = added.filter((one) => isAdmin(group, one.name) && !includesDevice(removed, one))
   return [
-    ...dropped.map((device) => ({ kind: 'dropped', device }) as const),
+    ...[...blocking, ...dropped].map((device) => ({ kind: 'dropped', device }) as const),
     ...listed.map((device) => ({ kind: 'listed', device }) as const),
   ]
 }

@@ -54,6 +54,8 @@ export interface GroupDescription extends GroupMetadata {
   readonly olderDevices: readonly Uint8Array[]
   /** Undefined unless every leaf has the capability `upkeepType`. */
   readonly upkeep: Upkeep | undefined
+  /** In a group with admins, the keys of devices whose leaves lack that capability. */
+  readonly devicesWithoutUpkeep: readonly Uint8Array[]
 }
 
 export interface Upkeep {
@@ -127,18 +129,22 @@ export async function createGroup(
 export function describeGroup(group: MlsGroupHandle): GroupDescription {
   const state = requireUnspentState(group)
   const members = membersOf(state.ratchetTree)
-  const older = (state.roles ? members : []).filter(({ leafIndex }) => {
-    const node = state.ratchetTree[leafIndex * 2]
-    return node?.nodeType === 'leaf' && !node.leaf.capabilities.extensions.includes(rolesType)
-  })
+  const devicesWithout = (type: number): Uint8Array[] =>
+    (state.roles ? members : []).flatMap(({ leafIndex, deviceKey }) => {
+      const node = state.ratchetTree[leafIndex * 2]
+      const isLacking =
+        node?.nodeType === 'leaf' && !node.leaf.capabilities.extensions.includes(type)
+      return isLacking ? [deviceKey] : []
+    })
   return {
     ...groupMetadataOf(state.groupContext),
     groupId: state.groupContext.groupId,
     epoch: Number(state.groupContext.epoch),
     members,
     roles: state.roles,
-    olderDevices: older.map(({ deviceKey }) => deviceKey),
+    olderDevices: devicesWithout(rolesType),
     upkeep: upkeepOf(state.ratchetTree),
+    devicesWithoutUpkeep: devicesWithout(upkeepType),
     ownLeaf: state.privatePath.leafIndex,
     isActive: state.groupActiveState.kind === 'active',
   }

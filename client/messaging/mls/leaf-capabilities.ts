@@ -14,7 +14,6 @@ import {
   signedRequestType,
   streamsType,
   textStateType,
-  upkeepType,
 } from './key-packages.js'
 
 export function lacksSecretOrders({ capabilities }: LeafNode): boolean {
@@ -65,11 +64,6 @@ export function supportsAlbumsAndSync(group: MlsGroupHandle, leafIndex: number):
 /** Whether a member's leaf says that its client accepts numbered contents, and requests those that it has missed. */
 export function supportsStreams(group: MlsGroupHandle, leafIndex: number): boolean {
   return hasCapability(group, leafIndex, streamsType)
-}
-
-/** Whether a member's leaf says that its client follows moves, and lets any member maintain the devices of others. */
-export function supportsUpkeep(group: MlsGroupHandle, leafIndex: number): boolean {
-  return hasCapability(group, leafIndex, upkeepType)
 }
 
 function hasCapability(group: MlsGroupHandle, leafIndex: number, type: number): boolean {

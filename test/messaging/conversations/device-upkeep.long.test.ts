@@ -5,7 +5,7 @@ import { createWorld, Device, openUser, register } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { closeAll } from './three-members.js'
 
-const [hourMs, dayMs] = [3_600_000, 86_400_000]
+const [minuteMs, hourMs, dayMs] = [60_000, 3_600_000, 86_400_000]
 
 /** Returns a group of carol, mallory and bob, in which only the absent admin alice may invite. */
 async function withoutAdmin(t: Test, { hasReleasedClient = false } = {}) {
@@ -23,7 +23,7 @@ async function withoutAdmin(t: Test, { hasReleasedClient = false } = {}) {
     { hasAdmins: true },
   )
   await alice.messenger.changeRoles(key, { restrict: ['invite'] })
-  await clock.pass(60_000)
+  await clock.pass(minuteMs)
   for (const member of all.slice(1)) await member.messenger.acceptRequest(key)
   await bob.messenger.sendGroup(key, 'Hello')
   await clock.pass(2 * hourMs)
@@ -88,6 +88,75 @@ t.test('beside a released client, a new device waits for the admin', async (t) =
   )
 })
 
+t.test('a released client that has retired does not make a new device wait', async (t) => {
+  const { clock, office, all, bob, mallory, key, replaceCarol, readsBob, leavesOf } =
+    await withoutAdmin(t, {
+      hasReleasedClient: true,
+    })
+  all.pop()?.kill()
+  office.retire('olga')
+  await clock.pass(7 * hourMs)
+  const fresh = await replaceCarol()
+  await clock.pass(7 * hourMs)
+  t.ok(await readsBob(fresh))
+  t.strictSame(await leavesOf('carol'), [fresh.signer.publicKey])
+  t.equal(
+    (await mallory.memory.get('groups', key))?.epoch,
+    (await bob.memory.get('groups', key))?.epoch,
+  )
+  t.strictSame(mallory.warnings(), [])
+})
+
+t.test('a member replaces the lost device of a name that has used a released client', async (t) => {
+  const { world, clock, all, readsBob, leavesOf } = await withoutAdmin(t, {
+    hasReleasedClient: true,
+  })
+  const lost = all.pop() as Device
+  lost.kill()
+  const fresh = new Device(world, 'olga')
+  register(world, 'olga', [fresh], 2, lost.signer.publicKey)
+  await fresh.open()
+  all.push(fresh)
+  await clock.pass(7 * hourMs)
+  t.ok(await readsBob(fresh))
+  t.strictSame(await leavesOf('olga'), [fresh.signer.publicKey])
+})
+
+const forgery = { remove: 'carol', plant: 'carol', isPosted: true }
+
+t.test('beside a released client, a forged device is refused', async (t) => {
+  const { clock, all, carol, mallory, key, readsBob, leavesOf } = await withoutAdmin(t, {
+    hasReleasedClient: true,
+  })
+  await forgeCommit(mallory, key, [], forgery)
+  await clock.pass(dayMs)
+  t.strictSame(await leavesOf('carol'), [carol.signer.publicKey])
+  t.ok(await readsBob(carol))
+  t.ok(await readsBob(all.at(-1) as Device))
+})
+
+for (const days of [2, 20])
+  t.test(
+    `a released client retires, and a member reads that forgery ${days} days late`,
+    async (t) => {
+      const { clock, office, all, bob, carol, mallory, key, readsBob, leavesOf } =
+        await withoutAdmin(t, {
+          hasReleasedClient: true,
+        })
+      office.keepCommitLog()
+      await bob.messenger.close()
+      await forgeCommit(mallory, key, [], forgery)
+      await clock.pass(dayMs)
+      all.pop()?.kill()
+      office.retire('olga')
+      await clock.pass((days - 1) * dayMs)
+      await bob.open()
+      await clock.pass(3 * hourMs)
+      t.strictSame(await leavesOf('carol'), [carol.signer.publicKey])
+      t.ok(await readsBob(carol))
+    },
+  )
+
 t.test("a member repeats the admin's invitation after it has expired", async (t) => {
   const { world, clock, all, alice, key, readsBob } = await withoutAdmin(t)
   const dave = await openUser(world, 'dave')
@@ -111,7 +180,7 @@ for (const [attack, change] of Object.entries({
     const { clock, bob, mallory, key } = await withoutAdmin(t)
     const before = await bob.memory.get('groups', key)
     await forgeCommit(mallory, key, [bob], change)
-    await clock.pass(60_000)
+    await clock.pass(minuteMs)
     t.equal((await bob.memory.get('groups', key))?.epoch, before?.epoch)
     t.match(bob.warnings().join(), /'mallory' tried a change/)
   })
@@ -130,7 +199,7 @@ t.test('a member cannot take over as admin by displacing a longer-standing one',
   const { clock, alice, bob, carol, mallory, key } = await withoutAdmin(t)
   await alice.open()
   await alice.messenger.leave(key)
-  await clock.pass(60_000)
+  await clock.pass(minuteMs)
   await forgeCommit(mallory, key, [bob, carol], { remove: 'carol', plant: 'carol' })
   await clock.pass(10_000)
   await forgeCommit(mallory, key, [bob], {

@@ -3,6 +3,7 @@
 import t from 'tap'
 import { countGapNotes, day, hour } from './gaps.js'
 import { createWorld, Device, openUser, register } from './people.js'
+import { recover } from './recover.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { closeAll } from './three-members.js'
 
@@ -72,3 +73,46 @@ for (const { creator, title } of stories)
       t.equal(await countGapNotes(one, one.messenger.currentGroup(key)), 0)
     }
   })
+
+t.test("a recovered member gets in while the retired admin's successor is away", async (t) => {
+  const place = createWorld(5064)
+  const { clock, office } = place
+  const [alice] = await openReleasedDevices(place, 'alice', await loadReleasedMessenger('cc07c4f'))
+  const [bob, carol, lost] = [
+    await openUser(place, 'bob'),
+    await openUser(place, 'carol'),
+    await openUser(place, 'dave'),
+  ]
+  t.teardown(() => closeAll([bob, carol]))
+  const key = await alice.messenger.createGroup('Walks', ['bob', 'carol', 'dave'], {
+    hasAdmins: true,
+  })
+  await clock.pass(hour)
+  for (const one of [bob, carol, lost]) await one.messenger.acceptRequest(key)
+  await lost.messenger.sendGroup(key, 'Hello')
+  await clock.pass(3 * hour)
+  await bob.messenger.close()
+  alice.kill()
+  office.retire('alice')
+  await clock.pass(20 * day)
+  const send = (one, text) => one.messenger.sendGroup(one.messenger.currentGroup(key), text)
+  const textsAt = (one) => one.texts(one.messenger.currentGroup(key))
+
+  const dave = await recover(t, place, lost)
+  await clock.pass(7 * hour)
+  await carol.messenger.accept('dave')
+  await clock.pass(12 * hour)
+  await dave.messenger.acceptRequest(key)
+  await send(dave, 'I am back')
+  await clock.pass(hour)
+  t.strictSame(await textsAt(carol), ['Hello', 'I am back'])
+
+  await clock.pass(20 * day)
+  await bob.open()
+  await clock.pass(day)
+  await bob.messenger.accept('dave')
+  await clock.pass(4 * day)
+  await send(bob, 'So am I')
+  await clock.pass(hour)
+  for (const one of [bob, carol, dave]) t.equal((await textsAt(one)).at(-1), 'So am I', one.name)
+})

@@ -48,6 +48,8 @@ export interface GroupRow extends Row {
   readonly planted?: readonly Uint8Array[]
   /** Present if the clients of all devices let any member maintain devices, and can move to another sequencer. */
   readonly upkeep?: Upkeep | undefined
+  /** Otherwise, in a group with admins, the keys of the devices whose clients do not. Rows of 0.3.0 have neither field. */
+  readonly devicesWithoutUpkeep?: readonly Uint8Array[]
   readonly removals?: readonly AnnouncedRemoval[]
   /** The members that temporarily have no device in the group (`../../groups/departures.ts`). */
   readonly awaited?: readonly string[]
