@@ -88,6 +88,8 @@ export interface Message {
   readonly isBrought?: boolean
   /** The edit history. Absent if `text` is still the original. */
   readonly edited?: EditedText
+  /** True if this device has missed an edit, which its author no longer has. `text` may then be outdated. */
+  readonly isEditMissing?: boolean
   /** The reactions, at most one per name, sorted by name. Absent if there are none. */
   readonly reactions?: readonly Reaction[]
 }

@@ -60,6 +60,7 @@ export function messageToChatItem(
     isAlarming:
       isDoubtful ||
       message.isAfterRemoval === true ||
+      message.isEditMissing === true ||
       hasFailed ||
       note === 'key-changed' ||
       note === 'messages-lost',

@@ -376,6 +376,8 @@ export class Simulation {
     await checkRowCounts(this, true)
     await this.updates.reportDifferencesOnDevices((update, reader) => {
       const view = this.judge?.facts.viewOf(reader)
+      const written = this.ledger.find(update.text)
+      if (written && this.judge?.facts.showsLostEdit(reader, written)) return true
       return view !== undefined && hasExpiredBeforeJoining(update, view)
     })
     await this.files.reportUnfinishedUploads()

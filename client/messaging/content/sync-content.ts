@@ -1,7 +1,7 @@
 /** The contents by which a device gets what it has missed. They must be sent only to devices with the capability 0xF534. */
 
 import { expectLength, expectTimestampMs } from '../../../proto/codec.js'
-import { groupIdBytes } from '../../../proto/limits.js'
+import { groupIdBytes, messageIdBytes } from '../../../proto/limits.js'
 import { expectNormalName } from '../../../proto/names/names.js'
 import type * as wire from '../../../proto/wire.js'
 import type { NumberRange } from './content-extensions.js'
@@ -23,6 +23,12 @@ export interface GapRequestContent {
   readonly isKeyReused: boolean
 }
 
+/** Identifies an edit whose text is no longer available, and its message. */
+export interface LostEdit {
+  readonly id: Uint8Array
+  readonly of: Uint8Array
+}
+
 /** Settles one or more numbers of a stream. */
 export interface StreamEntry extends NumberRange {
   readonly previousTag: number
@@ -30,6 +36,8 @@ export interface StreamEntry extends NumberRange {
   readonly content?: Uint8Array
   /** True if the numbers held contents that the sender no longer supplies. */
   readonly isLost?: boolean
+  /** Set if the number held an edit of a message that the sender no longer has. The recipient may still show that message. */
+  readonly lostEdit?: LostEdit
   /** True if a message that is passed on came with a key that the user had not accepted. */
   readonly isDoubtful?: boolean
   /** For the user's own message, its recipients with and without a receipt. */
@@ -140,10 +148,18 @@ function entryFromWire(entry: wire.StreamEntry.$Properties): StreamEntry {
     previousTag: entry.previousTag ?? 0,
     ...(content && { content }),
     isLost: !!entry.isLost,
+    ...(entry.lostEdit && { lostEdit: lostEditFromWire(entry.lostEdit) }),
     ...(entry.isDoubtful && { isDoubtful: true }),
     arrivedAtMs: expectTimestampMs(entry.arrivedAtMs, 'Arrived at'),
     changedAtMs: expectTimestampMs(entry.changedAtMs, 'Changed at'),
     confirmedBy: (entry.confirmedBy ?? []).map((name) => expectNormalName(name)),
     unconfirmedBy: (entry.unconfirmedBy ?? []).map((name) => expectNormalName(name)),
+  }
+}
+
+function lostEditFromWire({ id, of }: wire.LostEdit.$Properties): LostEdit {
+  return {
+    id: expectLength(id ?? new Uint8Array(), messageIdBytes, 'Edit id'),
+    of: expectLength(of ?? new Uint8Array(), messageIdBytes, 'Edited message'),
   }
 }

@@ -1,34 +1,39 @@
-/** Keeps reactions and deletions that arrive before the message they refer to. */
+/** Keeps reactions, deletions and reports of lost edits that arrive before the message they refer to. */
 
 import { deletedMessageIdsMax } from '../runtime/limits.js'
 import type { HistoryRow, SeenRow } from '../store/rows/history-rows.js'
 import { earlyUpdates } from '../store/seen-records.js'
 import type { Transaction } from '../store/transactions.js'
 
-export type EarlyUpdates = Pick<SeenRow, 'reactions' | 'isDeleted'>
+export type EarlyUpdates = Pick<SeenRow, 'reactions' | 'isDeleted' | 'lostEdit'>
 
 /**
- * Returns the reactions and the deletion that have arrived for a message that is not stored.
+ * Returns the updates that have arrived for a message that is not stored.
  * @param text The key that the message's history row would have.
  */
 export async function findEarlyUpdates(
   transaction: Transaction,
   text: string,
 ): Promise<EarlyUpdates> {
-  const { reactions, isDeleted } = (await earlyUpdates.get(transaction, text)) ?? {}
-  return { ...(reactions && { reactions }), ...(isDeleted && { isDeleted }) }
+  const { reactions, isDeleted, lostEdit } = (await earlyUpdates.get(transaction, text)) ?? {}
+  return {
+    ...(reactions && { reactions }),
+    ...(isDeleted && { isDeleted }),
+    ...(lostEdit && { lostEdit }),
+  }
 }
 
 /**
- * Like `findEarlyUpdates`, but for a message that is being stored. The reactions are removed here, because its history
- * row holds them from then on.
+ * Like `findEarlyUpdates`, but for a message that is being stored. All but a deletion are removed here, because its
+ * history row holds them from then on.
  */
 export async function consumeEarlyUpdates(
   transaction: Transaction,
   text: string,
 ): Promise<EarlyUpdates> {
   const early = await findEarlyUpdates(transaction, text)
-  if (early.reactions && !early.isDeleted) earlyUpdates.remove(transaction, text)
+  if ((early.reactions || early.lostEdit) && !early.isDeleted)
+    earlyUpdates.remove(transaction, text)
   return early
 }
 

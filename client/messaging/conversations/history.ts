@@ -12,7 +12,7 @@ import type { EditedText, Message } from '../events.js'
 import { absentSinceMs } from '../membership/own-absence.js'
 import { historyPageMax } from '../runtime/limits.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
-import { lastEdit } from '../store/message-versions.js'
+import { lacksEdit, lastEdit } from '../store/message-versions.js'
 import type {
   Delivery,
   HistoryRow,
@@ -119,7 +119,7 @@ export async function addMessageToHistory(
     ...others
   } = input
   const key = messageKeyOf(conversation, sender, id)
-  const { reactions } = isWrittenHere ? {} : await consumeEarlyUpdates(transaction, key)
+  const { reactions, lostEdit } = isWrittenHere ? {} : await consumeEarlyUpdates(transaction, key)
   const row: HistoryRow = {
     key,
     shelf: conversation,
@@ -136,6 +136,7 @@ export async function addMessageToHistory(
     ...(deliveries && { deliveries }),
     ...(isDoubtful && { isDoubtful }),
     ...(reactions && { reactions }),
+    ...(lostEdit && { lostEdit }),
     ...(lifetime && { lifetime }),
   }
   putNewRowAndEmit(transaction, row)
@@ -330,6 +331,7 @@ export function messageFromRow(row: HistoryRow): Message {
     ...(isAfterRemoval && { isAfterRemoval }),
     ...(isBrought && { isBrought }),
     ...(edited && { edited }),
+    ...(lacksEdit(row) && { isEditMissing: true }),
     ...(reactions.length > 0 && { reactions }),
     ...(deliveries && deliveryFieldsOf(deliveries)),
   }

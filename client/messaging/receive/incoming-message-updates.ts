@@ -1,4 +1,4 @@
-/** Handles incoming reactions and deletions. `incoming-texts.ts` handles edits. */
+/** Handles incoming reactions, deletions and reports of lost edits. `incoming-texts.ts` handles edits. */
 
 import {
   acceptOrWithholdUpdate,
@@ -7,6 +7,7 @@ import {
 } from '../account/message-context.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import type { DeletionContent, ReactionContent } from '../content/content.js'
+import type { LostEdit } from '../content/sync-content.js'
 import { findEarlyUpdates, storeEarlyUpdates } from '../conversations/early-message-updates.js'
 import { putChangedMessage } from '../conversations/history.js'
 import { eraseDeletedMessage } from '../conversations/message-removal.js'
@@ -16,7 +17,7 @@ import { mayAdminDelete } from '../membership/admin-deletions.js'
 import { isAdmin } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { scheduleReceipt } from '../send/receipts.js'
-import { tombstoneOf } from '../store/message-versions.js'
+import { lacksEdit, tombstoneOf } from '../store/message-versions.js'
 import type { Transaction } from '../store/transactions.js'
 
 export async function handleReaction(
@@ -33,7 +34,7 @@ export async function handleReaction(
   const reaction = { emoji, atMs: sentAtMs }
   const reactions = mergeReactionIfNewer(before.reactions, sender.name, reaction)
   if (reactions === undefined || before.isDeleted) return
-  if (row === undefined) storeEarlyUpdates(transaction, key, { reactions })
+  if (row === undefined) storeEarlyUpdates(transaction, key, { ...before, reactions })
   else if (row.kind === 'text' && row.amends === undefined)
     putChangedMessage(transaction, { ...row, reactions })
 }
@@ -78,4 +79,23 @@ export async function handleDeletion(
     ...tombstoneOf(row),
     ...(!isByWriter && { names: [sender.name] }),
   })
+}
+
+/** Marks a message whose edit can no longer be supplied, so that its text does not appear as the author's last version. */
+export async function handleLostEdit(
+  transaction: Transaction,
+  conversation: string,
+  author: string,
+  { id: lostEdit, of }: LostEdit,
+): Promise<void> {
+  const key = await findMessageKey(transaction, conversation, author, of, author)
+  const row = await transaction.get('history', key)
+  if (row === undefined) {
+    // Another of our devices may still pass the message on.
+    const early = await findEarlyUpdates(transaction, key)
+    if (!early.isDeleted) storeEarlyUpdates(transaction, key, { ...early, lostEdit })
+  } else if (row.kind === 'text' && !row.isDeleted && !row.amends && !lacksEdit(row)) {
+    const marked = { ...row, lostEdit }
+    if (lacksEdit(marked)) putChangedMessage(transaction, marked)
+  }
 }

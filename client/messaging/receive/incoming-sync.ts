@@ -52,7 +52,7 @@ import {
 import { scheduleAnswer } from '../sync/reports.js'
 import { requestUnknownGroups } from '../sync/shared-groups.js'
 import { isSetting } from '../sync/snapshot.js'
-import { handleDeletion, handleReaction } from './incoming-message-updates.js'
+import { handleDeletion, handleLostEdit, handleReaction } from './incoming-message-updates.js'
 import { handleText } from './incoming-texts.js'
 
 /**
@@ -284,6 +284,7 @@ async function applyEntry(
     tag,
     previousTag,
     content: bytes,
+    lostEdit,
     confirmedBy = [],
     unconfirmedBy = [],
   }: StreamEntry,
@@ -302,6 +303,7 @@ async function applyEntry(
       isWithheld,
       atMs,
     })
+  if (lostEdit) await handleLostEdit(transaction, key, sender.name, lostEdit)
   if (bytes === undefined)
     return record(undefined, arrivedAtMs, mayBeOnOwnDevice(deps, transaction, context, last))
   const content = tryDecodeContent(bytes)

@@ -21,6 +21,11 @@ export function lastEdit({ versions }: HistoryRow): MessageVersion | undefined {
   return versions?.at(-1)
 }
 
+/** Whether the message has an edit that this device knows of, but has not received. */
+export function lacksEdit({ lostEdit, versions = [] }: HistoryRow): boolean {
+  return lostEdit !== undefined && !versions.some(({ id }) => equalBytes(id, lostEdit))
+}
+
 /** Returns the row with a version added, or undefined if the version is known already or the message was deleted. */
 export function withVersionIfNew(row: HistoryRow, version: MessageVersion): HistoryRow | undefined {
   const before = versionsOf(row)

@@ -294,15 +294,18 @@ async function entryOf(
   message: HistoryRow | undefined,
 ): Promise<StreamEntry> {
   const { deps, transaction, key, reader } = selection
-  const { place = 0, tag, previousTag, id } = row
+  const { place = 0, tag, previousTag, id, target } = row
   const empty = { first: place, last: place, tag, previousTag }
+  // The reader's copy can outlive ours, because its timer starts when it is read.
+  if (!message && id && target?.what === 'version' && !equalBytes(id, target.id))
+    return { ...empty, lostEdit: { id, of: target.id } }
   const content = encodeIfValid(rebuildContent(author, row, message))
   if (content === undefined || id === undefined) return empty
   const entry = { ...empty, content }
   if (reader.name !== deps.name) {
     // Only the device that wrote an update has its row. Elsewhere, an edit counts as addressed to the readers of its message.
     const isWrittenHere = equalBytes(device, deps.engine.deviceKey)
-    if (!isWrittenHere && row.target?.what !== 'version') return entry
+    if (!isWrittenHere && target?.what !== 'version') return entry
     const sent = isWrittenHere
       ? await transaction.get('history', messageKeyOf(key, author, id))
       : message

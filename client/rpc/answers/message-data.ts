@@ -36,6 +36,7 @@ export function messageDataWithPosition(message: Message, ownName: string | unde
     file: fileMetadataWithoutKey(message),
     upload: upload && uploadToJson(upload),
     edited: editHistoryToJson(message),
+    isEditMissing: message.isEditMissing,
     reactions,
     place: message.place,
   }

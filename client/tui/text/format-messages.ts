@@ -29,6 +29,7 @@ interface MessageStatusFields extends DeliveryProgress {
   readonly isAfterRemoval?: boolean | undefined
   readonly upload?: Upload | undefined
   readonly edited?: DeliveryProgress | undefined
+  readonly isEditMissing?: boolean | undefined
 }
 
 /** The fields of a message that are needed to print it. */
@@ -73,7 +74,8 @@ export function formatStatusRemarks(message: MessageStatusFields): string {
   const removal = message.isAfterRemoval
     ? 'from a device that was removed, possibly before it wrote this'
     : undefined
-  const remarks = [edited && 'edited', removal, state, formatUploadState(upload)]
+  const missing = message.isEditMissing ? 'an edit did not arrive' : undefined
+  const remarks = [edited && 'edited', missing, removal, state, formatUploadState(upload)]
   return remarks.filter((one) => one !== undefined).join(', ')
 }
 

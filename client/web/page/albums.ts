@@ -54,6 +54,7 @@ export function messageOfEntry({ messages: parts }: LogEntry): Message {
     reactions: [...new Map(reactions.map((one) => [`${one.name} ${one.emoji}`, one])).values()],
     isDoubtful: parts.some((part) => part.isDoubtful),
     ...(parts.some((part) => part.isAfterRemoval) && { isAfterRemoval: true }),
+    ...(parts.some((part) => part.isEditMissing) && { isEditMissing: true }),
     ...(parts.some((part) => part.isBrought) && { isBrought: true }),
     ...(replyTo && { replyTo }),
   }

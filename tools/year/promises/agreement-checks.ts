@@ -165,7 +165,12 @@ export class AgreementChecks {
       valueOn: (device) => {
         const copy = facts.viewOf(device).copies.get(text)
         if (copy === undefined || copy.isRemoved) return undefined
-        return copy.message.note ?? copy.message.text.slice(0, 60).replace('\n', ' ')
+        if (facts.showsLostEdit(device, message)) {
+          this.verdicts.excuse('deleted', `edit ${text} ${device.id}`)
+          return undefined
+        }
+        const mark = copy.message.isEditMissing ? ' (edit missing)' : ''
+        return copy.message.note ?? copy.message.text.slice(0, 60).replace('\n', ' ') + mark
       },
     })
   }

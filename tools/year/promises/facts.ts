@@ -212,6 +212,15 @@ export class Facts {
     })
   }
 
+  /** Whether a device says that it lacks an edit, and the author has deleted that message, or it has disappeared for her. */
+  showsLostEdit(device: Device, message: TrackedMessage): boolean {
+    const { from, text } = message
+    return (
+      this.viewOf(device).shown(text)?.isEditMissing === true &&
+      (this.hasDisappearedFor(from, text) || this.simulation.ledger.isDeletedBy(message, from))
+    )
+  }
+
   get formerViews(): DeviceView[] {
     return [...this.#views].flatMap(([one, view]) => (this.isOwned(one) ? [] : view))
   }

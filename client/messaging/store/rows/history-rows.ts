@@ -168,6 +168,8 @@ export interface HistoryRow extends Row, Presentation {
   readonly reactions?: Reactions
   /** The versions of an edited message, oldest first. The last is the current one. */
   readonly versions?: readonly MessageVersion[]
+  /** The id of an edit that another device could no longer supply. It counts while `versions` lacks it. */
+  readonly lostEdit?: Uint8Array
   /** For a message that was edited on this device, the delivery state of the last edit by recipient name. */
   readonly editDeliveries?: Readonly<Record<string, Delivery>>
   /** True if the message was deleted for all members. None of its content remains in the row. */
@@ -191,10 +193,11 @@ export interface HistoryRow extends Row, Presentation {
 /** A record of any kind in `../seen-records.ts`. The position is its sequence number. */
 export interface SeenRow extends Row {
   /**
-   * The reactions to, or the deletion of, a message that has not arrived yet (`../../conversations/early-message-updates.ts`).
+   * The reactions to a message that has not arrived yet, its deletion, and a lost edit (`../../conversations/early-message-updates.ts`).
    */
   readonly reactions?: Reactions
   readonly isDeleted?: boolean
+  readonly lostEdit?: Uint8Array
   /** When another device of ours read a message that has not arrived here yet. */
   readonly readAtMs?: number
 }

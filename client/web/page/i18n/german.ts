@@ -114,6 +114,8 @@ export const german: Translations = {
     doubtful: 'Vielleicht von jemand anderem: Der Schlüssel des Absenders hatte sich geändert.',
     afterRemoval:
       'Das kam von einem Gerät, das entfernt wurde, möglicherweise schon vor dieser Nachricht.',
+    editMissing:
+      'Eine Bearbeitung dieser Nachricht ist nicht angekommen. Der Text kann veraltet sein.',
   },
   files: {
     attach: 'Anhängen',

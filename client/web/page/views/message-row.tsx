@@ -195,6 +195,7 @@ export function MessageRow(props: MessageRowProps) {
         </div>
         {isDoubtful && <p class="doubtful">{talk.doubtful}</p>}
         {message.isAfterRemoval && <p class="doubtful">{talk.afterRemoval}</p>}
+        {message.isEditMissing && <p class="doubtful">{talk.editMissing}</p>}
         {isHistoryOpen.value && edited !== undefined && <EditHistory edited={edited} />}
         {showsDeliveries && <RecipientDeliveryList progress={progress} />}
         {hasFailed && (
