@@ -5,6 +5,7 @@ import { deliveryFieldsOf } from '../../client/messaging/conversations/delivery-
 import {
   formatDeliveryPerRecipient,
   formatDeliveryState,
+  formatStatusRemarks,
 } from '../../client/tui/text/format-messages.js'
 
 const confirmed = { state: 'delivered' } as const
@@ -37,4 +38,12 @@ t.test('the line of each recipient uses the same words', async (t) => {
     'c: not confirmed',
     'd: expired (Away.)',
   ])
+})
+
+t.test('a message that lacks an edit says so', async (t) => {
+  t.equal(formatStatusRemarks({ isEditMissing: true }), 'an edit did not arrive')
+  t.equal(
+    formatStatusRemarks({ edited: {}, isEditMissing: true }),
+    'edited, an edit did not arrive',
+  )
 })

@@ -52,10 +52,10 @@ t.test('an album hides no caption, reaction or warning of its pictures', async (
   const parts = [
     part(0, { reactions }),
     part(1, { key: 'b', text: 'Look' }),
-    part(2, { reactions, isDoubtful: true }),
+    part(2, { reactions, isDoubtful: true, isEditMissing: true }),
   ]
   matches(t, logEntriesOf(parts as Message[]).map(messageOfEntry), [
-    { key: 'b', text: 'Look', reactions, isDoubtful: true },
+    { key: 'b', text: 'Look', reactions, isDoubtful: true, isEditMissing: true },
   ])
 })
 

@@ -252,3 +252,29 @@ t.test('answers without a new message count as a large gap only after a restore'
   t.notOk(isInLargeGap(['lost'], 25))
   t.notOk(isInLargeGap([], 100))
 })
+
+t.test(
+  'a missing edit is excused only with a mark, and if its author has lost the message',
+  async (t) => {
+    const isExcused = ({ isEditMissing = true, hasEnded = false, deletedBy = '' }) => {
+      const facts = new Facts(
+        {
+          town: { time: { beforeAdvance() {} } },
+          people: [],
+          ledger: { isDeletedBy: (_, name) => name === deletedBy },
+          lifetimes: { hasEndedForAuthor: () => hasEnded },
+        },
+        {},
+      )
+      const reader = {}
+      const copy = { message: { kind: 'text', isEditMissing }, isRemoved: false }
+      facts.viewOf(reader).copies.set('one', copy)
+      return facts.showsLostEdit(reader, { text: 'one', from: 'alice' })
+    }
+    t.ok(isExcused({ hasEnded: true }))
+    t.ok(isExcused({ deletedBy: 'alice' }))
+    t.notOk(isExcused({}))
+    t.notOk(isExcused({ deletedBy: 'carol' }))
+    t.notOk(isExcused({ hasEnded: true, isEditMissing: false }))
+  },
+)
