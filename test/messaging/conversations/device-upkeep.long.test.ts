@@ -1,5 +1,6 @@
 /** Tests that members maintain each other's devices while the admin is away, and what a hostile member gains by that. */
 import t, { type Test } from 'tap'
+import { whileLosing } from './gaps.js'
 import { forgeCommit } from './hostile.js'
 import { createWorld, Device, openUser, register } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
@@ -107,6 +108,18 @@ t.test('a released client that has retired does not make a new device wait', asy
   t.strictSame(mallory.warnings(), [])
 })
 
+t.test('a waiting device is added once the released client has retired', async (t) => {
+  const { clock, office, all, replaceCarol, readsBob } = await withoutAdmin(t, {
+    hasReleasedClient: true,
+  })
+  const olga = all.pop()
+  const fresh = await replaceCarol()
+  olga?.kill()
+  office.retire('olga')
+  await clock.pass(14 * hourMs)
+  t.ok(await readsBob(fresh))
+})
+
 t.test('a member replaces the lost device of a name that has used a released client', async (t) => {
   const { world, clock, all, readsBob, leavesOf } = await withoutAdmin(t, {
     hasReleasedClient: true,
@@ -121,6 +134,24 @@ t.test('a member replaces the lost device of a name that has used a released cli
   t.ok(await readsBob(fresh))
   t.strictSame(await leavesOf('olga'), [fresh.signer.publicKey])
 })
+
+t.test(
+  'a rival commit is judged by the leaves from before the removal of a retired client',
+  async (t) => {
+    const { clock, office, all, alice, bob, carol, mallory, key, leavesOf } = await withoutAdmin(
+      t,
+      { hasReleasedClient: true },
+    )
+    await Promise.all([carol.messenger.close(), mallory.messenger.close()])
+    all.pop()?.kill()
+    office.retire('olga')
+    await clock.pass(7 * hourMs)
+    await whileLosing(bob, () => forgeCommit(mallory, key, [], { plant: 'carol', isPosted: true }))
+    await forgeCommit(alice, key, [bob], { remove: 'olga' })
+    await clock.pass(hourMs)
+    t.equal((await leavesOf('olga'))?.length, 1, 'the removal has lost its slot')
+  },
+)
 
 const forgery = { remove: 'carol', plant: 'carol', isPosted: true }
 

@@ -205,8 +205,12 @@ export async function forgeCommit(
       envelope,
     })
     if (name === creatorName) await mail.postInOrder(outgoing, order, sequencerNodeKey, deadline)
-    else await mail.post(outgoing, deadline)
+    else await mail.post(outgoing, deadline).catch(ignoreRetiredName)
   }
+}
+
+function ignoreRetiredName(error: unknown): void {
+  if ((error as { code?: string }).code !== 'unknown-name') throw error
 }
 
 function engineOf({ name, signer, world }: Device) {

@@ -79,13 +79,13 @@ function judgeSlotCommitAgainstRoles(
       'before' in commit ? commit.before : (await transaction.get('states', group.key))?.state
     if (bytes === undefined) return 'counts'
     const state = decodeGroup(deps.engine, bytes)
-    const { members, roles, olderDevices, upkeep } = describeGroup(state)
+    const { members, roles, olderDevices, upkeep, devicesWithoutUpkeep } = describeGroup(state)
     const winner = await openWinningCommit(deps, state, group.creator, envelope)
     // Another member may have offered the same commit, and it has been judged already.
     if (roles === undefined || winner === undefined || equalBytes(winner, commit.commit))
       return 'counts'
     const received = await decryptAndVerifyMessage(deps.engine, state, winner)
-    const before = { ...group, members, roles, olderDevices, upkeep }
+    const before = { ...group, members, roles, olderDevices, upkeep, devicesWithoutUpkeep }
     // The author of the commit that we offer has passed over this slot, so the facts of that time count.
     const atMs = 'before' in commit ? commit.arrivedAtMs : undefined
     if (
