@@ -88,7 +88,7 @@ export interface Message {
   readonly isBrought?: boolean
   /** The edit history. Absent if `text` is still the original. */
   readonly edited?: EditedText
-  /** True if this device has missed an edit, which its author no longer has. `text` may then be outdated. */
+  /** True if this device has missed the last edit, and the device that it asked no longer had the message. `text` is then outdated. */
   readonly isEditMissing?: boolean
   /** The reactions, at most one per name, sorted by name. Absent if there are none. */
   readonly reactions?: readonly Reaction[]

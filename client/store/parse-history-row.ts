@@ -45,7 +45,9 @@ export function parseHistoryRow(row: JsonReader): HistoryRow {
     parseAlbumPart(one.nestedReader('album'), file !== undefined),
   )
   const versions = row.readIfPresent('versions', (one) => one.list('versions', parseMessageVersion))
-  const lostEdit = row.readIfPresent('lostEdit', (one) => one.bytes('lostEdit'))
+  const lostEditAtMs = row.readIfPresent('lostEditAtMs', (one) =>
+    one.requireInteger('lostEditAtMs'),
+  )
   const isDeleted = row.readIfPresent('isDeleted', (one) => one.requireBoolean('isDeleted'))
   const isBrought = row.readIfPresent('isBrought', (one) => one.requireBoolean('isBrought'))
   const lifetime = row.readIfPresent('lifetime', (one) =>
@@ -78,7 +80,7 @@ export function parseHistoryRow(row: JsonReader): HistoryRow {
     ...(isForwarded && { isForwarded }),
     ...(album !== undefined && { album }),
     ...(versions !== undefined && { versions }),
-    ...(lostEdit !== undefined && { lostEdit }),
+    ...(lostEditAtMs !== undefined && { lostEditAtMs }),
     ...(isDeleted !== undefined && { isDeleted }),
     ...(isBrought !== undefined && { isBrought }),
     ...(lifetime !== undefined && { lifetime }),

@@ -52,7 +52,7 @@ export async function populateHome(home: PortableHome) {
       },
       reactions: { bob: { emoji: '👍', atMs: 2 } },
       versions: [{ id: filled(1, 16), text: 'before', atMs: 1 }],
-      lostEdit: filled(9, 16),
+      lostEditAtMs: 2,
       isDeleted: true,
       lifetime: { seconds: 86_400, setAtMs: 1 },
       endsAtMs: 9_000_000_000_000,

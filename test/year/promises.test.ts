@@ -254,27 +254,35 @@ t.test('answers without a new message count as a large gap only after a restore'
 })
 
 t.test(
-  'a missing edit is excused only with a mark, and if its author has lost the message',
+  'a missing edit is excused only with a true mark, if its author has lost the message',
   async (t) => {
-    const isExcused = ({ isEditMissing = true, hasEnded = false, deletedBy = '' }) => {
+    const isExcused = ({
+      isEditMissing = true,
+      hasEnded = true,
+      deletedBy = '',
+      editedAtMs = 1,
+      deletedForAll = [],
+    }) => {
+      const ledger = {
+        isDeletedBy: (_, name) => name === deletedBy,
+        deletedForAll: new Set(deletedForAll),
+      }
+      const lifetimes = { hasEndedForAuthor: () => hasEnded }
       const facts = new Facts(
-        {
-          town: { time: { beforeAdvance() {} } },
-          people: [],
-          ledger: { isDeletedBy: (_, name) => name === deletedBy },
-          lifetimes: { hasEndedForAuthor: () => hasEnded },
-        },
+        { town: { time: { beforeAdvance() {} } }, people: [], ledger, lifetimes },
         {},
       )
-      const reader = {}
-      const copy = { message: { kind: 'text', isEditMissing }, isRemoved: false }
-      facts.viewOf(reader).copies.set('one', copy)
+      const reader = { name: 'bob' }
+      const message = { kind: 'text', isEditMissing, edited: { atMs: editedAtMs } }
+      facts.viewOf(reader).copies.set('one', { message, isRemoved: false })
+      facts.viewOf({ name: 'alice' }).copies.set('one', { message: { edited: { atMs: 2 } } })
       return facts.showsLostEdit(reader, { text: 'one', from: 'alice' })
     }
-    t.ok(isExcused({ hasEnded: true }))
-    t.ok(isExcused({ deletedBy: 'alice' }))
-    t.notOk(isExcused({}))
-    t.notOk(isExcused({ deletedBy: 'carol' }))
-    t.notOk(isExcused({ hasEnded: true, isEditMissing: false }))
+    t.ok(isExcused({}))
+    t.ok(isExcused({ hasEnded: false, deletedBy: 'alice' }))
+    t.notOk(isExcused({ hasEnded: false, deletedBy: 'carol' }))
+    t.notOk(isExcused({ isEditMissing: false }))
+    t.notOk(isExcused({ editedAtMs: 2 }))
+    t.notOk(isExcused({ deletedForAll: ['one'] }))
   },
 )

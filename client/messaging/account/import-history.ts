@@ -29,7 +29,12 @@ import { activeGroupOf, memberNamesOf, mlsGroupRowKeysOf } from '../membership/g
 import { conversationsMax, historyPageMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { LookupNeeded } from '../runtime/name-cache.js'
-import { tombstoneOf, versionsOf, withVersionIfNew } from '../store/message-versions.js'
+import {
+  tombstoneOf,
+  versionsOf,
+  withLostEdit,
+  withVersionIfNew,
+} from '../store/message-versions.js'
 import { positionMax } from '../store/positions.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
@@ -313,7 +318,7 @@ function isSameEvent(one: HistoryRow, { note, sender, text, names, place = 0 }: 
 }
 
 /**
- * Returns a transferred row with the reactions and receipts that reached this device before it.
+ * Returns a transferred row with the updates and receipts that reached this device before it.
  * @returns Undefined if the message has been deleted.
  */
 async function withEarlyUpdates(
@@ -332,7 +337,7 @@ async function withEarlyUpdates(
       (hasReceipt && deliveryAfterReport(delivery, reported, 'recipient')) || delivery
   }
   const { deliveries: _, ...others } = row
-  return withMergedReactions(
+  return withMergedUpdates(
     {
       ...others,
       direction: isOwn ? 'out' : 'in',
@@ -343,8 +348,11 @@ async function withEarlyUpdates(
   )
 }
 
-function withMergedReactions(row: HistoryRow, { reactions = {} }: Pick<HistoryRow, 'reactions'>) {
-  let after = row
+function withMergedUpdates(
+  row: HistoryRow,
+  { reactions = {}, lostEditAtMs }: Pick<HistoryRow, 'reactions' | 'lostEditAtMs'>,
+): HistoryRow {
+  let after = withLostEdit(row, lostEditAtMs)
   for (const [name, reaction] of Object.entries(reactions)) {
     const changed = mergeReactionIfNewer(after.reactions, name, reaction)
     if (changed !== undefined) after = { ...after, reactions: changed }
@@ -361,7 +369,7 @@ function mergeTransferredRow(before: HistoryRow, transferred: HistoryRow): Histo
   const further = withFurtherDeliveries(before, transferred)
   if (!before.isBrought) return further
   if (transferred.isDeleted) return tombstoneOf(before)
-  let after = withMergedReactions(further, transferred)
+  let after = withMergedUpdates(further, transferred)
   const versions = transferred.versions === undefined ? [] : versionsOf(transferred)
   for (const version of versions) after = withVersionIfNew(after, version) ?? after
   return after

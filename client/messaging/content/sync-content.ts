@@ -23,10 +23,11 @@ export interface GapRequestContent {
   readonly isKeyReused: boolean
 }
 
-/** Identifies an edit whose text is no longer available, and its message. */
+/** An edit whose text is not available. */
 export interface LostEdit {
-  readonly id: Uint8Array
+  /** The id of the edited message. */
   readonly of: Uint8Array
+  readonly editedAtMs: number
 }
 
 /** Settles one or more numbers of a stream. */
@@ -36,7 +37,7 @@ export interface StreamEntry extends NumberRange {
   readonly content?: Uint8Array
   /** True if the numbers held contents that the sender no longer supplies. */
   readonly isLost?: boolean
-  /** Set if the number held an edit of a message that the sender no longer has. The recipient may still show that message. */
+  /** An edit that the sender cannot supply: the content of this number, or an edit of the message that is passed on. */
   readonly lostEdit?: LostEdit
   /** True if a message that is passed on came with a key that the user had not accepted. */
   readonly isDoubtful?: boolean
@@ -157,9 +158,9 @@ function entryFromWire(entry: wire.StreamEntry.$Properties): StreamEntry {
   }
 }
 
-function lostEditFromWire({ id, of }: wire.LostEdit.$Properties): LostEdit {
+function lostEditFromWire({ of, editedAtMs }: wire.LostEdit.$Properties): LostEdit {
   return {
-    id: expectLength(id ?? new Uint8Array(), messageIdBytes, 'Edit id'),
     of: expectLength(of ?? new Uint8Array(), messageIdBytes, 'Edited message'),
+    editedAtMs: expectTimestampMs(editedAtMs, 'Edited at'),
   }
 }

@@ -5,7 +5,7 @@ import type { HistoryRow, SeenRow } from '../store/rows/history-rows.js'
 import { earlyUpdates } from '../store/seen-records.js'
 import type { Transaction } from '../store/transactions.js'
 
-export type EarlyUpdates = Pick<SeenRow, 'reactions' | 'isDeleted' | 'lostEdit'>
+export type EarlyUpdates = Pick<SeenRow, 'reactions' | 'isDeleted' | 'lostEditAtMs'>
 
 /**
  * Returns the updates that have arrived for a message that is not stored.
@@ -15,11 +15,11 @@ export async function findEarlyUpdates(
   transaction: Transaction,
   text: string,
 ): Promise<EarlyUpdates> {
-  const { reactions, isDeleted, lostEdit } = (await earlyUpdates.get(transaction, text)) ?? {}
+  const { reactions, isDeleted, lostEditAtMs } = (await earlyUpdates.get(transaction, text)) ?? {}
   return {
     ...(reactions && { reactions }),
     ...(isDeleted && { isDeleted }),
-    ...(lostEdit && { lostEdit }),
+    ...(lostEditAtMs && { lostEditAtMs }),
   }
 }
 
@@ -32,7 +32,7 @@ export async function consumeEarlyUpdates(
   text: string,
 ): Promise<EarlyUpdates> {
   const early = await findEarlyUpdates(transaction, text)
-  if ((early.reactions || early.lostEdit) && !early.isDeleted)
+  if ((early.reactions || early.lostEditAtMs) && !early.isDeleted)
     earlyUpdates.remove(transaction, text)
   return early
 }

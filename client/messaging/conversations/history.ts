@@ -119,7 +119,9 @@ export async function addMessageToHistory(
     ...others
   } = input
   const key = messageKeyOf(conversation, sender, id)
-  const { reactions, lostEdit } = isWrittenHere ? {} : await consumeEarlyUpdates(transaction, key)
+  const { reactions, lostEditAtMs } = isWrittenHere
+    ? {}
+    : await consumeEarlyUpdates(transaction, key)
   const row: HistoryRow = {
     key,
     shelf: conversation,
@@ -136,7 +138,7 @@ export async function addMessageToHistory(
     ...(deliveries && { deliveries }),
     ...(isDoubtful && { isDoubtful }),
     ...(reactions && { reactions }),
-    ...(lostEdit && { lostEdit }),
+    ...(lostEditAtMs && { lostEditAtMs }),
     ...(lifetime && { lifetime }),
   }
   putNewRowAndEmit(transaction, row)

@@ -17,7 +17,7 @@ import { mayAdminDelete } from '../membership/admin-deletions.js'
 import { isAdmin } from '../membership/permissions.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { scheduleReceipt } from '../send/receipts.js'
-import { lacksEdit, tombstoneOf } from '../store/message-versions.js'
+import { tombstoneOf, withLostEdit } from '../store/message-versions.js'
 import type { Transaction } from '../store/transactions.js'
 
 export async function handleReaction(
@@ -86,16 +86,18 @@ export async function handleLostEdit(
   transaction: Transaction,
   conversation: string,
   author: string,
-  { id: lostEdit, of }: LostEdit,
+  { of, editedAtMs }: LostEdit,
 ): Promise<void> {
+  const { kind, standing } = transaction.find('conversations', conversation) ?? {}
+  if (kind === 'pair' && transaction.find('contacts', author)?.isBlocked) return
   const key = await findMessageKey(transaction, conversation, author, of, author)
   const row = await transaction.get('history', key)
-  if (row === undefined) {
-    // Another of our devices may still pass the message on.
-    const early = await findEarlyUpdates(transaction, key)
-    if (!early.isDeleted) storeEarlyUpdates(transaction, key, { ...early, lostEdit })
-  } else if (row.kind === 'text' && !row.isDeleted && !row.amends && !lacksEdit(row)) {
-    const marked = { ...row, lostEdit }
-    if (lacksEdit(marked)) putChangedMessage(transaction, marked)
+  if (row?.kind === 'text' && !row.isDeleted && row.amends === undefined) {
+    const marked = withLostEdit(row, editedAtMs)
+    if (marked !== row) putChangedMessage(transaction, marked)
   }
+  // Another of our devices may still pass the message on. A stranger must not fill the table with such records.
+  if (row !== undefined || standing !== 'open') return
+  const early = await findEarlyUpdates(transaction, key)
+  if (!early.isDeleted) storeEarlyUpdates(transaction, key, withLostEdit(early, editedAtMs))
 }

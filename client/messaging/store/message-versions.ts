@@ -21,9 +21,18 @@ export function lastEdit({ versions }: HistoryRow): MessageVersion | undefined {
   return versions?.at(-1)
 }
 
-/** Whether the message has an edit that this device knows of, but has not received. */
-export function lacksEdit({ lostEdit, versions = [] }: HistoryRow): boolean {
-  return lostEdit !== undefined && !versions.some(({ id }) => equalBytes(id, lostEdit))
+/** Whether this device knows of a later edit than it has received. */
+export function lacksEdit(row: HistoryRow): boolean {
+  return row.lostEditAtMs !== undefined && row.lostEditAtMs > (lastEdit(row)?.atMs ?? -1)
+}
+
+/** Returns the row with the later of two lost edits. It is the same object if nothing changes. */
+export function withLostEdit<Updated extends Pick<HistoryRow, 'lostEditAtMs'>>(
+  row: Updated,
+  lostEditAtMs: number | undefined,
+): Updated {
+  const isLater = lostEditAtMs !== undefined && lostEditAtMs > (row.lostEditAtMs ?? -1)
+  return isLater ? { ...row, lostEditAtMs } : row
 }
 
 /** Returns the row with a version added, or undefined if the version is known already or the message was deleted. */

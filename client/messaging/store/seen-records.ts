@@ -42,7 +42,7 @@ export const seenEnvelopes = seenRecords('')
 export const seenLeaveNotes = seenRecords('left ')
 
 /** The reactions to, and the deletion of, a message that is not stored, by the key of the message. */
-export const earlyUpdates = seenRecords<'reactions' | 'isDeleted' | 'lostEdit'>(updatesPrefix)
+export const earlyUpdates = seenRecords<'reactions' | 'isDeleted' | 'lostEditAtMs'>(updatesPrefix)
 
 /** The receipts for a message of ours that is not stored yet, by `message key>recipient`. */
 export const earlyReceipts = {

@@ -107,7 +107,8 @@ export function putJournalRow(
 /** Returns the message that a content is or changes, if any. */
 export function targetOf(author: string, content: Content): JournalRow['target'] {
   if (content.kind === 'text') return { what: 'version', writer: author, id: content.id }
-  if (content.kind === 'edit') return { what: 'version', writer: author, id: content.of }
+  if (content.kind === 'edit')
+    return { what: 'version', writer: author, id: content.of, editedAtMs: content.editedAtMs }
   if (content.kind !== 'reaction' && content.kind !== 'deletion') return undefined
   return { what: content.kind, writer: content.writer ?? author, id: content.of }
 }

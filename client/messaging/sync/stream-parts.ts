@@ -18,6 +18,7 @@ import { answerBytesMax, journalRowsMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { resendAgeMsMax } from '../runtime/timings.js'
+import { lacksEdit } from '../store/message-versions.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { JournalRow, Reader, Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -192,6 +193,7 @@ async function forwardedPart(
         ...(await entryOf(selection, stream, row, message)),
         ...(isOwn && { arrivedAtMs, changedAtMs }),
         ...(message?.isDoubtful && { isDoubtful: true }),
+        ...(isOwn && message?.sender === stream.name && lostEditOf(message)),
       }
       // Only the device that wrote a message knows for certain whom it was for.
       const isWithheld = !isOwn && message && !message.isDeleted && entry.content === undefined
@@ -202,6 +204,11 @@ async function forwardedPart(
   }
   if (entries.length > 0) selection.bytes += framingBytes + stream.name.length
   return { name: stream.name, device: stream.device, entries, isReset: false }
+}
+
+function lostEditOf(message: HistoryRow): Pick<StreamEntry, 'lostEdit'> {
+  const { id: of, lostEditAtMs: editedAtMs = 0 } = message
+  return lacksEdit(message) ? { lostEdit: { of, editedAtMs } } : {}
 }
 
 /** Whether a content is a reaction that still waits for its message, given that the history lacks that message. */
@@ -297,8 +304,8 @@ async function entryOf(
   const { place = 0, tag, previousTag, id, target } = row
   const empty = { first: place, last: place, tag, previousTag }
   // The reader's copy can outlive ours, because its timer starts when it is read.
-  if (!message && id && target?.what === 'version' && !equalBytes(id, target.id))
-    return { ...empty, lostEdit: { id, of: target.id } }
+  if (!message && target?.editedAtMs !== undefined)
+    return { ...empty, lostEdit: { of: target.id, editedAtMs: target.editedAtMs } }
   const content = encodeIfValid(rebuildContent(author, row, message))
   if (content === undefined || id === undefined) return empty
   const entry = { ...empty, content }

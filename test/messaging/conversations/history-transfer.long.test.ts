@@ -525,3 +525,17 @@ t.test('announces no transfer to a device with an older client until it is upgra
   t.equal(await reach(), 'told')
   for (const each of [alice, bob, tablet]) await each.messenger.close()
 })
+
+t.test('a repeated transfer adds the mark of a missing edit', async (t) => {
+  const place = createWorld(931)
+  const [phone, bob] = [await openUser(place, 'alice'), await openUser(place, 'bob')]
+  await bob.messenger.send('alice', 'At six')
+  await place.clock.pass(hourMs)
+  await phone.messenger.acceptRequest('@bob')
+  const laptop = await further(place, phone)
+  await bring(phone, laptop)
+  const row = (await phone.memory.all('history')).find(({ kind }) => kind === 'text')
+  await phone.memory.commit([{ table: 'history', put: { ...row, lostEditAtMs: 1 } }])
+  await bring(phone, laptop)
+  t.equal((await laptop.messenger.message(row.key))?.isEditMissing, true)
+})

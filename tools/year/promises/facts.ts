@@ -212,12 +212,17 @@ export class Facts {
     })
   }
 
-  /** Whether a device says that it lacks an edit, and the author has deleted that message, or it has disappeared for her. */
+  /** Whether a device rightly says that it lacks the last edit of a message that its author no longer has. */
   showsLostEdit(device: Device, message: TrackedMessage): boolean {
     const { from, text } = message
+    const { ledger } = this.simulation
+    const shown = this.viewOf(device).shown(text)
+    if (!shown?.isEditMissing || ledger.deletedForAll.has(text)) return false
+    const hasLaterEdit = ({ copies }: DeviceView): boolean =>
+      (copies.get(text)?.message.edited?.atMs ?? 0) > (shown.edited?.atMs ?? 0)
     return (
-      this.viewOf(device).shown(text)?.isEditMissing === true &&
-      (this.hasDisappearedFor(from, text) || this.simulation.ledger.isDeletedBy(message, from))
+      this.allViewsOf(from).some(hasLaterEdit) &&
+      (this.hasDisappearedFor(from, text) || ledger.isDeletedBy(message, from))
     )
   }
 

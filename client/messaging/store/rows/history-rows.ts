@@ -168,8 +168,8 @@ export interface HistoryRow extends Row, Presentation {
   readonly reactions?: Reactions
   /** The versions of an edited message, oldest first. The last is the current one. */
   readonly versions?: readonly MessageVersion[]
-  /** The id of an edit that another device could no longer supply. It counts while `versions` lacks it. */
-  readonly lostEdit?: Uint8Array
+  /** The time of the latest edit that another device could not supply. It counts while all `versions` are earlier. */
+  readonly lostEditAtMs?: number
   /** For a message that was edited on this device, the delivery state of the last edit by recipient name. */
   readonly editDeliveries?: Readonly<Record<string, Delivery>>
   /** True if the message was deleted for all members. None of its content remains in the row. */
@@ -197,7 +197,7 @@ export interface SeenRow extends Row {
    */
   readonly reactions?: Reactions
   readonly isDeleted?: boolean
-  readonly lostEdit?: Uint8Array
+  readonly lostEditAtMs?: number
   /** When another device of ours read a message that has not arrived here yet. */
   readonly readAtMs?: number
 }

@@ -152,5 +152,7 @@ export interface JournalRow extends Row {
     readonly what: 'version' | 'reaction' | 'deletion'
     readonly writer: string
     readonly id: Uint8Array
+    /** The time of an edit, which outlasts its message. */
+    readonly editedAtMs?: number
   }
 }

@@ -116,7 +116,7 @@ export const english = {
       `Too long: ${length} characters, the limit is ${most}. Send it in parts.`,
     doubtful: 'This may be from someone else: the sender’s key had changed.',
     afterRemoval: 'This came from a device that was removed, possibly before it wrote this.',
-    editMissing: 'An edit of this message did not arrive, so the text may be outdated.',
+    editMissing: 'This message was edited later, but the new text did not arrive.',
   },
   files: {
     attach: 'Attach',

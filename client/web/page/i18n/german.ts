@@ -115,7 +115,7 @@ export const german: Translations = {
     afterRemoval:
       'Das kam von einem Gerät, das entfernt wurde, möglicherweise schon vor dieser Nachricht.',
     editMissing:
-      'Eine Bearbeitung dieser Nachricht ist nicht angekommen. Der Text kann veraltet sein.',
+      'Diese Nachricht wurde später bearbeitet, aber der neue Text ist nicht angekommen.',
   },
   files: {
     attach: 'Anhängen',
