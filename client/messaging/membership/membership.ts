@@ -55,25 +55,6 @@ export function founderOf(reading: RowReader, { conversation, creator, epoch }: 
   return (hasMoved(epoch) && reading.find('conversations', conversation)?.creator) || creator
 }
 
-/**
- * Whether the creator of a group may be unable to announce it as the successor of `old`, so that a member of both groups does so.
- * Either that name has lost its devices there, or the announcement is for the device that has replaced them.
- * @param newcomers The names of the receivers, if their devices may have joined `old` after the announcement.
- */
-export function needsRelayedAnnouncement(
-  reading: RowReader,
-  old: GroupRow,
-  key: string,
-  newcomers: readonly string[],
-): boolean {
-  const { creator = '' } = reading.find('conversations', key) ?? {}
-  const { formerMembers = [] } = reading.find('conversations', old.conversation) ?? {}
-  const isGone =
-    memberDevicesOf(old, creator).length === 0 &&
-    [...formerMembers, ...possibleMembersWithoutDevice(old)].includes(creator)
-  return old.upkeep !== undefined && (isGone || newcomers.includes(creator))
-}
-
 /** Ends the membership of a name that has no device in the group, because it has left or was removed. */
 export function stopAwaiting(transaction: Transaction, key: string, name: string): void {
   const group = transaction.find('groups', key)

@@ -10,7 +10,6 @@ import { isValidTitle } from '../content/group-title.js'
 import { settingAheadMsMax } from '../conversations/stored-marks.js'
 import { LogReadNeeded, mayHaveMissedRemoval } from '../groups/resync/missed-removals.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
-import { needsRelayedAnnouncement } from '../membership/membership.js'
 import { hasPermission, mayRecreateGroup } from '../membership/permissions.js'
 import { verifyRelayedSetting } from '../membership/relayed-settings.js'
 import {
@@ -27,6 +26,7 @@ import { removalGraceMs } from '../runtime/timings.js'
 import { groupPictures } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
+import { acceptsRelayedRecreation } from './relayed-recreation.js'
 
 /**
  * The result of the check. `after-removal` is for a text that arrived shortly after its sender's removal: it is shown
@@ -210,15 +210,14 @@ function isInRange(
   if (content.kind !== 'group-note') return true
   if (content.note === 'renamed') return isValidTitle(content.text)
   if (content.note !== 'recreated') return true
-  // The sender must have created the successor, or report it for a creator who has lost her devices. Otherwise a member could close a group by naming any other group.
+  // The sender must have created the successor, or report it for a creator who cannot. Otherwise a member could close a group by naming any other group.
   const key = bytesToHex(content.groupId)
   const successor = reading.find('conversations', key)
   if (successor === undefined || successor.creator === sender.name) return true
   const next = reading.find('groups', key)
   const isMember = next !== undefined && memberDevicesOf(next, sender.name).length > 0
   if (content.isReported !== true || !isMember) return false
-  const { isJoinedLate } = reading.find('conversations', group.conversation) ?? {}
-  return needsRelayedAnnouncement(reading, group, key, isJoinedLate ? [deps.name] : [])
+  return acceptsRelayedRecreation(deps, reading, group, successor)
 }
 
 /**

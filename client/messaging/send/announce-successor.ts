@@ -3,7 +3,7 @@
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { sequencerGoneReason } from '../legacy/recreation-reasons.js'
 import { hasUnverifiedLink, latestSuccessorKeyOf } from '../legacy/successor-chain.js'
-import { founderOf, needsRelayedAnnouncement } from '../membership/membership.js'
+import { founderOf } from '../membership/membership.js'
 import { hasPermission } from '../membership/permissions.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -52,7 +52,7 @@ export async function repeatSuccessorAnnouncement(
     continuedIn ? latestSuccessorKeyOf(transaction, key) : successor,
   )
   if (devices.length === 0 || !old || !next || next.key === key) return
-  const announcement = await announcementToRepeat(deps, transaction, old, next, devices)
+  const announcement = await announcementToRepeat(deps, transaction, old, next)
   if (announcement === undefined) return
   await announceSuccessor(deps, transaction, old, next, announcement, {
     names: [...new Set(devices.map(({ name }) => name))],
@@ -67,7 +67,6 @@ async function announcementToRepeat(
   transaction: Transaction,
   old: GroupRow,
   next: GroupRow,
-  devices: readonly Pick<Member, 'name'>[],
 ): Promise<Announcement | undefined> {
   const isFounder = founderOf(transaction, next) === name
   const { continuedIn, isJoinedLate } = transaction.find('conversations', old.key) ?? {}
@@ -75,16 +74,14 @@ async function announcementToRepeat(
     return isFounder && !hasUnverifiedLink(transaction, old.key)
       ? { text: sequencerGoneReason }
       : undefined
-  const relayFor = (newcomers: readonly string[]): Announcement | undefined =>
-    needsRelayedAnnouncement(transaction, old, next.key, newcomers) &&
-    hasPermission(old, name, 'manage')
-      ? { text: '', isReported: true }
-      : undefined
-  if (!isFounder) return relayFor(devices.map((one) => one.name))
+  const mayRelay = old.upkeep !== undefined && hasPermission(old, name, 'manage')
+  const relayed = mayRelay ? ({ text: '', isReported: true } as const) : undefined
+  // The founder may be away, or the device that has made the announcement may be unlisted by now.
+  if (!isFounder) return relayed
   // Another member may have named an unrelated group of ours before this device knew it.
   const history = await transaction.readNewestHistory(old.key)
   const first = history.find(({ note }) => note === 'recreated')
   if (first?.sender === name) return { text: first.text }
-  // The founder's new device passes on what was relayed to it, because the members accept no other relay while it is there.
-  return relayFor(isJoinedLate ? [name] : [])
+  // The founder's new device passes on what was relayed to it, because not all members accept another relay while it is there.
+  return isJoinedLate ? relayed : undefined
 }

@@ -3,7 +3,7 @@ import t, { type Test } from 'tap'
 import { hexToBytes } from '../../../proto/basics/bytes.js'
 import { day, hour, whileLosing } from './gaps.js'
 import { takeOver } from './hostile.js'
-import { createWorld, openUser } from './people.js'
+import { createWorld, Device, openUser, register } from './people.js'
 import { recover } from './recover.js'
 import { closeAll, notesOf } from './three-members.js'
 
@@ -99,4 +99,73 @@ t.test("a member tells the creator's new device when it joins the old group", as
   await carol.messenger.sendGroup(key, 'Anybody here?')
   await clock.pass(day)
   t.equal(carol.messenger.conversation(key)?.successor, successor, 'that device tells the others')
+})
+
+/** While carol is away, alice recreates the group on a laptop that she then removes. Her phone stays in both groups, but is closed. */
+async function recreateOnRemovedLaptop(t: Test) {
+  const world = createWorld(7209)
+  const { clock, office } = world
+  office.keepsWelcomes = true
+  office.keepCommitLog()
+  const [alice, bob, carol, dave] = [
+    await openUser(world, 'alice'),
+    await openUser(world, 'bob'),
+    await openUser(world, 'carol'),
+    await openUser(world, 'dave'),
+  ]
+  t.teardown(() => closeAll([bob, carol, dave]))
+  const key = await bob.messenger.createGroup('Club', ['alice', 'carol'])
+  const earlier = await alice.messenger.createGroup('Walks', ['bob', 'carol'])
+  await clock.pass(hour)
+  for (const { messenger } of [alice, carol]) await messenger.acceptRequest(key)
+  await clock.pass(2 * day)
+  await carol.messenger.close()
+  const laptop = new Device(world, 'alice')
+  register(world, 'alice', [alice, laptop], 2)
+  await laptop.open()
+  await alice.messenger.syncDevices()
+  await clock.pass(3 * hour)
+  const successor = await laptop.messenger.recreate(key, 'A fresh start')
+  await clock.pass(hour)
+  laptop.kill()
+  register(world, 'alice', [alice], 3)
+  await alice.messenger.syncDevices()
+  const later = await alice.messenger.createGroup('Choir', ['bob', 'carol'])
+  await clock.pass(hour)
+  await alice.messenger.close()
+  const byStranger = await dave.messenger.createGroup('Chess', ['bob', 'carol'])
+  await clock.pass(20 * day)
+  return { clock, bob, carol, key, successor, earlier, later, byStranger }
+}
+
+t.test(
+  "a member tells a returning device while the creator's other device is closed",
+  async (t) => {
+    const { clock, carol, key, successor } = await recreateOnRemovedLaptop(t)
+    await carol.open()
+    await clock.pass(day)
+    t.equal(carol.messenger.conversation(key)?.successor, successor)
+  },
+)
+
+t.test('for a present creator, only a group from the absence can be named', async (t) => {
+  const { clock, bob, carol, key, earlier, later, byStranger } = await recreateOnRemovedLaptop(t)
+  const asBob = await takeOver(bob, key)
+  await carol.open()
+  await clock.pass(hour)
+  const announce = async (group: string) => {
+    await asBob(carol, {
+      kind: 'group-note',
+      note: 'recreated',
+      text: '',
+      groupId: hexToBytes(group),
+      isReported: true,
+    })
+    await clock.pass(hour)
+    return carol.messenger.conversation(key)?.successor
+  }
+  t.ok([earlier, byStranger, later].every((one) => carol.messenger.conversation(one)))
+  t.equal(await announce(earlier), undefined, 'it precedes the absence')
+  t.equal(await announce(byStranger), undefined, 'its creator is not in the old group')
+  t.equal(await announce(later), later)
 })
