@@ -313,8 +313,10 @@ export async function resumeAfterKeyChange(
     const resync = transaction.find('resyncs', key)
     if (resync) transaction.put('resyncs', { ...resync, dueAtMs: deps.clock.nowMs() })
   }
-  // Its lifetimes and deletions were ignored meanwhile.
-  for (const { key } of transaction.list('streams'))
-    scheduleRequest(deps, transaction, key, name, { isProbe: true })
+  // Its lifetimes and deletions were ignored meanwhile. Only our other devices have those of a device that it has lost.
+  for (const { key, streams } of transaction.list('streams')) {
+    const sources = streams.some((stream) => stream.name === name) ? [name, deps.name] : [name]
+    for (const source of sources) scheduleRequest(deps, transaction, key, source, { isProbe: true })
+  }
   makePostponedWorkDueNow(deps, transaction)
 }

@@ -10,6 +10,7 @@ import {
   whileLosing,
 } from './gaps.js'
 import { createWorld, Device, openUser, register } from './people.js'
+import { recover } from './recover.js'
 
 t.test(
   'a gap has one note until its author fills it, and the two are never online together',
@@ -271,6 +272,27 @@ t.test(
     await phone.messenger.sendGroup(key, 'thanks')
     await clock.pass(10_000)
     t.strictSame([(await laptop.texts(key)).at(-1), await unreadTextsOf(laptop)], ['thanks', []])
+  },
+)
+
+t.test(
+  'an own device supplies the deletion of a lost device as soon as the new key is accepted',
+  async (t) => {
+    const { world, clock, bob, phone, laptop, key } = await createSettledGroup(22)
+    const secret = await bob.messenger.sendGroup(key, '4711')
+    await clock.pass(hour)
+    await laptop.messenger.close()
+    await bob.messenger.deleteForAll(secret.key)
+    await clock.pass(hour)
+    await recover(t, world, bob)
+    await clock.pass(20 * day)
+    await laptop.open()
+    await laptop.messenger.checkContact('bob')
+    await clock.pass(4 * day)
+    t.strictSame([await phone.texts(key), await laptop.texts(key)], [[], ['4711']])
+    await laptop.messenger.accept('bob')
+    await clock.pass(5 * minute)
+    t.strictSame([await laptop.texts(key), await countGapNotes(laptop, key)], [[], 0])
   },
 )
 
