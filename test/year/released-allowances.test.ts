@@ -8,19 +8,29 @@ function waitingDevices({
   hasAliceLeaf = true,
   isReleased = false,
   successor = '',
+  hasBobJoined = false,
+  isCreatorRetired = false,
 }) {
   const names = ['alice', 'bob', 'carol']
   const keyOf = (name) => new TextEncoder().encode(name)
   const people = names.map((name) => {
     const device = { id: `${name}-1`, isReleased, signer: { publicKey: keyOf(name) } }
     const isHere = name !== 'alice' || isAliceHere
-    return { name, isHere, first: device, owned: [{ device, returnedAtMs: 0 }] }
+    const devices =
+      name === 'bob' && hasBobJoined ? [device, { id: 'bob-2', isReleased }] : [device]
+    return {
+      name,
+      isHere,
+      first: device,
+      owned: devices.map((device) => ({ device, returnedAtMs: 0 })),
+    }
   })
   const allowances = new ReleasedAllowances({
     town: { nodes: [], time: { elapsedMs: 0 } },
     people,
     stableSinceMs: 0,
     nodeLostAtMs: 0,
+    retired: new Set(isCreatorRetired ? ['frank'] : []),
     ledger: {
       isGone: () => false,
       rights: { membershipRightOf: () => '', isRevoked: () => false },
@@ -38,6 +48,8 @@ function waitingDevices({
     { table: 'groups', put },
     { table: 'conversations', put: { key: 'group', successor } },
   ])
+  allowances.recordCreator('group', 'frank')
+  if (hasBobJoined) allowances.recordSaved('bob-1', [{ table: 'groups', put }])
   const message = { conversation: 'group', from: 'carol', device: 'carol-1', atMs: 1 }
   return allowances.deliveryConditionsOf(message, 'bob', 2).cutOff
 }
@@ -57,4 +69,12 @@ t.test('only a writer on 0.3.0 may miss a reader who never joined a replaced gro
   t.strictSame(waitingDevices({ ...here, isReleased: true, successor: 'next' }), ['bob-1'])
   t.strictSame(waitingDevices({ ...here, isReleased: true }), [])
   t.strictSame(waitingDevices({ ...here, successor: 'next' }), [])
+})
+
+t.test("a further device on 0.3.0 may wait for a retired creator's successor", async (t) => {
+  const stuck = { hasBobJoined: true, isCreatorRetired: true, isReleased: true }
+  t.strictSame(waitingDevices(stuck), ['bob-2'])
+  t.strictSame(waitingDevices({ ...stuck, isAliceHere: true }), [])
+  t.strictSame(waitingDevices({ ...stuck, isCreatorRetired: false }), [])
+  t.strictSame(waitingDevices({ ...stuck, isReleased: false }), [])
 })

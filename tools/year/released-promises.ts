@@ -223,6 +223,7 @@ interface AllowanceContext {
   readonly people: readonly SimulatedUser[]
   readonly stableSinceMs: number
   readonly nodeLostAtMs: number
+  readonly retired: ReadonlySet<string>
   readonly ledger: {
     readonly rights: RightsLedger
     isGone(conversation: string, name: string): boolean
@@ -409,12 +410,23 @@ export class ReleasedAllowances {
       [...(this.#writtenAtMs.get(`${name} ${conversation}`) ?? [])].some(
         (atMs) => atMs > returnedAtMs && nowMs - atMs > unconfirmedMs,
       )
-    if (
-      this.#hasJoined(recipient, conversation) ||
-      inCharge.some((one) => one.isHere && canAct(one) && canNotice(one))
-    )
-      return []
+    if (this.#hasJoined(recipient, conversation))
+      return inCharge.some((one) => one.isHere)
+        ? []
+        : this.#devicesAwaitingSuccessor(conversation, recipient)
+    if (inCharge.some((one) => one.isHere && canAct(one) && canNotice(one))) return []
     return recipient.owned.map(({ device }) => device.id)
+  }
+
+  /**
+   * Returns the further devices on 0.3.0 that cannot join a group because its creator has retired. The manual of 0.3.0 says that
+   * the members then move to a new group, and: "In a group with admins, only an admin's client does either."
+   */
+  #devicesAwaitingSuccessor(group: string, { owned }: SimulatedUser): string[] {
+    if (!this.simulation.retired.has(this.#creators.get(group) ?? '')) return []
+    return owned
+      .filter(({ device }) => device.isReleased && !this.#joined.has(`${device.id} ${group}`))
+      .map(({ device }) => device.id)
   }
 
   /**
