@@ -81,6 +81,7 @@ t.test('three devices agree on the members and metadata of a group', async (t) =
       isActive: true,
       roles: undefined,
       olderDevices: [],
+      devicesWithoutUpkeep: [],
       upkeep: { neverUpdated: members.map(({ deviceKey }) => deviceKey) },
     })
   }
