@@ -262,17 +262,20 @@ t.test(
       deletedBy = '',
       editedAtMs = 1,
       deletedForAll = [],
+      ownCopy = undefined,
     }) => {
       const ledger = {
         isDeletedBy: (_, name) => name === deletedBy,
         deletedForAll: new Set(deletedForAll),
       }
       const lifetimes = { hasEndedForAuthor: () => hasEnded }
+      const [reader, laptop] = [{ name: 'bob' }, { name: 'bob' }]
+      const people = [{ name: 'bob', owned: [{ device: reader }, { device: laptop }] }]
       const facts = new Facts(
-        { town: { time: { beforeAdvance() {} } }, people: [], ledger, lifetimes },
+        { town: { time: { beforeAdvance() {} } }, people, ledger, lifetimes },
         {},
       )
-      const reader = { name: 'bob' }
+      if (ownCopy) facts.viewOf(laptop).copies.set('one', ownCopy)
       const message = { kind: 'text', isEditMissing, edited: { atMs: editedAtMs } }
       facts.viewOf(reader).copies.set('one', { message, isRemoved: false })
       facts.viewOf({ name: 'alice' }).copies.set('one', { message: { edited: { atMs: 2 } } })
@@ -284,5 +287,12 @@ t.test(
     t.notOk(isExcused({ isEditMissing: false }))
     t.notOk(isExcused({ editedAtMs: 2 }))
     t.notOk(isExcused({ deletedForAll: ['one'] }))
+    const copyEditedAt = (atMs) => ({
+      message: { kind: 'text', edited: { atMs } },
+      isRemoved: false,
+    })
+    t.notOk(isExcused({ ownCopy: copyEditedAt(2) }), 'an own device has the edit')
+    t.ok(isExcused({ ownCopy: copyEditedAt(1) }))
+    t.ok(isExcused({ ownCopy: { ...copyEditedAt(2), isRemoved: true } }))
   },
 )

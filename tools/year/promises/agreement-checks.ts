@@ -166,7 +166,7 @@ export class AgreementChecks {
         const copy = facts.viewOf(device).copies.get(text)
         if (copy === undefined || copy.isRemoved) return undefined
         if (facts.showsLostEdit(device, message)) {
-          this.verdicts.excuse('deleted', `edit ${text} ${device.id}`)
+          this.verdicts.excuse('lost edit', `${text} ${device.id}`)
           return undefined
         }
         const mark = copy.message.isEditMissing ? ' (edit missing)' : ''

@@ -212,7 +212,7 @@ export class Facts {
     })
   }
 
-  /** Whether a device rightly says that it lacks the last edit of a message that its author no longer has. */
+  /** Whether a device rightly says that it lacks the last edit of a message that neither its author nor an own device can supply. */
   showsLostEdit(device: Device, message: TrackedMessage): boolean {
     const { from, text } = message
     const { ledger } = this.simulation
@@ -220,8 +220,13 @@ export class Facts {
     if (!shown?.isEditMissing || ledger.deletedForAll.has(text)) return false
     const hasLaterEdit = ({ copies }: DeviceView): boolean =>
       (copies.get(text)?.message.edited?.atMs ?? 0) > (shown.edited?.atMs ?? 0)
+    const canSupply = (own: Device): boolean =>
+      !own.isReleased &&
+      this.viewOf(own).shown(text) !== undefined &&
+      hasLaterEdit(this.viewOf(own))
     return (
       this.allViewsOf(from).some(hasLaterEdit) &&
+      !this.devicesOf(device.name).some(canSupply) &&
       (this.hasDisappearedFor(from, text) || ledger.isDeletedBy(message, from))
     )
   }

@@ -67,6 +67,7 @@ const postponements = {
 /** These excuses end an expectation. */
 const waivers = {
   deleted: 'the message or its chat was deleted, or has disappeared',
+  'lost edit': 'a copy says that it lacks an edit, which neither its author nor an own device has',
   'reader left': 'the reader has left the group, or was removed',
   'writer left': 'the writer has left the group, or was removed',
   'device gone': "the reader's device, or the writer's with the only copy, was lost or removed",
