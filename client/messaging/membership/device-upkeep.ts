@@ -15,6 +15,7 @@ import { ConfirmationNeeded, LookupNeeded } from '../runtime/name-cache.js'
 import { goneForDevicesMs } from '../runtime/timings.js'
 import type { GroupChangeRow, GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
+import { doesChangeTargetLeaf } from './change-targets.js'
 import { hasKey, isUnlistedByContact, memberDevicesOf } from './group-states.js'
 import { mayReaddAutomatically } from './membership.js'
 import { removedAtMs } from './removed-senders.js'
@@ -145,12 +146,7 @@ export function isOwnUpkeepJustified(
   if (deviceKey === undefined || contact === undefined || !isOpenToUpkeep(group, name)) return false
   const isGone = (one: Device): boolean =>
     one.name === ownName
-      ? changes.some(
-          (change) =>
-            change.want === 'remove' &&
-            change.deviceKey &&
-            equalBytes(change.deviceKey, one.deviceKey),
-        )
+      ? changes.some((change) => change.deviceKey && doesChangeTargetLeaf('remove', change, one))
       : isUnlistedByContact(reading, one.name, one.deviceKey) ||
         reading.find('contacts', one.name)?.retiredAtMs !== undefined
   if (!devicesBlockingUpkeep(group).every(isGone)) return false

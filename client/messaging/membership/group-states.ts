@@ -10,6 +10,7 @@ import {
   decodeGroup,
   describeGroup,
   encodeGroup,
+  type GroupDescription,
   type MlsGroupHandle,
   newHandleSharingState,
 } from '../mls/group.js'
@@ -93,24 +94,47 @@ export function saveMlsStateAndRow(
   return putEncodedStateAndRow(transaction, group, encodeGroup(group), marks)
 }
 
+/** The fields of a group's row that follow from its MLS state, and by which every member judges the next commit. */
+type AgreedFields = Pick<
+  GroupRow,
+  'members' | 'roles' | 'olderDevices' | 'upkeep' | 'devicesWithoutUpkeep'
+>
+
+function agreedFieldsOf({
+  members,
+  roles,
+  olderDevices,
+  upkeep,
+  devicesWithoutUpkeep,
+}: GroupDescription): AgreedFields {
+  return {
+    members,
+    ...(roles && { roles, olderDevices }),
+    ...(upkeep && { upkeep }),
+    ...(devicesWithoutUpkeep.length > 0 && { devicesWithoutUpkeep }),
+  }
+}
+
+/** Returns a group's row with the agreed fields of another of its states, such as an earlier one. */
+export function rowForState(row: GroupRow, state: MlsGroupHandle): GroupRow {
+  const {
+    roles: _roles,
+    olderDevices: _older,
+    upkeep: _upkeep,
+    devicesWithoutUpkeep: _without,
+    ...local
+  } = row
+  return { ...local, ...agreedFieldsOf(describeGroup(state)) }
+}
+
 function putEncodedStateAndRow(
   transaction: Transaction,
   group: MlsGroupHandle,
   state: Uint8Array,
   marks: LocalGroupFields,
 ): GroupRow {
-  const {
-    groupId,
-    epoch,
-    creatorName,
-    sequencerNodeKey,
-    members,
-    ownLeaf,
-    roles,
-    olderDevices,
-    upkeep,
-    devicesWithoutUpkeep,
-  } = describeGroup(group)
+  const description = describeGroup(group)
+  const { groupId, epoch, creatorName, sequencerNodeKey, members, ownLeaf, upkeep } = description
   const { conversation, isConfirmed, isSuperseded, encrypted } = marks
   const isIn = (key: Uint8Array) => members.some(({ deviceKey }) => equalBytes(deviceKey, key))
   const unchecked = marks.unchecked?.filter(isIn) ?? []
@@ -132,13 +156,10 @@ function putEncodedStateAndRow(
     epoch,
     creator: creatorName,
     sequencer: sequencerNodeKey,
-    members,
     ownLeaf,
-    ...(roles && { roles, olderDevices }),
+    ...agreedFieldsOf(description),
     ...(unchecked.length > 0 && { unchecked }),
     ...(planted.length > 0 && { planted }),
-    ...(upkeep && { upkeep }),
-    ...(devicesWithoutUpkeep.length > 0 && { devicesWithoutUpkeep }),
     ...(removals.length > 0 && { removals }),
     ...(awaited.length > 0 && { awaited }),
     ...(doubted.length > 0 && { doubted }),

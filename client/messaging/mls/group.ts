@@ -126,16 +126,18 @@ export async function createGroup(
   }
 }
 
+export function hasCapability(group: MlsGroupHandle, leafIndex: number, type: number): boolean {
+  const node = requireUnspentState(group).ratchetTree[leafIndex * 2]
+  return node?.nodeType === 'leaf' && node.leaf.capabilities.extensions.includes(type)
+}
+
 export function describeGroup(group: MlsGroupHandle): GroupDescription {
   const state = requireUnspentState(group)
   const members = membersOf(state.ratchetTree)
   const devicesWithout = (type: number): Uint8Array[] =>
-    (state.roles ? members : []).flatMap(({ leafIndex, deviceKey }) => {
-      const node = state.ratchetTree[leafIndex * 2]
-      const isLacking =
-        node?.nodeType === 'leaf' && !node.leaf.capabilities.extensions.includes(type)
-      return isLacking ? [deviceKey] : []
-    })
+    (state.roles ? members : [])
+      .filter(({ leafIndex }) => !hasCapability(group, leafIndex, type))
+      .map(({ deviceKey }) => deviceKey)
   return {
     ...groupMetadataOf(state.groupContext),
     groupId: state.groupContext.groupId,

@@ -3,7 +3,7 @@
  * handle.
  */
 import type { LeafNode } from 'ts-mls'
-import { type MlsGroupHandle, requireUnspentState } from './group.js'
+import { hasCapability, type MlsGroupHandle, requireUnspentState } from './group.js'
 import {
   albumsAndSyncType,
   decodeKeyPackage,
@@ -64,11 +64,6 @@ export function supportsAlbumsAndSync(group: MlsGroupHandle, leafIndex: number):
 /** Whether a member's leaf says that its client accepts numbered contents, and requests those that it has missed. */
 export function supportsStreams(group: MlsGroupHandle, leafIndex: number): boolean {
   return hasCapability(group, leafIndex, streamsType)
-}
-
-function hasCapability(group: MlsGroupHandle, leafIndex: number, type: number): boolean {
-  const node = requireUnspentState(group).ratchetTree[leafIndex * 2]
-  return node?.nodeType === 'leaf' && node.leaf.capabilities.extensions.includes(type)
 }
 
 /** Whether all members accept text with tabs, and with invisible characters other than the joiners. */

@@ -7,8 +7,9 @@ import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import { sha256OfParts } from '../../../../proto/signatures/sha256.js'
 import { ClientError } from '../../../core/errors.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
+import { rowForState } from '../../membership/group-states.js'
 import { isCommitAllowed, isConditionalCommit } from '../../membership/permissions.js'
-import { decodeGroup, describeGroup } from '../../mls/group.js'
+import { decodeGroup } from '../../mls/group.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import { commitSlotsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
@@ -79,13 +80,12 @@ function judgeSlotCommitAgainstRoles(
       'before' in commit ? commit.before : (await transaction.get('states', group.key))?.state
     if (bytes === undefined) return 'counts'
     const state = decodeGroup(deps.engine, bytes)
-    const { members, roles, olderDevices, upkeep, devicesWithoutUpkeep } = describeGroup(state)
+    const before = rowForState(group, state)
     const winner = await openWinningCommit(deps, state, group.creator, envelope)
     // Another member may have offered the same commit, and it has been judged already.
-    if (roles === undefined || winner === undefined || equalBytes(winner, commit.commit))
+    if (before.roles === undefined || winner === undefined || equalBytes(winner, commit.commit))
       return 'counts'
     const received = await decryptAndVerifyMessage(deps.engine, state, winner)
-    const before = { ...group, members, roles, olderDevices, upkeep, devicesWithoutUpkeep }
     // The author of the commit that we offer has passed over this slot, so the facts of that time count.
     const atMs = 'before' in commit ? commit.arrivedAtMs : undefined
     if (

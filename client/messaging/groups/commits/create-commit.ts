@@ -4,6 +4,7 @@ import { equalBytes } from '../../../../proto/basics/bytes.js'
 import { groupDevicesMax } from '../../../../proto/limits.js'
 import { ClientError } from '../../../core/errors.js'
 import { pinOwnerKeyIfNewContact } from '../../contacts/contacts.js'
+import { doesChangeTargetLeaf, matchesDevice } from '../../membership/change-targets.js'
 import { hasKey, loadMlsState } from '../../membership/group-states.js'
 import { founderOf } from '../../membership/membership.js'
 import { giveUpChange, isLeafUpdateChange } from '../../membership/pending-changes.js'
@@ -137,14 +138,6 @@ function giveUpChangesFor(
   }
 }
 
-function doesChangeTargetLeaf(
-  want: GroupChangeRow['want'],
-  change: GroupChangeRow,
-  leaf: { readonly name: string; readonly deviceKey: Uint8Array },
-): boolean {
-  return change.want === want && matchesDevice(leaf, change.name, change.deviceKey)
-}
-
 /** Whether the change contributes nothing to the commit. */
 function needsNoCommit(
   change: GroupChangeRow,
@@ -154,13 +147,4 @@ function needsNoCommit(
   if (isLeafUpdateChange(change)) return false
   const leaves = change.want === 'remove' ? removed : added
   return !leaves.some((leaf) => matchesDevice(leaf, change.name, change.deviceKey))
-}
-
-/** Whether a leaf is the given device of a name or, without `deviceKey`, any of its devices. */
-export function matchesDevice(
-  leaf: { readonly name: string; readonly deviceKey: Uint8Array },
-  name: string,
-  deviceKey: Uint8Array | undefined,
-): boolean {
-  return leaf.name === name && (deviceKey === undefined || equalBytes(leaf.deviceKey, deviceKey))
 }

@@ -5,6 +5,7 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { matchesDevice } from '../../membership/change-targets.js'
 import { loadMlsState, memberDevicesOf, saveMlsStateAndRow } from '../../membership/group-states.js'
 import { commitEndOfMembership } from '../../membership/kept-names.js'
 import { founderOf } from '../../membership/membership.js'
@@ -45,7 +46,6 @@ import {
   ownUnconfirmedCommitOf,
 } from './commit-order.js'
 import { claimSlot, type Slot } from './commit-slots.js'
-import { matchesDevice } from './create-commit.js'
 import { handleCommitConflict } from './incoming-commits.js'
 import { nextLeafUpdate } from './leaf-updates.js'
 import {
