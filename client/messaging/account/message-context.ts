@@ -39,6 +39,15 @@ export function receiptTargetOf(
   return { conversation, sender: sender.name, id, isUrgent: isByEarlierVersion }
 }
 
+/** Whether a block keeps a name's contents out of a conversation. It does so only in a direct chat. */
+export function isBlockedIn(
+  reading: RowReader,
+  conversation: ConversationRow | undefined,
+  name: string,
+): boolean {
+  return conversation?.kind === 'pair' && reading.find('contacts', name)?.isBlocked === true
+}
+
 /**
  * Returns the conversation with one more message counted, or undefined if the message must be withheld because its
  * sender is blocked or over the quota.
@@ -49,8 +58,7 @@ export function countMessageUnlessWithheld(
   sender: string,
   text: { readonly length: number },
 ): ConversationRow | undefined {
-  const isBlocked = reading.find('contacts', sender)?.isBlocked
-  if (isBlocked && conversation.kind === 'pair') return undefined
+  if (isBlockedIn(reading, conversation, sender)) return undefined
   if (conversation.standing !== 'request') return conversation
   return countAgainstQuota(reading, conversation, sender, text)
 }

@@ -88,8 +88,7 @@ export async function handleLostEdit(
   author: string,
   { of, editedAtMs }: LostEdit,
 ): Promise<void> {
-  const { kind, standing } = transaction.find('conversations', conversation) ?? {}
-  if (kind === 'pair' && transaction.find('contacts', author)?.isBlocked) return
+  const { standing } = transaction.find('conversations', conversation) ?? {}
   const key = await findMessageKey(transaction, conversation, author, of, author)
   const row = await transaction.get('history', key)
   if (row?.kind === 'text' && !row.isDeleted && row.amends === undefined) {

@@ -2,7 +2,7 @@
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { devicesMax } from '../../../proto/limits.js'
-import type { MessageContext } from '../account/message-context.js'
+import { isBlockedIn, type MessageContext } from '../account/message-context.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { isSenderSuspended } from '../contacts/suspended-names.js'
 import type { Content } from '../content/content.js'
@@ -303,6 +303,9 @@ async function applyEntry(
       isWithheld,
       atMs,
     })
+  // The number stays open, so that the report is requested again after an unblock.
+  if (lostEdit && isBlockedIn(transaction, transaction.find('conversations', key), sender.name))
+    return
   if (lostEdit) await handleLostEdit(transaction, key, sender.name, lostEdit)
   if (bytes === undefined)
     return record(undefined, arrivedAtMs, mayBeOnOwnDevice(deps, transaction, context, last))

@@ -1,6 +1,7 @@
 /** The background work that sends gap requests and their answers. Each conversation has one queue. */
 
 import { dayMs } from '../../../proto/basics/days.js'
+import { isBlockedIn } from '../account/message-context.js'
 import { unreadListsOf } from '../account/read-state.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { suspensionOf } from '../contacts/suspended-names.js'
@@ -90,9 +91,9 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
   if (requests.length + answers.length + missedMembers.length === 0 && noteDueAtMs === undefined)
     return []
   const conversation = reading.find('conversations', key)
-  const isBlocked =
-    conversation?.kind === 'pair' && reading.find('contacts', key.slice(1))?.isBlocked
-  const standing = isBlocked ? undefined : conversation?.standing
+  const standing = isBlockedIn(reading, conversation, key.slice(1))
+    ? undefined
+    : conversation?.standing
   const isOpen = standing === 'open'
   const tasks: Task[] = []
   if ((isOpen || standing === 'request') && noteDueAtMs !== undefined) {

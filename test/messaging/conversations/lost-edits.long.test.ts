@@ -184,3 +184,30 @@ t.test(
     t.strictSame(await shownOn(bob, '@eve'), ['Hello'])
   },
 )
+
+t.test('a report that arrives during a block is requested again afterwards', async (t) => {
+  const world = createWorld(6630)
+  const { clock } = world
+  const [alice, bob] = [await openUser(world, 'alice'), await openUser(world, 'bob')]
+  const message = await alice.messenger.send('bob', 'At six')
+  await clock.pass(hour)
+  await bob.messenger.acceptRequest('@alice')
+  await bob.messenger.send('alice', 'Fine')
+  await clock.pass(hour)
+  await whileLosing(bob, () => alice.messenger.edit(message.key, 'At five'))
+  await bob.messenger.close()
+  await alice.messenger.deleteForMe([message.key])
+  await alice.messenger.send('bob', 'Ready?')
+  await clock.pass(minute)
+  await alice.messenger.close()
+  await bob.open()
+  await clock.pass(hour)
+  await bob.messenger.block('alice')
+  await alice.open()
+  await clock.pass(hour)
+  t.strictSame(await shownOn(bob, '@alice'), ['At six', 'Fine', 'Ready?'])
+  await bob.messenger.unblock('alice')
+  await clock.pass(3 * hour)
+  t.strictSame(await shownOn(bob, '@alice'), ['At six (edit missing)', 'Fine', 'Ready?'])
+  t.equal(await countGapNotes(bob, '@alice'), 0)
+})
