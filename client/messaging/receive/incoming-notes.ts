@@ -4,7 +4,7 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { MessageContext } from '../account/message-context.js'
 import type { GroupNoteContent, HistoryNoteContent } from '../content/content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
-import { addSystemMessage } from '../conversations/history.js'
+import { addSystemMessage, putChangedMessage } from '../conversations/history.js'
 import { correctRemovalNote } from '../groups/leave-notes.js'
 import { memberDevicesOf } from '../membership/group-states.js'
 import { commitEndOfMembership } from '../membership/kept-names.js'
@@ -57,7 +57,8 @@ export async function handleGroupNote(
   const isRedundant =
     content.note === 'recreated' &&
     (content.isReported ? successor !== undefined : successor === bytesToHex(content.groupId))
-  if (isRedundant) return
+  if (isRedundant)
+    return content.isReported ? undefined : completeRelayedNote(transaction, context, content.text)
   if (content.note !== 'left') putMemberNote(deps, transaction, context, content)
   // A former member may repeat this note until a commit removes it. Its text would be shown as the cause of the departure.
   else if (removedAtMs(transaction, group, sender) === undefined)
@@ -93,6 +94,19 @@ export async function handleGroupNote(
   const { added = [] } = transaction.find('pendingCommits', group.key) ?? {}
   if (gone.length > 0 || added.some(({ name }) => name === sender.name))
     queueGroupChange(deps, transaction, group.key, { want: 'remove', name: sender.name, delayMs })
+}
+
+/** Adds the creator of a successor, and the reason, to the note of a recreation that a member has relayed. */
+async function completeRelayedNote(
+  transaction: Transaction,
+  { conversation, sender: { name } }: MessageContext,
+  text: string,
+): Promise<void> {
+  if (transaction.find('conversations', conversation.successor ?? '')?.creator !== name) return
+  const rows = await transaction.readNewestHistory(conversation.key)
+  const relayed = rows.find(({ note }) => note === 'recreated')
+  if (relayed?.names?.length === 0)
+    putChangedMessage(transaction, { ...relayed, text, names: [name] })
 }
 
 function conversationAfterGroupNote(

@@ -18,7 +18,7 @@ export function acceptsRelayedRecreation(
   if (old.upkeep === undefined) return false
   const { formerMembers = [], isJoinedLate } = reading.find('conversations', old.conversation) ?? {}
   // This device has replaced the one that has made the announcement.
-  if (creator === ownName) return isJoinedLate === true
+  if (creator === ownName && isJoinedLate) return true
   if (memberDevicesOf(old, creator).length === 0)
     return [...formerMembers, ...possibleMembersWithoutDevice(old)].includes(creator)
   // Before we knew the named group, the member could have announced it without any check.

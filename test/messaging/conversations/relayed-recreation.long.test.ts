@@ -135,7 +135,7 @@ async function recreateOnRemovedLaptop(t: Test) {
   await alice.messenger.close()
   const byStranger = await dave.messenger.createGroup('Chess', ['bob', 'carol'])
   await clock.pass(20 * day)
-  return { clock, bob, carol, key, successor, earlier, later, byStranger }
+  return { clock, alice, bob, carol, key, successor, earlier, later, byStranger }
 }
 
 t.test(
@@ -168,4 +168,49 @@ t.test('for a present creator, only a group from the absence can be named', asyn
   t.equal(await announce(earlier), undefined, 'it precedes the absence')
   t.equal(await announce(byStranger), undefined, 'its creator is not in the old group')
   t.equal(await announce(later), later)
+})
+
+t.test("a member tells the creator's own device when it returns", async (t) => {
+  const world = createWorld(7210)
+  const { clock, office } = world
+  office.keepsWelcomes = true
+  office.keepCommitLog()
+  const [phone, bob] = [await openUser(world, 'alice'), await openUser(world, 'bob')]
+  t.teardown(() => closeAll([phone, bob]))
+  const key = await bob.messenger.createGroup('Club', ['alice'])
+  await clock.pass(hour)
+  await phone.messenger.acceptRequest(key)
+  await clock.pass(2 * day)
+  await phone.messenger.close()
+  const laptop = new Device(world, 'alice')
+  register(world, 'alice', [phone, laptop], 2)
+  await laptop.open()
+  await bob.messenger.checkContact('alice')
+  await bob.messenger.sendGroup(key, 'Hello')
+  await clock.pass(day)
+  await laptop.messenger.acceptRequest(key)
+  const successor = await laptop.messenger.recreate(key, 'A fresh start')
+  await clock.pass(hour)
+  laptop.kill()
+  register(world, 'alice', [phone], 3)
+  await clock.pass(20 * day)
+  await phone.open()
+  await phone.messenger.syncDevices()
+  await clock.pass(day)
+  t.equal(phone.messenger.conversation(key)?.successor, successor)
+})
+
+t.test("the creator's announcement completes a relayed one", async (t) => {
+  const { clock, alice, carol, key } = await recreateOnRemovedLaptop(t)
+  const recreations = async () =>
+    (await carol.messenger.history(key, { limit: 50 }))
+      .filter(({ note }) => note === 'recreated')
+      .map(({ text, names }) => [text, names])
+  await carol.open()
+  await clock.pass(3 * hour)
+  t.strictSame(await recreations(), [['', []]])
+  await alice.open()
+  t.teardown(() => closeAll([alice]))
+  await clock.pass(day)
+  t.strictSame(await recreations(), [['A fresh start', ['alice']]])
 })
