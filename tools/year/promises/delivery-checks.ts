@@ -342,6 +342,8 @@ export class DeliveryChecks {
       facts.online.afterTogether([reader.id], atMs, joinMs) > facts.nowMs
     )
       return 'joining'
+    if ([reader, writer].some((one) => facts.isRejoiningWithoutSequencer(one, conversation)))
+      return 'joining'
     if (
       facts.awaitsKeyDecision(writer, message.permitted) ||
       facts.awaitsKeyDecision(reader, [from])

@@ -18,7 +18,7 @@ import { dayMs, minuteMs } from '../simulated-time.js'
 import { DeviceView } from './device-view.js'
 import type { MailboxWatch, QueueChange } from './mailbox-watch.js'
 import { OnlineTimes } from './online-times.js'
-import { type Excuse, turnMs } from './rules.js'
+import { type Excuse, joinMs, turnMs } from './rules.js'
 
 export interface JudgedSimulation extends SimulationContext {
   readonly retired: ReadonlySet<string>
@@ -290,6 +290,17 @@ export class Facts {
       groupsWithLostCommit.has(group) &&
       others.length > 0 &&
       others.every(({ id }) => this.online.afterTogether([device.id, id], sinceMs, ms) > this.nowMs)
+    )
+  }
+
+  /** Returns whether a restore has cost a device its own commit, and members may still be waiting for the sequencer to add it again. */
+  isRejoiningWithoutSequencer(device: Device, conversation: string): boolean {
+    const { sinceMs, groupsWithLostCommit } = this.viewOf(device)
+    const group = this.originOf(conversation)
+    return (
+      groupsWithLostCommit.has(group) &&
+      this.online.afterTogether([device.id], sinceMs, joinMs) > this.nowMs &&
+      this.isPresentSequencerOff(device, group)
     )
   }
 

@@ -87,6 +87,12 @@ export class ReceiptChecks {
     if (isDirect(conversation) && facts.isEitherBlocked(name, from)) return 'held'
     if (readers.some((reader) => facts.awaitsKeyDecision(reader, [from]))) return 'key changed'
     if (facts.awaitsKeyDecision(message.writer, [name])) return 'key changed'
+    if (
+      [message.writer, ...readers].some((one) =>
+        facts.isRejoiningWithoutSequencer(one, conversation),
+      )
+    )
+      return 'joining'
     return facts.isNodeOffSince(message.atMs) ? 'node off' : undefined
   }
 }

@@ -47,7 +47,8 @@ const postponements = {
   'key changed': 'a user has yet to accept a changed key',
   held: 'one user has blocked the other, or the reader holds back the excess of a stranger',
   'not accepted': 'the chat is still a request, in which a client asks for no repair',
-  joining: 'the device has waited less than a day to be added to the group',
+  joining:
+    'the device has waited less than a day to be added to the group, or to be added again while its sequencer is off',
   unverifiable:
     'the writing or inviting device is no longer listed, so another device has to vouch for it',
   'log off':
