@@ -24,6 +24,7 @@ import { directConversationKey } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 import { heldCommitOf } from './commits/commit-order.js'
+import { resyncStateOf } from './resync/resync-state.js'
 
 /**
  * How far a Welcome is trusted. With `renewal`, it is accepted only because it keeps the roles, and its sender may not
@@ -56,9 +57,10 @@ export function trustInWelcome(
   // Any member can trigger a resync. Only a real absence shows that the roles may have changed without us.
   if (resync?.isAfterAbsence || known.inviter === sender) return 'full'
   // If the member who removed our leaf withholds the Welcome, another member sends one. The commit stays held for as long
-  // as the sequencer is silent.
+  // as the sequencer is silent. Without the log, a restored device cannot see that it has lost a commit of its own.
   const isExpected =
     resync?.renewedBy !== undefined ||
+    (resync?.isAfterGap && resyncStateOf(reading, known.key) === 'asking-members') ||
     (resync?.isForgotten &&
       (heldCommitOf(reading, known.key)?.isRenewal || isResyncUnanswered(deps, reading, known.key)))
   return isExpected && keepsRolesAndAdminDevice(known, welcome) ? 'renewal' : 'none'

@@ -4,6 +4,7 @@
  */
 
 import { devicesBlockingUpkeep } from '../membership/device-upkeep.js'
+import { hasKey } from '../membership/group-states.js'
 import { pendingChangesOf } from '../membership/pending-changes.js'
 import { mayRecreateGroup } from '../membership/permissions.js'
 import { isKnownUnregistered, type MessengerDeps } from '../runtime/messenger-deps.js'
@@ -11,9 +12,12 @@ import { stepWithLookups } from '../runtime/step-with-lookups.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 
+/** The number of commits that 0.3.0 applies in a row while the sequencer does not answer. */
+const releasedChainMax = 16
+
 /**
- * Whether we add waiting devices without a slot, because we may not recreate the group. Older clients may not recover
- * from the forks that this risks. So either none is in use any more, or the commit lets in a member who can recreate the group.
+ * Whether we add waiting devices without a slot, because we may not recreate the group. Either every older client that is in use
+ * can follow such a commit, or the commit lets in a member who can recreate the group.
  */
 export async function mustAddWithoutSlot(deps: MessengerDeps, group: GroupRow): Promise<boolean> {
   if (group.roles === undefined) return false
@@ -22,9 +26,23 @@ export async function mustAddWithoutSlot(deps: MessengerDeps, group: GroupRow): 
     async (transaction) =>
       !mayRecreateGroup(deps, transaction, group, deps.name) &&
       (isRecreatorLockedOut(deps, transaction, group) ||
-        devicesBlockingUpkeep(group).every(
-          ({ name, deviceKey }) => !deps.nameCache.isDeviceListed(name, deviceKey),
-        )),
+        canOlderClientsFollow(deps, transaction, group)),
+  )
+}
+
+/** Clients before 0.3.0 do not know roles, and may not recover from the forks that a commit without a slot risks. */
+function canOlderClientsFollow(
+  { nameCache }: MessengerDeps,
+  reading: RowReader,
+  group: GroupRow,
+): boolean {
+  const unconfirmed = reading.find('unconfirmedCommits', group.key)
+  const hasRoom =
+    unconfirmed === undefined || 1 + (unconfirmed.later?.length ?? 0) < releasedChainMax
+  return devicesBlockingUpkeep(group).every(
+    ({ name, deviceKey }) =>
+      (hasRoom && !hasKey(group.olderDevices ?? [], deviceKey)) ||
+      !nameCache.isDeviceListed(name, deviceKey),
   )
 }
 

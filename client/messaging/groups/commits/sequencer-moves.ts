@@ -75,6 +75,11 @@ export function canMove({ conversation, upkeep, epoch }: GroupRow): boolean {
   return !conversation.startsWith('@') && upkeep !== undefined && hasMovesLeft(epoch)
 }
 
+/** Whether devices look for forks of a group. In one with admins, a commit without a slot can cause a fork even if no move is possible. */
+export function repairsForks(group: GroupRow): boolean {
+  return canMove(group) || group.roles !== undefined
+}
+
 /** Replaces the usual confirmation of a commit that we have just applied, because it has left the sequencer of `before`. */
 export function scheduleMoveRecord(
   deps: MessengerDeps,

@@ -31,7 +31,7 @@ import { endedEpochs, handledRejoins } from '../../store/group-records.js'
 import type { GroupChangeRow, GroupRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { findByDevice, streamsRowOf } from '../../streams/streams.js'
-import { canMove } from '../commits/sequencer-moves.js'
+import { canMove, repairsForks } from '../commits/sequencer-moves.js'
 import { queueRemovalNotice } from '../own-removal.js'
 import { sendSharedSettings } from '../shared-settings.js'
 import { reportOwnDeparture } from './former-members.js'
@@ -255,7 +255,7 @@ function mustYieldInFork(
   group: GroupRow,
   { deviceKey }: RejoinRequest,
 ): boolean {
-  if (!canMove(group) || hasPermission(group, deps.name, 'manage')) return false
+  if (!repairsForks(group) || hasPermission(group, deps.name, 'manage')) return false
   const { readers } = streamsRowOf(reading, group.conversation)
   return findByDevice(readers, deviceKey)?.joinedEpoch === undefined
 }

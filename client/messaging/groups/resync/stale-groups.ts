@@ -52,7 +52,7 @@ import { updatesPartitionOf } from '../../store/update-rows.js'
 import { abandonPendingCommit } from '../commits/abandoned-commits.js'
 import { dropPendingChangesAndCommits } from '../commits/commit-order.js'
 import { isForgottenOwnCommit } from '../commits/made-commits.js'
-import { canMove } from '../commits/sequencer-moves.js'
+import { canMove, repairsForks } from '../commits/sequencer-moves.js'
 import { confirmDoubtedMembers, doubtMembers } from '../departures.js'
 import { groupsLeftSince } from '../leave-notes.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
@@ -404,7 +404,7 @@ export function resyncAfterUndecryptable(
     read?.epoch === epoch && Math.abs(deps.clock.nowMs() - read.atMs) < falseAlarmPauseMs
   const checkedAgoMs = Math.abs(deps.timeMs() - (forkChecks.find(transaction, key)?.atMs ?? 0))
   if (
-    !canMove(group) ||
+    !repairsForks(group) ||
     isRecent ||
     checkedAgoMs < forkCheckIntervalMs ||
     transaction.find('resyncs', key)
