@@ -9,6 +9,7 @@ import { pendingChangesOf } from '../membership/pending-changes.js'
 import { mayRecreateGroup } from '../membership/permissions.js'
 import { isKnownUnregistered, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
+import { endedEpochs } from '../store/group-records.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 
@@ -36,9 +37,11 @@ function canOlderClientsFollow(
   reading: RowReader,
   group: GroupRow,
 ): boolean {
-  const unconfirmed = reading.find('unconfirmedCommits', group.key)
-  const hasRoom =
-    unconfirmed === undefined || 1 + (unconfirmed.later?.length ?? 0) < releasedChainMax
+  const { epoch = group.epoch, later = [] } = reading.find('unconfirmedCommits', group.key) ?? {}
+  // A device that has joined by one of the unconfirmed commits cannot count those before it.
+  const knowsWholeChain =
+    epoch <= 1 || endedEpochs.find(reading, group.key, epoch - 1) !== undefined
+  const hasRoom = knowsWholeChain && 1 + later.length < releasedChainMax
   return devicesBlockingUpkeep(group).every(
     ({ name, deviceKey }) =>
       (hasRoom && !hasKey(group.olderDevices ?? [], deviceKey)) ||

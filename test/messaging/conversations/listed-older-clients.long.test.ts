@@ -102,14 +102,18 @@ t.test('members make no more commits without a slot than 0.3.0 applies in a row'
   const { world, clock, bob, carol, dave, key, expectAllRead, startOutage } = await createGroup(t)
   await startOutage()
   const joined: boolean[] = []
+  // The first tablet stays, and has not seen the commit that has added it.
+  const kept = [dave]
+  t.teardown(() => closeAll(kept.slice(1)))
   for (let sequence = 2; sequence <= 19; sequence++) {
     const tablet = new Device(world, 'dave')
-    register(world, 'dave', [dave, tablet], sequence)
+    register(world, 'dave', [...kept, tablet], sequence)
     await tablet.open()
     await dave.messenger.syncDevices()
     await clock.pass(10 * hour)
     joined.push(tablet.messenger.conversation(key) !== undefined)
-    tablet.kill()
+    if (kept.length === 1) kept.push(tablet)
+    else tablet.kill()
   }
   t.equal(joined.lastIndexOf(true), 15)
   await expectAllRead('Still here', carol, bob, dave)
@@ -136,4 +140,35 @@ t.test('no commit goes without a slot while a client before 0.3.0 is listed', as
   office.silent.clear()
   await clock.pass(day)
   t.ok(tablet.messenger.conversation(key))
+})
+
+t.test('members who joined later still repair the fork of a 0.3.0 client', async (t) => {
+  const world = createWorld(6673)
+  const { clock, office } = world
+  office.keepCommitLog()
+  const [bob] = await openReleasedDevices(world, 'bob', await loadReleasedMessenger('cc07c4f'))
+  const [alice, carol] = [await openUser(world, 'alice'), await openUser(world, 'carol')]
+  t.teardown(() => closeAll([bob, carol]))
+  const key = await alice.messenger.createGroup('Walks', ['bob'], { hasAdmins: true })
+  await clock.pass(day)
+  await alice.messenger.invite(key, ['carol'])
+  await clock.pass(hour)
+  for (const one of [bob, carol]) await one.messenger.acceptRequest(key)
+  await clock.pass(2 * day)
+  await closeAll([alice, carol])
+  const restoreSequencer = office.backUpSlots()
+  for (const name of ['alice', 'carol']) office.swallowed.add(name)
+  await updateLeaf(bob)
+  await clock.pass(hour)
+  await bob.messenger.close()
+  restoreSequencer()
+  office.swallowed.clear()
+  await carol.open()
+  await updateLeaf(carol, 2)
+  await bob.open()
+  await carol.messenger.sendGroup(key, 'One')
+  await clock.pass(3 * day)
+  await bob.messenger.sendGroup(key, 'Two')
+  await clock.pass(3 * day)
+  for (const one of [bob, carol]) t.strictSame(await one.texts(key), ['One', 'Two'], one.name)
 })

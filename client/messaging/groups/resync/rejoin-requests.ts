@@ -257,5 +257,7 @@ function mustYieldInFork(
 ): boolean {
   if (!repairsForks(group) || hasPermission(group, deps.name, 'manage')) return false
   const { readers } = streamsRowOf(reading, group.conversation)
-  return findByDevice(readers, deviceKey)?.joinedEpoch === undefined
+  const requester = findByDevice(readers, deviceKey)
+  // An older client does not look for forks, and so would not add us again.
+  return requester?.joinedEpoch === undefined && (canMove(group) || requester?.isSupported === true)
 }
