@@ -435,3 +435,6 @@ export const loginAfterOpeningMs = 4_000
 
 /** How long after a start the deferred messages of a group wait for the other mailboxes. A short visit must still show them. */
 export const firstReadsWaitMs = 20_000
+
+/** How long another of our devices must have been silent in a conversation before we check that its last content has arrived. */
+export const strandedCheckMs = 12 * 3_600_000

@@ -8,7 +8,7 @@ import type { StreamPart } from '../content/sync-content.js'
 import type { Member } from '../mls/group.js'
 import { storedRangesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { gapNoteDelayMs } from '../runtime/timings.js'
+import { gapNoteDelayMs, strandedCheckMs } from '../runtime/timings.js'
 import type { StreamsRow } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { scheduleRequest } from './gap-requests.js'
@@ -104,9 +104,27 @@ export function recordHead(
     highest,
     expectedFrom: stream.expectedFrom ?? (isNewAndAllForUs(row, author) || mayBeMoved ? 1 : first),
   })
+  if (isArriving && author.name === deps.name) scheduleStrandedCheck(deps, transaction, key, author)
   if (number <= stream.highest + (isArriving ? 1 : 0)) return
   for (const name of new Set([deps.name, author.name]))
     scheduleRequest(deps, transaction, key, name)
+}
+
+/** Schedules or postpones the check of `../sync/stranded-contents.ts`, after another of our devices has written. */
+function scheduleStrandedCheck(
+  { clock }: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  { deviceKey }: Author,
+): void {
+  const { strandedCheckAtMs, checkedDevices = [] } = streamsRowOf(transaction, key)
+  const others = checkedDevices.filter(
+    (one) => strandedCheckAtMs !== undefined && !equalBytes(one, deviceKey),
+  )
+  updateStreamsRow(transaction, key, {
+    strandedCheckAtMs: clock.nowMs() + strandedCheckMs,
+    checkedDevices: [...others, deviceKey],
+  })
 }
 
 /** Whether we have nothing from a device yet, and it has not joined before us. All that it has written is then for us. */

@@ -32,6 +32,7 @@ import {
   jitteredBackoffMs,
   longestDelayMs,
   probeIntervalMs,
+  strandedCheckMs,
 } from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
 import { earliestPerQueue } from '../runtime/work-queues.js'
@@ -59,6 +60,7 @@ import {
 import { numbersUnderWay, progressAfter, withReceived } from './expected-progress.js'
 import { groupsSharedWith } from './shared-groups.js'
 import { privateSettingsOf } from './snapshot.js'
+import { askAboutStrandedContents } from './stranded-contents.js'
 import { selectStreamParts, splitByRetention } from './stream-parts.js'
 
 interface Task {
@@ -86,16 +88,23 @@ export function runSync(deps: MessengerDeps, key: string): Promise<void> {
 
 /** Returns the scheduled work that is possible now. The rest stays scheduled, for example until a name is unblocked. */
 function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task[] {
-  const { key, requests, answers, missedMembers = [], noteDueAtMs } = row
+  const { key, requests, answers, missedMembers = [], noteDueAtMs, strandedCheckAtMs } = row
   if (row.absence && isFormerMember(reading, key)) return closedGroupTasksOf(deps, reading, key)
+  const tasks: Task[] = []
+  if (strandedCheckAtMs !== undefined) {
+    const dueAtMs = dueAfterFetch(deps, clampDueTime(deps, strandedCheckAtMs, strandedCheckMs))
+    tasks.push({
+      dueAtMs,
+      run: async (transaction) => askAboutStrandedContents(deps, transaction, key),
+    })
+  }
   if (requests.length + answers.length + missedMembers.length === 0 && noteDueAtMs === undefined)
-    return []
+    return tasks
   const conversation = reading.find('conversations', key)
   const standing = isBlockedIn(reading, conversation, key.slice(1))
     ? undefined
     : conversation?.standing
   const isOpen = standing === 'open'
-  const tasks: Task[] = []
   if ((isOpen || standing === 'request') && noteDueAtMs !== undefined) {
     const dueAtMs = clampDueTime(deps, noteDueAtMs, gapNoteDelayMs)
     tasks.push({ dueAtMs, run: (transaction) => showGapNote(deps, transaction, key) })

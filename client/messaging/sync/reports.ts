@@ -39,6 +39,7 @@ import {
   withoutDevice,
 } from '../streams/streams.js'
 import { updatePendingAnswer } from './expected-progress.js'
+import { recordEarlyReport, reportsStrandedContents } from './stranded-contents.js'
 
 /** Confirms the messages that a report covers, even if their own receipts were lost. */
 export async function handleReport(
@@ -58,6 +59,9 @@ export async function handleReport(
       pictureSetAtMs < pictureTimeOf(transaction, key))
   if (isOutdated && hasPermission(group, deps.name, 'rename'))
     scheduleSnapshot(deps, transaction, group, sender)
+  recordEarlyReport(deps, transaction, key, sender.name, streams)
+  if (reportsStrandedContents(transaction, key, sender.name, streams))
+    scheduleAnswer(deps, transaction, group, sender, { streams }, arrivedAtMs)
   const row = streamsRowOf(transaction, key)
   const own = ownStreamOf(deps, row)
   for (const stream of [own, ...withoutDevice(row.streams, own.device)]) {
