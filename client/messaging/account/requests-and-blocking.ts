@@ -106,6 +106,9 @@ export function acceptRowAndRequestWithheld(
 ): ConversationRow {
   requestResendOfWithheld(deps, transaction, before.key)
   if (before.kind === 'pair') expectWithheldMessages(deps, transaction, before.key)
+  // The user sees a replaced group as part of its successor, and cannot accept it separately.
+  for (const { key, continuedIn } of transaction.list('conversations'))
+    if (continuedIn === before.key) markRequestAccepted(deps, transaction, key)
   const name = before.key.slice(1)
   // The stranger's profile becomes visible with the acceptance.
   if (transaction.find('profiles', name)?.said)

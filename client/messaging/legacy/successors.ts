@@ -8,6 +8,7 @@
 
 import { groupDevicesMax } from '../../../proto/limits.js'
 import { describeReason } from '../../../proto/reasons.js'
+import { markRequestAccepted } from '../account/requests-and-blocking.js'
 import { putConversationAndEmit } from '../conversations/conversation-view.js'
 import { noteUnreadableMessage } from '../conversations/gap-notes.js'
 import { addSystemMessage } from '../conversations/history.js'
@@ -152,6 +153,7 @@ async function switchToSuccessorGroup(
   })
   const successor = transaction.find('conversations', next.key)
   if (successor === undefined) return
+  if (successor.standing === 'open') markRequestAccepted(deps, transaction, old.key)
   // Each device carries over its own marks and the join link, unless they have been set in the successor since.
   const { door } =
     isVerified && (row.door?.setAtMs ?? 0) > (successor.door?.setAtMs ?? 0) ? row : successor
