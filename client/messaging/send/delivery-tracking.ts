@@ -4,6 +4,7 @@
  */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import { dayMs } from '../../../proto/basics/days.js'
 import { explain } from '../../../proto/reasons.js'
 import type { DeliveryState as MailState } from '../../../proto/requests/messages.js'
 import { suspensionOf } from '../contacts/suspended-names.js'
@@ -187,6 +188,8 @@ async function handleStatus(
   state: MailState,
   isExtra: boolean,
 ): Promise<void> {
+  const isGone = state === 'expired' || state === 'unknown'
+  if (isGone && (await replaceIfBackdated(deps, transaction, row))) return
   switch (state) {
     case 'fetched':
       return handleFetched(deps, transaction, row)
@@ -200,6 +203,31 @@ async function handleStatus(
     case 'queued':
       return scheduleNextStatusCheck(deps, transaction, row, state, isExtra)
   }
+}
+
+/**
+ * Replaces a message's envelope whose retention was over when it was stored, because the node's clock was behind. That uses up no
+ * resend. It happens once a day, so that a node cannot cause a stream of copies.
+ * @returns False if the envelope is to be handled as usual.
+ */
+async function replaceIfBackdated(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  row: OutboxRow,
+): Promise<boolean> {
+  const { text, untilMs = Infinity, postedAtMs = 0, timesAgain = 0, attempts } = row
+  const message = text && untilMs < postedAtMs && (await transaction.get('history', text))
+  if (!message || hasOutboxExpired(deps, message.sentAtMs)) return false
+  // A time of posting in the future came from our own wrong clock.
+  if (Math.abs(deps.timeMs() - postedAtMs) >= dayMs)
+    await resendMessage(deps, transaction, { ...row, timesAgain: timesAgain - 1 })
+  else
+    transaction.put('outbox', {
+      ...row,
+      attempts: attempts + 1,
+      dueAtMs: checkAtMs(deps, row, attempts + 1),
+    })
+  return true
 }
 
 /**

@@ -44,6 +44,8 @@ export class OfficeSettings {
   keepsUnfetchedCommits = false
   /** Names whose clients fetch envelopes and then discard them. */
   readonly dropped = new Set<string>()
+  /** How far a home node's clock is behind when it stores an envelope, which shortens the retention. */
+  storingBehindMs = 0
   /** How far the nodes' clock is ahead when key packages are published. */
   publishingAheadMs = 0
   /** Names that are flooded with envelopes that match their contact token. */

@@ -328,7 +328,9 @@ export class PostOffice extends OfficeSettings {
   }
 
   #retentionOf({ isLasting }: OutgoingEnvelope): number {
-    return isLasting && this.keepsWelcomes ? welcomeRetentionMs : retentionMs
+    return (
+      (isLasting && this.keepsWelcomes ? welcomeRetentionMs : retentionMs) - this.storingBehindMs
+    )
   }
 
   #expectUp(): void {
