@@ -3,6 +3,7 @@
  * the admins' successor may create that group, and that member may be away or locked out.
  */
 
+import { isChainFull } from '../groups/commits/commit-order.js'
 import { devicesBlockingUpkeep } from '../membership/device-upkeep.js'
 import { hasKey } from '../membership/group-states.js'
 import { pendingChangesOf } from '../membership/pending-changes.js'
@@ -37,11 +38,12 @@ function canOlderClientsFollow(
   reading: RowReader,
   group: GroupRow,
 ): boolean {
-  const { epoch = group.epoch, later = [] } = reading.find('unconfirmedCommits', group.key) ?? {}
+  const unconfirmed = reading.find('unconfirmedCommits', group.key)
+  const { epoch } = unconfirmed ?? group
   // A device that has joined by one of the unconfirmed commits cannot count those before it.
   const knowsWholeChain =
     epoch <= 1 || endedEpochs.find(reading, group.key, epoch - 1) !== undefined
-  const hasRoom = knowsWholeChain && 1 + later.length < releasedChainMax
+  const hasRoom = knowsWholeChain && !(unconfirmed && isChainFull(unconfirmed, releasedChainMax))
   return devicesBlockingUpkeep(group).every(
     ({ name, deviceKey }) =>
       (hasRoom && !hasKey(group.olderDevices ?? [], deviceKey)) ||

@@ -89,9 +89,9 @@ export function handleGapRequest(
       )
     })
   if (owesAnswer || canFillGap) hastenRequest(deps, transaction, key, sender.name)
+  const conversation = transaction.find('conversations', key)
   const isOpen =
-    transaction.find('conversations', key)?.standing === 'open' &&
-    !transaction.find('contacts', key.slice(1))?.isBlocked
+    conversation?.standing === 'open' && !isBlockedIn(transaction, conversation, key.slice(1))
   // Our next keys of this epoch may be used up as well.
   if (isKeyReused && isOpen && !isRepeat)
     queueGroupChange(deps, transaction, group.key, { want: 'refresh', name: deps.name })

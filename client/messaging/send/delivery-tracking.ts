@@ -177,6 +177,10 @@ export async function handleFailedCheck(
   // The recipient's home node may be gone for good, and the envelope with it.
   if (isPastRetention(deps, row) && hasOutboxExpired(deps, row.madeAtMs))
     return handleEnvelopeUnknownToNodes(deps, transaction, row)
+  postponeCheck(deps, transaction, row)
+}
+
+function postponeCheck(deps: MessengerDeps, transaction: Transaction, row: OutboxRow): void {
   const attempts = row.attempts + 1
   transaction.put('outbox', { ...row, attempts, dueAtMs: checkAtMs(deps, row, attempts) })
 }
@@ -215,18 +219,13 @@ async function replaceIfBackdated(
   transaction: Transaction,
   row: OutboxRow,
 ): Promise<boolean> {
-  const { text, untilMs = Infinity, postedAtMs = 0, timesAgain = 0, attempts } = row
+  const { text, untilMs = Infinity, postedAtMs = 0, timesAgain = 0 } = row
   const message = text && untilMs < postedAtMs && (await transaction.get('history', text))
   if (!message || hasOutboxExpired(deps, message.sentAtMs)) return false
   // A time of posting in the future came from our own wrong clock.
   if (Math.abs(deps.timeMs() - postedAtMs) >= dayMs)
     await resendMessage(deps, transaction, { ...row, timesAgain: timesAgain - 1 })
-  else
-    transaction.put('outbox', {
-      ...row,
-      attempts: attempts + 1,
-      dueAtMs: checkAtMs(deps, row, attempts + 1),
-    })
+  else postponeCheck(deps, transaction, row)
   return true
 }
 

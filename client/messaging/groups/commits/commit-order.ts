@@ -233,8 +233,8 @@ export function mustDeferNextCommit(transaction: Pick<Transaction, 'find'>, key:
 }
 
 /** Whether no further commit may be applied on top of these unconfirmed ones. */
-export function isChainFull({ later = [] }: UnprovenCommitRow): boolean {
-  return 1 + later.length >= unprovenCommitsMax
+export function isChainFull({ later = [] }: UnprovenCommitRow, max = unprovenCommitsMax): boolean {
+  return 1 + later.length >= max
 }
 
 /** Whether a commit that removes this device waits for its confirmation. */
