@@ -6,7 +6,7 @@
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
-import { loadMlsState, memberDevicesOf } from '../../membership/group-states.js'
+import { loadMlsState, memberDevicesOf, rowForState } from '../../membership/group-states.js'
 import {
   isOnlyLeafUpdatePending,
   pendingChangesOf,
@@ -168,9 +168,7 @@ async function replaceLostCommitWithWinner(
     const { conversation } = group
     transaction.emitAfterCommit({ kind: 'warning', code: 'change-undone', sentence, conversation })
   }
-  const { members, roles } = describeGroup(decodeGroup(deps.engine, row.before))
-  const { roles: _, ...rest } = group
-  const origin = { ...rest, epoch: row.epoch, members, ...(roles && { roles }) }
+  const origin = { ...rowForState(group, decodeGroup(deps.engine, row.before)), epoch: row.epoch }
   await applyCommit(deps, transaction, group, received, { origin })
   if (transaction.find('groups', row.key) === undefined) return
   if (row.isOwn) requeueRolledBackChanges(deps, transaction, row, group)
