@@ -222,6 +222,10 @@ async function replaceIfBackdated(
   const { text, untilMs = Infinity, postedAtMs = 0, timesAgain = 0 } = row
   const message = text && untilMs < postedAtMs && (await transaction.get('history', text))
   if (!message || hasOutboxExpired(deps, message.sentAtMs)) return false
+  // No mailbox has the message until the next copy. A node's report would not move the state back.
+  const unsent = { state: 'sent', isConfirmed: false } as const
+  if (message.deliveries?.[row.recipient]?.state === 'stored')
+    await recordDeliveryReport(transaction, message.key, row.recipient, unsent, 'recipient')
   // A time of posting in the future came from our own wrong clock.
   if (Math.abs(deps.timeMs() - postedAtMs) >= dayMs)
     await resendMessage(deps, transaction, { ...row, timesAgain: timesAgain - 1 })

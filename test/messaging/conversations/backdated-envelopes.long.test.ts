@@ -16,9 +16,25 @@ for (const { status, behindMs } of [
     const stateForBob = async () =>
       (await alice.messenger.message(message.key)).deliveries.bob.state
     await clock.pass(5 * day)
-    t.equal(await stateForBob(), 'stored')
+    t.equal(await stateForBob(), 'sent', 'no mailbox has the message until the next copy')
     const copies = office.accepted.slice(before).filter(({ recipient }) => recipient === 'bob')
     t.ok(copies.length >= 4 && copies.length <= 8, `${copies.length} envelopes`)
     await clock.pass(11 * day)
     t.equal(await stateForBob(), 'expired')
   })
+
+t.test("the next copy is stored and delivered once the node's clock is right", async (t) => {
+  const { world, clock, alice, bob, key } = await createSettledGroup(6696)
+  await bob.messenger.close()
+  world.office.storingBehindMs = 60 * day
+  const message = await alice.messenger.sendGroup(key, 'Hello')
+  const stateForBob = async () => (await alice.messenger.message(message.key)).deliveries.bob.state
+  await clock.pass(day / 2)
+  world.office.storingBehindMs = 0
+  await clock.pass(2 * day)
+  t.equal(await stateForBob(), 'stored')
+  await bob.open()
+  await clock.pass(day)
+  t.strictSame(await bob.texts(key), ['Hello'])
+  t.equal(await stateForBob(), 'delivered')
+})
