@@ -36,7 +36,12 @@ import { isReceiptPending } from '../send/receipts.js'
 import { unvouchedJoins } from '../store/group-records.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hastenRequest, hasUnansweredProbe, scheduleRequest } from '../streams/gap-requests.js'
-import { expectNumbersBetween, expectStartOfStream, recordArrival } from '../streams/gaps.js'
+import {
+  expectNumbersBetween,
+  expectStartOfStream,
+  recordArrival,
+  scheduleStrandedCheck,
+} from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
 import { containsRange, withoutRanges } from '../streams/number-ranges.js'
 import { resetStream } from '../streams/orphans.js'
@@ -333,6 +338,8 @@ async function applyEntry(
     await confirmDelivery(deps, transaction, messageKeyOf(key, deps.name, target.id), name)
   const isShown = isAccepted && wasShown(deps, transaction, key, sender, content)
   record(isShown ? content : undefined, sentAtMs, !isShown && !context.isBrought)
+  if (isOwn && isShown && !context.isBrought && unconfirmedBy.length > 0)
+    scheduleStrandedCheck(deps, transaction, key, sender)
 }
 
 /** Whether another of our devices may have the content of a number that its author's name has answered as empty. */

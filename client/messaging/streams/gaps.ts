@@ -111,7 +111,7 @@ export function recordHead(
 }
 
 /** Schedules or postpones the check of `../sync/stranded-contents.ts`, after another of our devices has written. */
-function scheduleStrandedCheck(
+export function scheduleStrandedCheck(
   { clock }: MessengerDeps,
   transaction: Transaction,
   key: string,
