@@ -297,20 +297,23 @@ t.test(
   },
 )
 
-t.test('a restored device may wait for a day to rejoin, if the sequencer is off', async (t) => {
-  const isExcused = ({ lost = ['walks'], isSequencerOff = true, days = 0.9 }) => {
-    const time = { elapsedMs: 0, beforeAdvance() {} }
-    const ledger = { rights: { firstGroupInSuccessorChain: (key) => key } }
-    const facts = new Facts({ town: { time }, ledger }, {})
-    facts.isPresentSequencerOff = () => isSequencerOff
-    const device = { id: 'bob-1' }
-    facts.viewOf(device).groupsWithLostCommit = new Set(lost)
-    facts.online.record(device.id, 0, { isOnline: true })
-    time.elapsedMs = days * 86_400_000
-    return facts.isRejoiningWithoutSequencer(device, 'walks')
-  }
-  t.ok(isExcused({}))
-  t.notOk(isExcused({ days: 1.1 }))
-  t.notOk(isExcused({ isSequencerOff: false }))
-  t.notOk(isExcused({ lost: ['choir'] }))
-})
+t.test(
+  'a restored device may wait for eight hours to rejoin, if the sequencer is off',
+  async (t) => {
+    const isExcused = ({ lost = ['walks'], isSequencerOff = true, hours = 7 }) => {
+      const time = { elapsedMs: 0, beforeAdvance() {} }
+      const ledger = { rights: { firstGroupInSuccessorChain: (key) => key } }
+      const facts = new Facts({ town: { time }, ledger }, {})
+      facts.isPresentSequencerOff = () => isSequencerOff
+      const device = { id: 'bob-1' }
+      facts.viewOf(device).groupsWithLostCommit = new Set(lost)
+      facts.online.record(device.id, 0, { isOnline: true })
+      time.elapsedMs = hours * 3_600_000
+      return facts.isRejoiningWithoutSequencer(device, 'walks')
+    }
+    t.ok(isExcused({}))
+    t.notOk(isExcused({ hours: 9 }))
+    t.notOk(isExcused({ isSequencerOff: false }))
+    t.notOk(isExcused({ lost: ['choir'] }))
+  },
+)

@@ -343,7 +343,7 @@ export class DeliveryChecks {
     )
       return 'joining'
     if ([reader, writer].some((one) => facts.isRejoiningWithoutSequencer(one, conversation)))
-      return 'joining'
+      return 'rejoining'
     if (
       facts.awaitsKeyDecision(writer, message.permitted) ||
       facts.awaitsKeyDecision(reader, [from])

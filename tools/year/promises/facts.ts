@@ -18,7 +18,7 @@ import { dayMs, minuteMs } from '../simulated-time.js'
 import { DeviceView } from './device-view.js'
 import type { MailboxWatch, QueueChange } from './mailbox-watch.js'
 import { OnlineTimes } from './online-times.js'
-import { type Excuse, joinMs, turnMs } from './rules.js'
+import { type Excuse, rejoinMs, turnMs } from './rules.js'
 
 export interface JudgedSimulation extends SimulationContext {
   readonly retired: ReadonlySet<string>
@@ -299,7 +299,7 @@ export class Facts {
     const group = this.originOf(conversation)
     return (
       groupsWithLostCommit.has(group) &&
-      this.online.afterTogether([device.id], sinceMs, joinMs) > this.nowMs &&
+      this.online.afterTogether([device.id], sinceMs, rejoinMs) > this.nowMs &&
       this.isPresentSequencerOff(device, group)
     )
   }

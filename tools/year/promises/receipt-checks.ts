@@ -92,7 +92,7 @@ export class ReceiptChecks {
         facts.isRejoiningWithoutSequencer(one, conversation),
       )
     )
-      return 'joining'
+      return 'rejoining'
     return facts.isNodeOffSince(message.atMs) ? 'node off' : undefined
   }
 }

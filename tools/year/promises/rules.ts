@@ -22,6 +22,8 @@ export const turnMs = 45 * minuteMs
 export const ownCopyMs = 30_000
 /** The time for which a member's device may wait to be added to a group. */
 export const joinMs = dayMs
+/** The time online that a restored device may wait to be added again while the group's sequencer is off. */
+export const rejoinMs = 8 * 60 * minuteMs
 /** The time online that an admin on 0.3.0 gets to replace a sequencer. */
 export const releasedSuccessorMs = 5 * dayMs
 /** The time after which a client gives up an envelope that it could not send. */
@@ -47,8 +49,9 @@ const postponements = {
   'key changed': 'a user has yet to accept a changed key',
   held: 'one user has blocked the other, or the reader holds back the excess of a stranger',
   'not accepted': 'the chat is still a request, in which a client asks for no repair',
-  joining:
-    'the device has waited less than a day to be added to the group, or to be added again while its sequencer is off',
+  joining: 'the device has waited less than a day to be added to the group',
+  rejoining:
+    'a restored device has waited less than eight hours to be added again, and the sequencer is off',
   unverifiable:
     'the writing or inviting device is no longer listed, so another device has to vouch for it',
   'log off':
