@@ -1,4 +1,5 @@
 /** Tests the deadlines, the excuses and the device views with which the year simulation judges the six promises. */
+
 import t from 'tap'
 import { standbyNodesOf } from '../../client/messaging/send/log-copies.js'
 import type { RowChange } from '../../client/messaging/store/message-store.js'
@@ -6,6 +7,12 @@ import type { HistoryRow } from '../../client/messaging/store/rows/history-rows.
 import { DeliveryLedger, isValidTransition, type TrackedMessage } from '../../tools/year/ledger.js'
 import { DeliveryChecks } from '../../tools/year/promises/delivery-checks.js'
 import { DeviceView } from '../../tools/year/promises/device-view.js'
+import {
+  hasWriterLeft,
+  isRejoiningWithoutSequencer,
+  isRepairCutOff,
+  showsLostEdit,
+} from '../../tools/year/promises/excuse-conditions.js'
 import { Facts, logNodesOf } from '../../tools/year/promises/facts.js'
 import { awake, OnlineTimes, running } from '../../tools/year/promises/online-times.js'
 import { Verdicts } from '../../tools/year/promises/verdicts.js'
@@ -203,13 +210,13 @@ t.test(
       },
     ])
     mailboxes.onQueueChange({ node: 'node', envelope: '01', deviceKey: '01', change: 'added' })
-    t.notOk(facts.isRepairCutOff(alice, 'ab', bob))
+    t.notOk(isRepairCutOff(facts, alice, 'ab', bob))
     node.isOn = false
-    t.ok(facts.isRepairCutOff(alice, 'ab', bob))
-    t.notOk(facts.isRepairCutOff(alice, 'cd', bob))
+    t.ok(isRepairCutOff(facts, alice, 'ab', bob))
+    t.notOk(isRepairCutOff(facts, alice, 'cd', bob))
     facts.online.record('bob', 0, { isOnline: true })
     time.elapsedMs = 45 * minuteMs
-    t.notOk(facts.isRepairCutOff(alice, 'ab', bob))
+    t.notOk(isRepairCutOff(facts, alice, 'ab', bob))
   },
 )
 
@@ -233,9 +240,9 @@ t.test('a removal from a recreated group also counts in the old one', async (t) 
   const message = { ...ledger.find('one'), writer: {} }
   facts.viewOf(message.writer).chats = [{ key: 'ab', successor: 'cd' }]
   ledger.remove('ef', 'alice', 0)
-  t.notOk(facts.hasWriterLeft(message))
+  t.notOk(hasWriterLeft(facts, message))
   ledger.remove('cd', 'alice', 0)
-  t.ok(facts.hasWriterLeft(message))
+  t.ok(hasWriterLeft(facts, message))
 })
 
 t.test('answers without a new message count as a large gap only after a restore', async (t) => {
@@ -279,7 +286,7 @@ t.test(
       const message = { kind: 'text', isEditMissing, edited: { atMs: editedAtMs } }
       facts.viewOf(reader).copies.set('one', { message, isRemoved: false })
       facts.viewOf({ name: 'alice' }).copies.set('one', { message: { edited: { atMs: 2 } } })
-      return facts.showsLostEdit(reader, { text: 'one', from: 'alice' })
+      return showsLostEdit(facts, reader, { text: 'one', from: 'alice' })
     }
     t.ok(isExcused({}))
     t.ok(isExcused({ hasEnded: false, deletedBy: 'alice' }))
@@ -309,7 +316,7 @@ t.test(
       facts.viewOf(device).groupsWithLostCommit = new Set(lost)
       facts.online.record(device.id, 0, { isOnline: true })
       time.elapsedMs = hours * 3_600_000
-      return facts.isRejoiningWithoutSequencer(device, 'walks')
+      return isRejoiningWithoutSequencer(facts, device, 'walks')
     }
     t.ok(isExcused({}))
     t.notOk(isExcused({ hours: 9 }))

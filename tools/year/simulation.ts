@@ -14,6 +14,7 @@ import { checkRowCounts, logRowCounts, workOfDay } from './growth-checks.js'
 import { DeliveryLedger, type SimulationFault } from './ledger.js'
 import { MessageUpdates } from './message-updates.js'
 import { observeDevice } from './observe-device.js'
+import { isAloneSinceRestore, showsLostEdit } from './promises/excuse-conditions.js'
 import { Judge } from './promises/judge.js'
 import type { MailboxWatch } from './promises/mailbox-watch.js'
 import { hasExpiredBeforeJoining } from './promises/released-faults.js'
@@ -204,7 +205,9 @@ export class Simulation {
     return {
       group,
       needsAdmin,
-      needsMember: this.judge?.facts.isAloneSinceRestore(device, origin, changeMsMax) ?? false,
+      needsMember:
+        this.judge !== undefined &&
+        isAloneSinceRestore(this.judge.facts, device, origin, changeMsMax),
       onlineMs: this.#stableOnlineDurationMs(Math.max(atMs, device.openedAtMs ?? 0)),
     }
   }
@@ -377,7 +380,7 @@ export class Simulation {
     await this.updates.reportDifferencesOnDevices((update, reader) => {
       const view = this.judge?.facts.viewOf(reader)
       const written = this.ledger.find(update.text)
-      if (written && this.judge?.facts.showsLostEdit(reader, written)) return true
+      if (written && this.judge && showsLostEdit(this.judge.facts, reader, written)) return true
       return view !== undefined && hasExpiredBeforeJoining(update, view)
     })
     await this.files.reportUnfinishedUploads()

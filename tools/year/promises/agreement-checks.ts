@@ -1,8 +1,10 @@
 /** Checks that devices agree on the state of their chats, and a user's devices on that user's choices (promise 3). */
+
 import type { Conversation } from '../../../client/messaging/events.js'
 import type { Device } from '../device.js'
 import { dayMs } from '../simulated-time.js'
 import type { WrittenMessage } from './delivery-checks.js'
+import { hasWriterLeft, showsLostEdit } from './excuse-conditions.js'
 import { type Facts, isDirect } from './facts.js'
 import { running } from './online-times.js'
 import { type AdminSetting, unprovableValueOf } from './released-faults.js'
@@ -146,7 +148,7 @@ export class AgreementChecks {
     const { ledger, updates } = facts.simulation
     const { text, from, conversation } = message
     if (!updates.isComparable(text)) return
-    const hasWriterLeft = facts.hasWriterLeft(message)
+    const isWriterGone = hasWriterLeft(facts, message)
     this.#compare({
       property: 'edits and deletions',
       subject: describeMessage(message),
@@ -156,7 +158,7 @@ export class AgreementChecks {
           ? !facts.isEitherBlocked(name, from)
           : !ledger.hasLeftSince(message, name) && ledger.rights.isMember(conversation, name),
       ),
-      sources: hasWriterLeft ? [] : [from],
+      sources: isWriterGone ? [] : [from],
       isLostAtSource:
         facts.lostUpdates.has(text) ||
         !message.readers.some((one) => one.name === from && facts.isOwned(one)),
@@ -165,7 +167,7 @@ export class AgreementChecks {
       valueOn: (device) => {
         const copy = facts.viewOf(device).copies.get(text)
         if (copy === undefined || copy.isRemoved) return undefined
-        if (facts.showsLostEdit(device, message)) {
+        if (showsLostEdit(facts, device, message)) {
           this.verdicts.excuse('lost edit', `${text} ${device.id}`)
           return undefined
         }

@@ -3,6 +3,12 @@
 import type { Device } from '../device.js'
 import type { TrackedMessage } from '../ledger.js'
 import { dayMs, hourMs } from '../simulated-time.js'
+import {
+  hasDisappearedFor,
+  hasWriterLeft,
+  isRejoiningWithoutSequencer,
+  isRepairCutOff,
+} from './excuse-conditions.js'
 import { type Arrival, type Facts, isDirect, keyOf } from './facts.js'
 import { awake, running } from './online-times.js'
 import {
@@ -262,7 +268,7 @@ export class DeliveryChecks {
   #suppliersOf({ message, reader }: ExpectedMessage): Device[] {
     const { facts } = this
     if (message.writer.isReleased) return []
-    const names = facts.hasWriterLeft(message) ? [reader.name] : [reader.name, message.from]
+    const names = hasWriterLeft(facts, message) ? [reader.name] : [reader.name, message.from]
     return names
       .flatMap((name) => facts.devicesOf(name))
       .filter((device) => {
@@ -289,10 +295,10 @@ export class DeliveryChecks {
     const isWaiting = facts.arrivalsOf(message.text, reader).some((one) => one.isWaiting)
     const mayBeOnItsWay = facts.nowMs - message.atMs < dayMs
     if (isWaiting || mayBeOnItsWay || fetchDueAtMs < Infinity) return undefined
-    if (facts.hasDisappearedFor(reader.name, message.text)) return 'deleted'
+    if (hasDisappearedFor(facts, reader.name, message.text)) return 'deleted'
     if (this.#suppliersOf(expected).length > 0) return undefined
     if (message.writer.isReleased) return '0.3.0'
-    return facts.hasWriterLeft(message) ? 'writer left' : 'no copy'
+    return hasWriterLeft(facts, message) ? 'writer left' : 'no copy'
   }
 
   #needsAbsentAdmin({ message, reader }: ExpectedMessage, chat: string): boolean {
@@ -342,7 +348,7 @@ export class DeliveryChecks {
       facts.online.afterTogether([reader.id], atMs, joinMs) > facts.nowMs
     )
       return 'joining'
-    if ([reader, writer].some((one) => facts.isRejoiningWithoutSequencer(one, conversation)))
+    if ([reader, writer].some((one) => isRejoiningWithoutSequencer(facts, one, conversation)))
       return 'rejoining'
     if (
       facts.awaitsKeyDecision(writer, message.permitted) ||
@@ -358,7 +364,7 @@ export class DeliveryChecks {
     const nodesOff = facts.simulation.town.nodes.filter(({ isOn, isGone }) => !isOn && !isGone)
     if (nodesOff.some(({ directory }) => waiting.some(({ node }) => node === directory)))
       return 'node off'
-    if (facts.isRepairCutOff(writer, conversation, reader)) return 'node off'
+    if (isRepairCutOff(facts, writer, conversation, reader)) return 'node off'
     const needsLog = facts.hasJustReturned(reader, facts.nowMs)
     if (needsLog && facts.arrivalsOf(text, reader).some(({ group }) => facts.isSequencerOff(group)))
       return 'log off'

@@ -5,7 +5,6 @@ import type { Conversation } from '../../../client/messaging/events.js'
 import { standbyNodesOf } from '../../../client/messaging/send/log-copies.js'
 import type { RowChange } from '../../../client/messaging/store/message-store.js'
 import type { GroupRow } from '../../../client/messaging/store/rows/group-rows.js'
-import { hasExpectedGap } from '../../../client/messaging/streams/streams.js'
 import type { SenderTag } from '../../../client/mixnet/transport.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { decodeResponse, encodeRequest } from '../../../proto/requests/requests.js'
@@ -18,7 +17,7 @@ import { dayMs, minuteMs } from '../simulated-time.js'
 import { DeviceView } from './device-view.js'
 import type { MailboxWatch, QueueChange } from './mailbox-watch.js'
 import { OnlineTimes } from './online-times.js'
-import { type Excuse, rejoinMs, turnMs } from './rules.js'
+import type { Excuse } from './rules.js'
 
 export interface JudgedSimulation extends SimulationContext {
   readonly retired: ReadonlySet<string>
@@ -126,6 +125,11 @@ export class Facts {
     return this.simulation.people.flatMap(({ owned }) => owned.map(({ device }) => device))
   }
 
+  /** All devices that users have ever had. */
+  get allDevices(): Device[] {
+    return [...this.#views.keys()]
+  }
+
   /** Returns whether a node was stopped after `sinceMs`, and has yet to come back with the envelopes that it holds. */
   isNodeOffSince(sinceMs: number): boolean {
     const { nodes } = this.simulation.town
@@ -162,28 +166,6 @@ export class Facts {
     return this.devicesOf(device.name).includes(device)
   }
 
-  /** Returns whether a reader lacks numbers of a device that is lost or out of the group. Settings and a thief's contents are not in the ledger. */
-  lacksNumbersOfFormerDevice(reader: Device, chat: string): boolean {
-    const former = [...this.#views.keys()]
-      .filter(
-        (one) => !this.isOwned(one) || !(isDirect(chat) || this.membersOf(chat).includes(one.name)),
-      )
-      .map(keyOf)
-    const streams = this.viewOf(reader).streams.get(this.chatOn(reader, chat)?.key ?? '') ?? []
-    return streams.some((one) => former.includes(bytesToHex(one.device)) && hasExpectedGap(one))
-  }
-
-  /** Returns whether a note in a group waits for a blocked stranger, whose device is closed for good and so answers no request. */
-  waitsForAbandonedMember(reader: Device, chat: string): boolean {
-    const { people, retired } = this.simulation
-    const { key = '', members = [] } = (!isDirect(chat) && this.chatOn(reader, chat)) || {}
-    const awaited = this.viewOf(reader).awaitedNames.get(key) ?? []
-    return members.some(
-      (name) =>
-        awaited.includes(name) && !retired.has(name) && !people.some((one) => one.name === name),
-    )
-  }
-
   /** Returns whether the full mailbox of a name has refused a message from `sender` in the day before `untilMs`. */
   wasRefusedInDayBefore(sender: Device, name: string, untilMs: number): boolean {
     const times = this.#refusals.get(`${sender.id} ${name}`) ?? []
@@ -200,34 +182,6 @@ export class Facts {
     return [...(this.#inviters.get(`${group} ${keyOf(reader)}`) ?? [])].some(
       ([inviter, atMs]) =>
         !this.isOwned(inviter) && this.online.afterTogether([reader.id], atMs, dayMs) > untilMs,
-    )
-  }
-
-  /** Whether a message has disappeared on a device of a user. Its author's copy may be lost, or have had no lifetime. */
-  hasDisappearedFor(name: string, text: string): boolean {
-    if (this.simulation.lifetimes.hasEndedForAuthor(name, text)) return true
-    return this.devicesOf(name).some((device) => {
-      const copy = this.viewOf(device).copies.get(text)
-      return copy?.isRemoved === true && copy.hasLifetime
-    })
-  }
-
-  /** Whether a device rightly says that it lacks the last edit of a message that neither its author nor an own device can supply. */
-  showsLostEdit(device: Device, message: TrackedMessage): boolean {
-    const { from, text } = message
-    const { ledger } = this.simulation
-    const shown = this.viewOf(device).shown(text)
-    if (!shown?.isEditMissing || ledger.deletedForAll.has(text)) return false
-    const hasLaterEdit = ({ copies }: DeviceView): boolean =>
-      (copies.get(text)?.message.edited?.atMs ?? 0) > (shown.edited?.atMs ?? 0)
-    const canSupply = (own: Device): boolean =>
-      !own.isReleased &&
-      this.viewOf(own).shown(text) !== undefined &&
-      hasLaterEdit(this.viewOf(own))
-    return (
-      this.allViewsOf(from).some(hasLaterEdit) &&
-      !this.devicesOf(device.name).some(canSupply) &&
-      (this.hasDisappearedFor(from, text) || ledger.isDeletedBy(message, from))
     )
   }
 
@@ -280,42 +234,6 @@ export class Facts {
     return people.map(({ name }) => name).filter((name) => ledger.rights.isMember(group, name))
   }
 
-  /** Returns whether a device has lost a commit of its own in a restore, and been online for less than `ms` with each other device of the group. */
-  isAloneSinceRestore(device: Device, group: string, ms: number): boolean {
-    const { sinceMs, groupsWithLostCommit } = this.viewOf(device)
-    const others = this.membersOf(group)
-      .flatMap((name) => this.devicesOf(name))
-      .filter((one) => one !== device)
-    return (
-      groupsWithLostCommit.has(group) &&
-      others.length > 0 &&
-      others.every(({ id }) => this.online.afterTogether([device.id, id], sinceMs, ms) > this.nowMs)
-    )
-  }
-
-  /** Returns whether a restore has cost a device its own commit, and members may still be waiting for the sequencer to add it again. */
-  isRejoiningWithoutSequencer(device: Device, conversation: string): boolean {
-    const { sinceMs, groupsWithLostCommit } = this.viewOf(device)
-    const group = this.originOf(conversation)
-    return (
-      groupsWithLostCommit.has(group) &&
-      this.online.afterTogether([device.id], sinceMs, rejoinMs) > this.nowMs &&
-      this.isPresentSequencerOff(device, group)
-    )
-  }
-
-  /** Returns whether an author has left the group since a message, or a group that a user has created to replace it. */
-  hasWriterLeft(message: TrackedMessage & { readonly writer: Device }): boolean {
-    const { chats } = this.viewOf(message.writer)
-    const chain = new Set([message.conversation])
-    for (const conversation of chain) {
-      if (this.simulation.ledger.hasLeftSince({ ...message, conversation }, message.from))
-        return true
-      chain.add(chats.find(({ key }) => key === conversation)?.successor ?? conversation)
-    }
-    return false
-  }
-
   isEitherBlocked(one: string, other: string): boolean {
     const { decisions } = this.simulation
     return decisions.isBlocked(one, other) || decisions.isBlocked(other, one)
@@ -331,21 +249,14 @@ export class Facts {
     return this.#arrivals.get(`${head} ${keyOf(device)}`) ?? []
   }
 
-  /** Returns the number of repairs from `sender` that have entered the reader's mailboxes since that time. */
-  countRepairsSince(sender: Device, conversation: string, reader: Device, sinceMs: number): number {
-    const arrivals = this.arrivalsOf(repairHeadOf(sender, conversation), reader)
-    return arrivals.filter(({ atMs }) => atMs >= sinceMs).length
+  repairArrivalsOf(sender: Device, conversation: string, reader: Device): readonly Arrival[] {
+    return this.arrivalsOf(repairHeadOf(sender, conversation), reader)
   }
 
-  /** Returns whether a repair from `sender` waits at a node that is off, and its reader has not had a turn to notice that. */
-  isRepairCutOff(sender: Device, conversation: string, reader: Device): boolean {
-    const arrivals = this.arrivalsOf(repairHeadOf(sender, conversation), reader)
-    return this.simulation.town.nodes.some(
-      ({ isOn, directory, stoppedAtMs }) =>
-        !isOn &&
-        arrivals.some(({ node, isWaiting }) => isWaiting && node === directory) &&
-        this.online.afterTurns([reader.id], stoppedAtMs, turnMs) > this.nowMs,
-    )
+  /** Returns the number of repairs from `sender` that have entered the reader's mailboxes since that time. */
+  countRepairsSince(sender: Device, conversation: string, reader: Device, sinceMs: number): number {
+    const arrivals = this.repairArrivalsOf(sender, conversation, reader)
+    return arrivals.filter(({ atMs }) => atMs >= sinceMs).length
   }
 
   recordSaved(device: Device, changes: readonly RowChange[]): void {

@@ -1,6 +1,8 @@
 /** Checks that every device of every member is in the group, and that the group stays one chat (promise 5). */
+
 import type { Conversation } from '../../../client/messaging/events.js'
 import type { Device } from '../device.js'
+import { isAloneSinceRestore } from './excuse-conditions.js'
 import { type Facts, isDirect } from './facts.js'
 import { running } from './online-times.js'
 import { formerMemberMs, joinMs, outboxMs, turnMs } from './rules.js'
@@ -213,7 +215,7 @@ export class GroupChecks {
       const chat = device && facts.chatOn(device, group)
       if (device === undefined || chat === undefined || isMade(chat)) continue
       const expectation = this.#expectationOf(description)
-      const alone = facts.isAloneSinceRestore(device, group, turnMs) ? 'alone' : undefined
+      const alone = isAloneSinceRestore(facts, device, group, turnMs) ? 'alone' : undefined
       const awaitsKey = facts.awaitsKeyDecision(device, facts.membersOf(group))
       const excuse = facts.isPresentSequencerOff(device, group) ? 'node off' : alone
       if (verdicts.postpone(expectation, awaitsKey ? 'key changed' : excuse, description)) continue

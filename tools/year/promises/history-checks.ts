@@ -5,6 +5,11 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Device } from '../device.js'
 import type { WrittenMessage } from './delivery-checks.js'
 import type { DeviceView } from './device-view.js'
+import {
+  hasDisappearedFor,
+  lacksNumbersOfFormerDevice,
+  waitsForAbandonedMember,
+} from './excuse-conditions.js'
 import { type Arrival, type Facts, isDirect, keyOf } from './facts.js'
 import { running } from './online-times.js'
 import { mayBeResentToNewDevice } from './released-faults.js'
@@ -164,7 +169,7 @@ export class HistoryChecks {
     }
     // An author answers for a message that she has deleted with its chat as for any deleted message.
     const isDeletedByAuthor = facts.simulation.ledger.isDeletedBy(message, writer.name)
-    if (isDeletedByAuthor || facts.hasDisappearedFor(device.name, message.text)) {
+    if (isDeletedByAuthor || hasDisappearedFor(facts, device.name, message.text)) {
       this.verdicts.excuse('deleted', `note ${message.text} ${device.id}`)
       return false
     }
@@ -234,8 +239,8 @@ export class HistoryChecks {
     const devices = names.flatMap((name) => facts.devicesOf(name))
     const mayBePermanent =
       notes === count + losses.length + 1 &&
-      (facts.lacksNumbersOfFormerDevice(device, chat) ||
-        facts.waitsForAbandonedMember(device, chat))
+      (lacksNumbersOfFormerDevice(facts, device, chat) ||
+        waitsForAbandonedMember(facts, device, chat))
     const excuse = mayBePermanent ? 'device gone' : this.#excuseForNote(device, chat, devices)
     if (excuse !== undefined) verdicts.excuse(excuse, `note ${scope}`)
     if (excuse !== undefined || !isOverdue('many', devices, 4 * turnMs)) return

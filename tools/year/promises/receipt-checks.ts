@@ -1,6 +1,8 @@
 /** Checks the delivery states that a sender sees against what the readers' devices show (promise 4). */
+
 import type { Device } from '../device.js'
 import type { WrittenMessage } from './delivery-checks.js'
+import { isRejoiningWithoutSequencer } from './excuse-conditions.js'
 import { type Facts, isDirect } from './facts.js'
 import { type Postponement, turnMs, type Waiver } from './rules.js'
 import { describeMessage, type Expectation, type Verdicts } from './verdicts.js'
@@ -89,7 +91,7 @@ export class ReceiptChecks {
     if (facts.awaitsKeyDecision(message.writer, [name])) return 'key changed'
     if (
       [message.writer, ...readers].some((one) =>
-        facts.isRejoiningWithoutSequencer(one, conversation),
+        isRejoiningWithoutSequencer(facts, one, conversation),
       )
     )
       return 'rejoining'

@@ -1,0 +1,124 @@
+/** Decides from the recorded facts whether the conditions of the excuses in `rules.ts` hold. */
+
+import { hasExpectedGap } from '../../../client/messaging/streams/streams.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import type { Device } from '../device.js'
+import type { TrackedMessage } from '../ledger.js'
+import type { DeviceView } from './device-view.js'
+import { type Facts, isDirect, keyOf } from './facts.js'
+import { rejoinMs, turnMs } from './rules.js'
+
+/** Returns whether a reader lacks numbers of a device that is lost or out of the group. Settings and a thief's contents are not in the ledger. */
+export function lacksNumbersOfFormerDevice(facts: Facts, reader: Device, chat: string): boolean {
+  const former = facts.allDevices
+    .filter(
+      (one) => !facts.isOwned(one) || !(isDirect(chat) || facts.membersOf(chat).includes(one.name)),
+    )
+    .map(keyOf)
+  const streams = facts.viewOf(reader).streams.get(facts.chatOn(reader, chat)?.key ?? '') ?? []
+  return streams.some((one) => former.includes(bytesToHex(one.device)) && hasExpectedGap(one))
+}
+
+/** Returns whether a note in a group waits for a blocked stranger, whose device is closed for good and so answers no request. */
+export function waitsForAbandonedMember(facts: Facts, reader: Device, chat: string): boolean {
+  const { people, retired } = facts.simulation
+  const { key = '', members = [] } = (!isDirect(chat) && facts.chatOn(reader, chat)) || {}
+  const awaited = facts.viewOf(reader).awaitedNames.get(key) ?? []
+  return members.some(
+    (name) =>
+      awaited.includes(name) && !retired.has(name) && !people.some((one) => one.name === name),
+  )
+}
+
+/** Returns whether a message has disappeared on a device of a user. Its author's copy may be lost, or have had no lifetime. */
+export function hasDisappearedFor(facts: Facts, name: string, text: string): boolean {
+  if (facts.simulation.lifetimes.hasEndedForAuthor(name, text)) return true
+  return facts.devicesOf(name).some((device) => {
+    const copy = facts.viewOf(device).copies.get(text)
+    return copy?.isRemoved === true && copy.hasLifetime
+  })
+}
+
+/** Returns whether a device rightly says that it lacks the last edit of a message that neither its author nor an own device can supply. */
+export function showsLostEdit(facts: Facts, device: Device, message: TrackedMessage): boolean {
+  const { from, text } = message
+  const { ledger } = facts.simulation
+  const shown = facts.viewOf(device).shown(text)
+  if (!shown?.isEditMissing || ledger.deletedForAll.has(text)) return false
+  const hasLaterEdit = ({ copies }: DeviceView): boolean =>
+    (copies.get(text)?.message.edited?.atMs ?? 0) > (shown.edited?.atMs ?? 0)
+  const canSupply = (own: Device): boolean =>
+    !own.isReleased &&
+    facts.viewOf(own).shown(text) !== undefined &&
+    hasLaterEdit(facts.viewOf(own))
+  return (
+    facts.allViewsOf(from).some(hasLaterEdit) &&
+    !facts.devicesOf(device.name).some(canSupply) &&
+    (hasDisappearedFor(facts, from, text) || ledger.isDeletedBy(message, from))
+  )
+}
+
+/** Returns whether a device has lost a commit of its own in a restore, and been online for less than `ms` with each other device of the group. */
+export function isAloneSinceRestore(
+  facts: Facts,
+  device: Device,
+  group: string,
+  ms: number,
+): boolean {
+  const { sinceMs, groupsWithLostCommit } = facts.viewOf(device)
+  const others = facts
+    .membersOf(group)
+    .flatMap((name) => facts.devicesOf(name))
+    .filter((one) => one !== device)
+  return (
+    groupsWithLostCommit.has(group) &&
+    others.length > 0 &&
+    others.every(({ id }) => facts.online.afterTogether([device.id, id], sinceMs, ms) > facts.nowMs)
+  )
+}
+
+/** Returns whether a restore has cost a device its own commit, and members may still be waiting for the sequencer to add it again. */
+export function isRejoiningWithoutSequencer(
+  facts: Facts,
+  device: Device,
+  conversation: string,
+): boolean {
+  const { sinceMs, groupsWithLostCommit } = facts.viewOf(device)
+  const group = facts.originOf(conversation)
+  return (
+    groupsWithLostCommit.has(group) &&
+    facts.online.afterTogether([device.id], sinceMs, rejoinMs) > facts.nowMs &&
+    facts.isPresentSequencerOff(device, group)
+  )
+}
+
+/** Returns whether an author has left the group since a message, or a group that a user has created to replace it. */
+export function hasWriterLeft(
+  facts: Facts,
+  message: TrackedMessage & { readonly writer: Device },
+): boolean {
+  const { chats } = facts.viewOf(message.writer)
+  const chain = new Set([message.conversation])
+  for (const conversation of chain) {
+    if (facts.simulation.ledger.hasLeftSince({ ...message, conversation }, message.from))
+      return true
+    chain.add(chats.find(({ key }) => key === conversation)?.successor ?? conversation)
+  }
+  return false
+}
+
+/** Returns whether a repair from `sender` waits at a node that is off, and its reader has not had a turn to notice that. */
+export function isRepairCutOff(
+  facts: Facts,
+  sender: Device,
+  conversation: string,
+  reader: Device,
+): boolean {
+  const arrivals = facts.repairArrivalsOf(sender, conversation, reader)
+  return facts.simulation.town.nodes.some(
+    ({ isOn, directory, stoppedAtMs }) =>
+      !isOn &&
+      arrivals.some(({ node, isWaiting }) => isWaiting && node === directory) &&
+      facts.online.afterTurns([reader.id], stoppedAtMs, turnMs) > facts.nowMs,
+  )
+}
