@@ -153,7 +153,8 @@ async function switchToSuccessorGroup(
   })
   const successor = transaction.find('conversations', next.key)
   if (successor === undefined) return
-  if (successor.standing === 'open') markRequestAccepted(deps, transaction, old.key)
+  if (successor.standing === 'open' && !successor.isAssumed)
+    markRequestAccepted(deps, transaction, old.key)
   // Each device carries over its own marks and the join link, unless they have been set in the successor since.
   const { door } =
     isVerified && (row.door?.setAtMs ?? 0) > (successor.door?.setAtMs ?? 0) ? row : successor
