@@ -210,8 +210,8 @@ async function handleStatus(
 }
 
 /**
- * Replaces a message's envelope whose retention was over when it was stored, because the node's clock was behind. That uses up no
- * resend. It happens once a day, so that a node cannot cause a stream of copies.
+ * Replaces a message's envelope whose retention was over when it was stored, because the node's clock was behind. All such copies
+ * count as one resend. It happens once a day, so that a node cannot cause a stream of copies.
  * @returns False if the envelope is to be handled as usual.
  */
 async function replaceIfBackdated(
@@ -228,7 +228,7 @@ async function replaceIfBackdated(
     await recordDeliveryReport(transaction, message.key, row.recipient, unsent, 'recipient')
   // A time of posting in the future came from our own wrong clock.
   if (Math.abs(deps.timeMs() - postedAtMs) >= dayMs)
-    await resendMessage(deps, transaction, { ...row, timesAgain: timesAgain - 1 })
+    await resendMessage(deps, transaction, { ...row, timesAgain: Math.max(0, timesAgain - 1) })
   else postponeCheck(deps, transaction, row)
   return true
 }

@@ -23,6 +23,18 @@ for (const { status, behindMs } of [
     t.equal(await stateForBob(), 'expired')
   })
 
+t.test("the daily copies do not go to the author's other devices", async (t) => {
+  const { world, clock, bob, laptop, key } = await createSettledGroup(6697)
+  await clock.pass(2 * day)
+  await bob.messenger.close()
+  world.office.storingBehindMs = 60 * day
+  const before = world.office.accepted.length
+  await laptop.messenger.sendGroup(key, 'Hello')
+  await clock.pass(8 * day)
+  const own = world.office.accepted.slice(before).filter(({ recipient }) => recipient === 'carol')
+  t.ok(own.length <= 4, `${own.length} envelopes`)
+})
+
 t.test("the next copy is stored and delivered once the node's clock is right", async (t) => {
   const { world, clock, alice, bob, key } = await createSettledGroup(6696)
   await bob.messenger.close()
