@@ -117,10 +117,13 @@ export function scheduleStrandedCheck(
   key: string,
   { deviceKey }: Author,
 ): void {
-  const { strandedCheckAtMs, checkedDevices = [] } = streamsRowOf(transaction, key)
-  const others = checkedDevices.filter(
-    (one) => strandedCheckAtMs !== undefined && !equalBytes(one, deviceKey),
-  )
+  const {
+    strandedCheckAtMs,
+    checkedDevices = [],
+    laggingDevices = [],
+  } = streamsRowOf(transaction, key)
+  const isOpen = strandedCheckAtMs !== undefined || laggingDevices.length > 0
+  const others = checkedDevices.filter((one) => isOpen && !equalBytes(one, deviceKey))
   updateStreamsRow(transaction, key, {
     strandedCheckAtMs: clock.nowMs() + strandedCheckMs,
     checkedDevices: [...others, deviceKey],

@@ -60,7 +60,7 @@ export async function handleReport(
   if (isOutdated && hasPermission(group, deps.name, 'rename'))
     scheduleSnapshot(deps, transaction, group, sender)
   recordEarlyReport(deps, transaction, key, sender.name, streams)
-  if (reportsStrandedContents(transaction, key, sender.name, streams))
+  if (reportsStrandedContents(transaction, key, sender.deviceKey, streams))
     scheduleAnswer(deps, transaction, group, sender, { streams }, arrivedAtMs)
   const row = streamsRowOf(transaction, key)
   const own = ownStreamOf(deps, row)

@@ -49,7 +49,9 @@ export function askAboutStrandedContents(
   key: string,
 ): void {
   const row = streamsRowOf(transaction, key)
-  const readers = row.readers.filter(({ name, isSupported }) => isSupported && name !== deps.name)
+  // A name with an older client gets contents without numbers, and so never acknowledges any.
+  const olderNames = row.readers.flatMap(({ name, isSupported }) => (isSupported ? [] : name))
+  const readers = row.readers.filter(({ name }) => name !== deps.name && !olderNames.includes(name))
   const streams = checkedStreamsOf(row)
   const hasAcknowledged = (name: string, { acknowledged = {}, device, highest }: Stream): boolean =>
     readers.some(
@@ -65,24 +67,31 @@ export function askAboutStrandedContents(
     ({ name, device }) =>
       readers.some((one) => one.name === name) && findByDevice(row.readers, device),
   )
-  updateStreamsRow(transaction, key, { strandedCheckAtMs: undefined, laggingNames, earlyReports })
+  // Each device needs its own answer, also one that is still away when another of its name has acknowledged the content.
+  const laggingDevices = readers
+    .filter(
+      ({ name, device }) => laggingNames.includes(name) || hasKey(row.laggingDevices ?? [], device),
+    )
+    .map(({ device }) => device)
+  updateStreamsRow(transaction, key, { strandedCheckAtMs: undefined, laggingDevices, earlyReports })
   for (const name of laggingNames) scheduleRequest(deps, transaction, key, name, { isProbe: true })
 }
 
 /**
- * Returns whether the report of a name that we have asked lacks the last content of another of our devices. Only its first report
- * counts, because the answer has a report too, and two names could otherwise answer each other for ever.
+ * Returns whether the report of a device that we have asked lacks the last content of another of our devices. Only its first report
+ * counts, because the answer has a report too, and two devices could otherwise answer each other for ever.
  */
 export function reportsStrandedContents(
   transaction: Transaction,
   key: string,
-  name: string,
+  reporter: Uint8Array,
   reported: readonly StreamProgress[],
 ): boolean {
   const row = streamsRowOf(transaction, key)
-  if (!row.laggingNames?.includes(name)) return false
+  const { laggingDevices = [] } = row
+  if (!hasKey(laggingDevices, reporter)) return false
   updateStreamsRow(transaction, key, {
-    laggingNames: row.laggingNames.filter((one) => one !== name),
+    laggingDevices: laggingDevices.filter((one) => !equalBytes(one, reporter)),
   })
   return checkedStreamsOf(row).some(({ device, highest }) => {
     const { received = [] } = findByDevice(reported, device) ?? {}

@@ -103,10 +103,10 @@ export interface StreamsRow extends Row {
   readonly requests: readonly PendingRequest[]
   readonly answers: readonly PendingAnswer[]
   readonly missedMembers?: readonly MissedMember[]
-  /** When to check that all names have the contents of our other devices, and the names whose reports are then awaited. */
+  /** When to check that all names have the contents of our other devices, and the devices whose reports are then awaited. */
   readonly strandedCheckAtMs?: number | undefined
-  readonly laggingNames?: readonly string[]
-  /** The devices whose contents that check covers, because they have written since the check before. */
+  readonly laggingDevices?: readonly Uint8Array[]
+  /** The devices whose contents that check covers, because they have written since the last check was answered. */
   readonly checkedDevices?: readonly Uint8Array[]
   /** The numbers of our other devices that names have reported before their copies reached this one. */
   readonly earlyReports?: readonly (Pick<Reader, 'name' | 'device'> & { readonly last: number })[]
