@@ -22,6 +22,8 @@ export interface GroupChange {
   readonly request?: Uint8Array
   /** The time to wait before committing the change, so that another member can make it first. */
   readonly delayMs?: number
+  /** Since when the device has waited to be added, by the nodes' clocks. */
+  readonly sinceMs?: number | undefined
 }
 
 /**
@@ -58,7 +60,7 @@ export function queueGroupChange(
   group: string,
   requested: GroupChange,
 ): void {
-  const { want, name, deviceKey, request, delayMs = 0 } = requested
+  const { want, name, deviceKey, request, delayMs = 0, sinceMs } = requested
   const key = pendingChangeRowKey(group, requested)
   const queued = transaction.find('pendingChanges', key)
   if (queued !== undefined) {
@@ -77,6 +79,7 @@ export function queueGroupChange(
     name,
     ...(deviceKey && { deviceKey }),
     ...(request && { request }),
+    ...(sinceMs !== undefined && { waitedMs: Math.max(0, deps.timeMs() - sinceMs) }),
     queuedAtMs: deps.timeMs(),
     attempts: 0,
     dueAtMs: deps.clock.nowMs() + delayMs,
@@ -205,6 +208,7 @@ export function syncGroupsWithRegistration(
         name: contact.key,
         deviceKey,
         delayMs,
+        sinceMs: deps.mail.remembered(contact.key)?.addressee?.issuedAtMs,
       })
     }
   }

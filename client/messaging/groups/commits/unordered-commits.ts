@@ -61,10 +61,11 @@ export function nextClaimAtMs(deps: MessengerDeps, reading: RowReader, key: stri
 function bypassTimesOf({ timings }: MessengerDeps, reading: RowReader, group: GroupRow): number[] {
   return pendingChangesOf(reading, group.key)
     .filter(isAddition)
-    .map(({ name, deviceKey, request, dueAtMs }) => {
+    .map(({ name, deviceKey, request, dueAtMs, waitedMs = 0 }) => {
       // No admin would move the group for an invitation, so it waits only for a move that is under way.
       if (!deviceKey && !request) return dueAtMs + moveClaims.validMs
-      return dueAtMs + adminMoveTimeoutMs + ownTurnIndex(group, name, []) * timings.catchUpMs
+      const waitMs = Math.max(moveClaims.validMs, adminMoveTimeoutMs - waitedMs)
+      return dueAtMs + waitMs + ownTurnIndex(group, name, []) * timings.catchUpMs
     })
 }
 
@@ -183,6 +184,7 @@ function postponeChanges(
   transaction: Transaction,
   changes: readonly GroupChangeRow[],
 ): void {
+  const dueAtMs = clock.nowMs() + timings.repeatMaxMs
   for (const change of changes)
-    transaction.put('pendingChanges', { ...change, dueAtMs: clock.nowMs() + timings.repeatMaxMs })
+    transaction.put('pendingChanges', { ...change, dueAtMs, waitedMs: undefined })
 }

@@ -135,6 +135,7 @@ async function answerRejoinRequest(
     deviceKey,
     request: signed,
     delayMs,
+    sinceMs: sentAtMs,
   })
 }
 

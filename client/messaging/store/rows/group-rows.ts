@@ -167,6 +167,8 @@ export interface GroupChangeRow extends Row {
   readonly deviceKey?: Uint8Array
   /** When the change was last asked for, by the nodes' clocks. Absent in rows of earlier versions. */
   readonly queuedAtMs?: number
+  /** How long the device had already waited to be added when this change was queued. */
+  readonly waitedMs?: number | undefined
   readonly attempts: number
   readonly dueAtMs: number
 }
