@@ -226,7 +226,9 @@ export class DeliveryChecks {
     if (facts.isSequencerOff(group) && lacksCommitOfReleased(message, arrival, view, dueAtMs))
       return '0.3.0'
     if (lacksUndatedTakeover(facts.formerViews, arrival, view, dueAtMs)) return '0.3.0'
-    if (facts.wasInvitedByFormerDevice(reader, group, dueAtMs)) return 'unverifiable'
+    // An envelope from before the join stays unreadable, however long the device then waits for a member to come online.
+    const triedAtMs = isBeforeJoin ? facts.online.afterTogether([reader.id], atMs, showMs) : dueAtMs
+    if (facts.wasInvitedByFormerDevice(reader, group, triedAtMs)) return 'unverifiable'
     if (!facts.isOwned(writer) && !view.knownDevices.has(keyOf(writer))) return 'unverifiable'
     const needsLog = facts.hasJustReturned(reader, dueAtMs) || facts.hasJustReturned(writer, atMs)
     return needsLog && facts.isSequencerOff(group) ? 'log off' : undefined
