@@ -142,8 +142,9 @@ export async function sendMissedLeafUpdates(
     if (update === undefined || (update.changesDevices && !repeatsAll)) break
     // A device cannot apply its own commit once it has lost the state that follows it.
     if (equalBytes(update.committer, deviceKey)) return false
-    // Newer commits are still in the device's mailbox.
-    if (!isReplaced && missed.length > 0 && timeMs() - update.atMs < timings.awayMs) break
+    // Newer commits are still in the device's mailbox. Its node may be off, so a current client gets the leaf updates anyway.
+    const isRepeatable = isReplaced || (reader?.isSupported && !update.changesDevices)
+    if (!isRepeatable && missed.length > 0 && timeMs() - update.atMs < timings.awayMs) break
     missed.push(update)
   }
   if (missed.length === 0) return false

@@ -150,7 +150,7 @@ export function needsCommitsFromMembers(
   // Our own removal is applied only once the sequencer or a member has confirmed it.
   if (hasHeldCommit(transactions, key) && canMove(group))
     return isNotHome(error) || isUnknownName(error) || hasWaitedForNode(deps, sinceMs)
-  if (conversation.startsWith('@') && !isReturning(deps, group)) return false
+  if (conversation.startsWith('@') && !isUnconfirmedAfterAbsence(transactions, key)) return false
   return isLogLost(deps, group, error, sinceMs) && isMissingCommits(deps, transactions, key)
 }
 
