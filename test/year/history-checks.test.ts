@@ -24,13 +24,15 @@ function createGap(forgotten: readonly string[], deletedBy = '', laterGroup = 'a
     lostUpdates: new Set(),
     simulation: {
       ledger: { waiverOf: () => undefined, isDeletedBy: (_, name) => name === deletedBy },
+      lifetimes: { hasEndedForAuthor: () => false },
     },
     viewOf: ({ name }) => views[name],
     originOf: () => 'ab',
     chatKeyFor: () => 'ab',
     chatsOn: () => [{ key: 'ab' }],
     isOwned: () => true,
-    hasDisappearedFor: () => false,
+    devicesOf: () => [],
+    awaitsKeyDecision: () => false,
   }
   const findings: string[] = []
   const verdicts = new Verdicts(time, ({ kind }) => findings.push(kind))
@@ -67,6 +69,19 @@ for (const [cause, gap] of [
     t.strictSame(findingsAfter(11), [])
     t.strictSame(findingsAfter(12), ['gap without a note'])
   })
+
+t.test('only a hidden gap may wait for its note until a changed key is accepted', async (t) => {
+  const [noticeable, hidden] = [createGap([]), createGap(['first'])]
+  for (const { facts, online } of [noticeable, hidden]) {
+    facts.awaitsKeyDecision = ({ name }) => name === 'bob'
+    online.record('alice', 0, { isOnline: true })
+  }
+  t.strictSame(noticeable.findingsAfter(1), ['gap without a note'])
+  t.strictSame(hidden.findingsAfter(10), [])
+  hidden.facts.awaitsKeyDecision = () => false
+  t.strictSame(hidden.findingsAfter(11), [])
+  t.strictSame(hidden.findingsAfter(14), ['gap without a note'])
+})
 
 for (const isReleased of [true, false])
   t.test(`a lost message that only ${isReleased ? '0.3.0' : 'a current reader'} has`, async (t) => {

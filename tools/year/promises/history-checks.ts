@@ -177,13 +177,17 @@ export class HistoryChecks {
     return waiver === undefined && !this.isHeld(message, device)
   }
 
+  /** Returns whether two devices exchange no requests and answers, because one has yet to accept the other's changed key. */
+  #awaitsKey(one: Device, other: Device): boolean {
+    const { facts } = this
+    return facts.awaitsKeyDecision(one, [other.name]) || facts.awaitsKeyDecision(other, [one.name])
+  }
+
   /** Returns why a device cannot learn from all others that nothing is missing. */
   #excuseForNote(device: Device, chat: string, all: readonly Device[]): Excuse | undefined {
     const { facts } = this
     if (all.some(({ isReleased }) => isReleased)) return '0.3.0'
-    const awaitsKey = (one: Device): boolean =>
-      facts.awaitsKeyDecision(one, [device.name]) || facts.awaitsKeyDecision(device, [one.name])
-    if (all.some(awaitsKey)) return 'key changed'
+    if (all.some((one) => this.#awaitsKey(device, one))) return 'key changed'
     if (isDirect(chat) && facts.isEitherBlocked(device.name, chat.slice(1))) return 'held'
     if (all.some((one) => facts.isRequestOn(one, chat))) return 'not accepted'
     // A device cannot answer before it is in the group. `GroupChecks` has the deadline for that.
@@ -215,6 +219,10 @@ export class HistoryChecks {
     }
     const isAnswerOverdue = ({ writer }: WrittenMessage): boolean => {
       if (!facts.isOwned(writer)) verdicts.excuse('device gone', `note ${scope}`)
+      else if (this.#awaitsKey(device, writer)) {
+        verdicts.excuse('key changed', `note ${scope}`)
+        return false
+      }
       const turns = [device.id, writer.id, device.id]
       return verdicts.isOverdue(
         facts.online.afterTurns(turns, wrongSinceMs('hidden', turns), turnMs),
