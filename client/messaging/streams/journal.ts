@@ -145,19 +145,7 @@ export function rebuildContent(
   const { what, writer, id: of } = target
   if (what === 'deletion') return { kind: 'deletion', id, of, ...(writer !== author && { writer }) }
   if (message?.kind !== 'text' || message.isDeleted || message.amends) return undefined
-  if (what === 'reaction') {
-    const reaction = new Map(Object.entries(message.reactions ?? {})).get(author)
-    return (
-      reaction && {
-        kind: 'reaction',
-        id,
-        writer,
-        of,
-        emoji: reaction.emoji,
-        sentAtMs: reaction.atMs,
-      }
-    )
-  }
+  if (what === 'reaction') return rebuildReaction(author, { id, target }, message)
   const version = versionsOf(message).find((one) => equalBytes(one.id, id)) ?? lastEdit(message)
   if (version === undefined) return undefined
   const fields = {
@@ -168,6 +156,18 @@ export function rebuildContent(
   }
   if (equalBytes(version.id, of)) return { kind: 'text', ...fields }
   return { kind: 'edit', ...fields, of, editedAtMs: version.atMs }
+}
+
+/** Rebuilds a reaction from its message, or from the updates that wait for that message. */
+export function rebuildReaction(
+  author: string,
+  { id, target }: Pick<JournalRow, 'id' | 'target'>,
+  { reactions = {} }: Pick<HistoryRow, 'reactions'>,
+): Content | undefined {
+  const reaction = new Map(Object.entries(reactions)).get(author)
+  if (!id || !target || !reaction) return undefined
+  const { writer, id: of } = target
+  return { kind: 'reaction', id, writer, of, emoji: reaction.emoji, sentAtMs: reaction.atMs }
 }
 
 /** Returns the fields of a history row that a message and its edits have in common. */

@@ -10,7 +10,7 @@ import { reportedRangesMax } from '../content/content-extensions.js'
 import type { StreamEntry, StreamPart } from '../content/sync-content.js'
 import { answerEntriesMax } from '../content/sync-content.js'
 import { hasReceipt } from '../conversations/delivery-states.js'
-import { findEarlyUpdates } from '../conversations/early-message-updates.js'
+import { type EarlyUpdates, findEarlyUpdates } from '../conversations/early-message-updates.js'
 import { deliveryTo } from '../conversations/history.js'
 import { hasExpired } from '../conversations/message-expiry.js'
 import { findMessageKey } from '../legacy/message-keys.js'
@@ -22,7 +22,7 @@ import { lacksEdit } from '../store/message-versions.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { JournalRow, Reader, Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
-import { readJournal, rebuildContent } from '../streams/journal.js'
+import { readJournal, rebuildContent, rebuildReaction } from '../streams/journal.js'
 import { containsRange, missingRanges } from '../streams/number-ranges.js'
 import { findByDevice, ownStreamOf, streamsRowOf, withoutDevice } from '../streams/streams.js'
 import { findUnknownRange } from './reports.js'
@@ -184,13 +184,16 @@ async function forwardedPart(
       const message = await findTarget(selection, row)
       // The message would arrive without its mark.
       if (message?.isAfterRemoval || (message?.isDoubtful && !isOwn)) continue
-      if (message === undefined && (await isEarlyReaction(selection, row))) continue
+      const early = message ? undefined : await findEarlyReactions(selection, row)
+      const reaction = early && encodeIfValid(rebuildReaction(stream.name, row, early))
+      if (early && !reaction) continue
       const arrivedAtMs = Math.floor(message?.arrivedAtMs ?? row.atMs)
       const changedAtMs = Math.ceil(
         Math.max(arrivedAtMs, ...Object.values(message?.arrivals ?? {})),
       )
       const entry = {
         ...(await entryOf(selection, stream, row, message)),
+        ...(reaction && { content: reaction }),
         ...(isOwn && { arrivedAtMs, changedAtMs }),
         ...(message?.isDoubtful && { isDoubtful: true }),
         ...(isOwn && message?.sender === stream.name && lostEditOf(message)),
@@ -211,14 +214,15 @@ function lostEditOf(message: HistoryRow): Pick<StreamEntry, 'lostEdit'> {
   return lacksEdit(message) ? { lostEdit: { of, editedAtMs } } : {}
 }
 
-/** Whether a content is a reaction that still waits for its message, given that the history lacks that message. */
-async function isEarlyReaction(
+/** Returns the updates that wait for the message of a reaction, unless that message was deleted. */
+async function findEarlyReactions(
   { transaction, key }: Selection,
   { target }: JournalRow,
-): Promise<boolean> {
-  if (target?.what !== 'reaction') return false
+): Promise<EarlyUpdates | undefined> {
+  if (target?.what !== 'reaction') return undefined
   const message = await findMessageKey(transaction, key, target.writer, target.id)
-  return !(await findEarlyUpdates(transaction, message)).isDeleted
+  const early = await findEarlyUpdates(transaction, message)
+  return early.isDeleted ? undefined : early
 }
 
 /** Whether a content changes a recent message of its stream that was written before the reader joined. */
