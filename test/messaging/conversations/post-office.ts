@@ -366,13 +366,13 @@ export class PostOffice extends OfficeSettings {
     return { outcome: 'stored', node, untilMs } as const
   }
 
-  #store(letter: OutgoingEnvelope): void {
+  #store(letter: OutgoingEnvelope, isUndelivered = false): void {
     const key = letterKey(letter)
     const known = this.#known(key)
     if (known && letter.isLasting) known.letter = letter
     if (known) return
     const isFetched = this.dropped.has(letter.recipient)
-    const isLost = isFetched || this.swallowed.has(letter.recipient)
+    const isLost = isFetched || isUndelivered || this.swallowed.has(letter.recipient)
     const devices = isLost ? [] : this.registered(letter.recipient).devices.map(bytesToHex)
     const storedAtMs = this.nowMs
     const waitingFor = new Set(isLost && !isFetched ? ['a device that never comes'] : devices)
@@ -412,7 +412,8 @@ export class PostOffice extends OfficeSettings {
       return { outcome: 'conflict', messageId, envelope } as const
     }
     this.#places.set(place, key)
-    this.#store(letter)
+    // A node keeps a commit for a full mailbox only in its log.
+    this.#store(letter, this.full.has(letter.recipient))
     return { outcome: 'stored' } as const
   }
 

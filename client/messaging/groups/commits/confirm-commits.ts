@@ -35,6 +35,7 @@ import type { OutboxRow } from '../../store/rows/queue-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { isOnlyUnlisted } from '../departures.js'
 import { deviceKeysByName } from '../new-group.js'
+import { receiveCommitCopy } from '../resync/commit-copies.js'
 import { isReadingLogAfterAbsence } from '../resync/resync-state.js'
 import { markStateStale } from '../resync/stale-groups.js'
 import { retryWaitingMessages } from './after-commit.js'
@@ -97,6 +98,8 @@ export async function runCommitConfirmation(deps: MessengerDeps, key: string): P
       isRetryable(error),
       errorMessageOf(error),
     )
+    // The log is not read while a commit of another member is unconfirmed.
+    if (storedMs !== undefined && !row.isOwn) await receiveCommitCopy(deps, group)
   }
 }
 

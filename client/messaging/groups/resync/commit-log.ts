@@ -17,7 +17,6 @@ import {
 } from '../../membership/permissions.js'
 import { removedAtMs } from '../../membership/removed-senders.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
-import { nextCommitOrder } from '../../mls/order.js'
 import type { Device } from '../../mls/roles.js'
 import { commitSlotsMax } from '../../runtime/limits.js'
 import {
@@ -29,7 +28,6 @@ import {
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { logReadIntervalMs, overtakingMs } from '../../runtime/timings.js'
 import { earliestPerQueue, type WorkQueue } from '../../runtime/work-queues.js'
-import { standbyNodesOf } from '../../send/log-copies.js'
 import { type LogVerdict, lastSlots, logCopyReads, logReads } from '../../store/group-records.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { WaitingRow } from '../../store/rows/queue-rows.js'
@@ -41,6 +39,12 @@ import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order
 import { nextSlot } from '../commits/commit-slots.js'
 import { applyCommit } from '../commits/incoming-commits.js'
 import { isLogLost, isUnknownName, silenceAfter } from '../commits/sequencer-failover.js'
+import {
+  firstSlotOf,
+  knownStandbyNodesOf,
+  offerCommitCopies,
+  receiveCommitCopy,
+} from './commit-copies.js'
 import { dueAfterFetch, isAboutToBeRead } from './fetch-progress.js'
 import { isMissingCommits } from './missed-commits.js'
 import { isCommitInMailbox, releaseEarlierMessages } from './missed-removals.js'
@@ -146,6 +150,7 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
     })
     if (isMissingCommits(deps, transaction, key)) seekCommitsWithoutLog(deps, transaction, key)
   })
+  if (sinceMs !== undefined) await receiveCommitCopy(deps, group)
 }
 
 /**
@@ -154,19 +159,19 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
  */
 async function otherNodesToRead(
   deps: MessengerDeps,
-  { key, creator, sequencer, upkeep }: GroupRow,
+  group: GroupRow,
   verdict: LogVerdict,
   failures: number,
 ): Promise<Uint8Array[]> {
   const mayHaveBeenReplaced = verdict === 'incomplete' && failures === 0
-  if (!mayHaveBeenReplaced && (!upkeep || verdict === 'current')) return []
+  if (!mayHaveBeenReplaced && (!group.upkeep || verdict === 'current')) return []
   if (mayHaveBeenReplaced)
     await deps.nameCache
-      .lookUpAndNotify(creator, newRequestDeadline(deps))
+      .lookUpAndNotify(group.creator, newRequestDeadline(deps))
       .catch((error: unknown) => {
         if (!deps.signal.aborted) rethrowIfFault(error)
       })
-  return standbyNodesOf(deps.mail.remembered(creator)?.addressee?.homeNodes ?? [], key, sequencer)
+  return knownStandbyNodesOf(deps, group)
 }
 
 /** @returns Undefined if the group has changed, through this read or meanwhile. */
@@ -222,40 +227,20 @@ async function readNextCommit(
   return 'incomplete'
 }
 
-function firstSlotOf(deps: MessengerDeps, { key }: GroupRow): Promise<CommitOrder | undefined> {
-  return deps.transactions.step(
-    async (transaction) =>
-      transaction.find('groups', key) &&
-      nextCommitOrder(deps.engine, await loadMlsState(deps, transaction, key)),
-  )
-}
-
 /**
- * Applies the next commit from a copy of the log. Any member of that epoch can have filled its slot there. So copies are
- * read only during a resync, in which a member checks the resulting state, and they never confirm a state.
+ * Applies the next commit from a copy of the log, without a later confirmation. That is done only during a resync, in which a
+ * member checks the resulting state. A copy never confirms a state.
  * @returns Whether the group has changed.
  */
-async function readFromCopies(
+function readFromCopies(
   deps: MessengerDeps,
   group: GroupRow,
   nodes: readonly Uint8Array[],
 ): Promise<boolean> {
-  const { creator } = group
-  const slot = nodes.length > 0 && (await firstSlotOf(deps, group))
-  if (!slot) return false
-  for (const node of nodes) {
-    try {
-      const content = await deps.mail.readCommit?.(creator, slot, node, newRequestDeadline(deps))
-      if (content === undefined || typeof content === 'string') continue
-      const outcome = await stepWithLookups(deps, (transaction) =>
-        applyFromLog(deps, transaction, group, content, { isLastSlot: true, copyAt: node }),
-      )
-      if (outcome === undefined) return true
-    } catch (error) {
-      if (!deps.signal.aborted) rethrowIfFault(error)
-    }
-  }
-  return false
+  return offerCommitCopies(deps, group, nodes, async (transaction, envelope, copyAt) => {
+    const options = { isLastSlot: true, copyAt }
+    return (await applyFromLog(deps, transaction, group, envelope, options)) === undefined
+  })
 }
 
 /** @throws LookupNeeded */
