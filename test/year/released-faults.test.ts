@@ -8,6 +8,7 @@ import {
   isLostInFullMailbox,
   isResentInOldEpoch,
   lacksCommitOfReleased,
+  lacksExpiredWelcome,
   lacksUndatedTakeover,
   mayBeResentToNewDevice,
   unprovableValueOf,
@@ -49,7 +50,7 @@ t.test('a takeover is excused only for its author, until the reader has passed i
   })
   const [successor, promoted, reader] = [0, 0, 0].map((sinceMs) => new DeviceView(sinceMs))
   for (const view of [successor, promoted, reader]) view.apply([inEpoch(2, 'ivan')], 0)
-  successor.apply([{ table: 'pendings', put: { key: 'ab', epoch: 2 } }], 0)
+  successor.apply([{ table: 'pendings', put: { key: 'ab', epoch: 2, added: [] } }], 0)
   for (const view of [successor, promoted]) view.apply([inEpoch(3, 'bob')], 0)
   t.ok(lacksUndatedTakeover([successor], { group: 'ab', epoch: 3 }, reader, dayMs))
   t.notOk(lacksUndatedTakeover([successor], { group: 'ab', epoch: 2 }, reader, dayMs))
@@ -57,10 +58,32 @@ t.test('a takeover is excused only for its author, until the reader has passed i
   const dated = new DeviceView(0)
   const before = inEpoch(2, 'ivan')
   dated.apply([{ ...before, put: { ...before.put, upkeep: {} } }], 0)
-  dated.apply([{ table: 'pendings', put: { key: 'ab', epoch: 2 } }, inEpoch(3, 'bob')], 0)
+  dated.apply(
+    [{ table: 'pendings', put: { key: 'ab', epoch: 2, added: [] } }, inEpoch(3, 'bob')],
+    0,
+  )
   t.notOk(lacksUndatedTakeover([dated], { group: 'ab', epoch: 3 }, reader, dayMs), 'without 0.3.0')
   reader.apply([inEpoch(3, 'bob')], 0)
   t.notOk(lacksUndatedTakeover([successor], { group: 'ab', epoch: 4 }, reader, dayMs))
+})
+
+t.test('a renewal by 0.3.0 excuses an envelope only after its Welcome has expired', async (t) => {
+  const inEpoch = (epoch: number) => ({ table: 'groups', put: { key: 'ab', epoch, members: [] } })
+  const [committer, view] = [new DeviceView(0), new DeviceView(0)]
+  for (const one of [committer, view]) one.apply([inEpoch(2)], 0)
+  const put = { key: 'ab', epoch: 2, added: [{ name: 'alice', deviceKey: Uint8Array.of(1) }] }
+  committer.apply([{ table: 'pendings', put }], dayMs)
+  const isExcused = (epoch: number, day: number, device = '01') =>
+    lacksExpiredWelcome([committer], { group: 'ab', epoch }, { device, view }, day * dayMs)
+  t.notOk(isExcused(3, 16), 'the commit has not been made')
+  committer.apply([inEpoch(3)], dayMs)
+  view.apply([inEpoch(6)], 16 * dayMs)
+  t.ok(isExcused(3, 16))
+  t.ok(isExcused(5, 16))
+  t.notOk(isExcused(3, 15), 'the Welcome was still in the mailbox')
+  t.notOk(isExcused(2, 16), 'the envelope is from before the renewal')
+  t.notOk(isExcused(7, 16), 'the reader has joined again since')
+  t.notOk(isExcused(3, 16, '02'), 'another device was renewed')
 })
 
 t.test('a full mailbox excuses a reader on 0.3.0 only for what it has dropped', async (t) => {

@@ -14,6 +14,7 @@ import { awake, running } from './online-times.js'
 import {
   isResentInOldEpoch,
   lacksCommitOfReleased,
+  lacksExpiredWelcome,
   lacksUndatedTakeover,
 } from './released-faults.js'
 import {
@@ -222,12 +223,18 @@ export class DeliveryChecks {
     const isBeforeJoin = epoch < (view.firstEpochOf(group) ?? Infinity)
     // Nodes do not keep the Welcome of a client of 0.3.0 for longer than a message.
     if (isBeforeJoin && readers.some(({ isReleased }) => isReleased)) return '0.3.0'
+    const released = facts.allDevices
+      .filter((one) => one.isReleased)
+      .map((one) => facts.viewOf(one))
+    const fetchedAtMs = facts.online.afterTogether([reader.id], atMs, showMs)
+    if (lacksExpiredWelcome(released, arrival, { device: keyOf(reader), view }, fetchedAtMs))
+      return '0.3.0'
     if (isResentInOldEpoch(writer, arrival, view)) return '0.3.0'
     if (facts.isSequencerOff(group) && lacksCommitOfReleased(message, arrival, view, dueAtMs))
       return '0.3.0'
     if (lacksUndatedTakeover(facts.formerViews, arrival, view, dueAtMs)) return '0.3.0'
     // An envelope from before the join stays unreadable, however long the device then waits for a member to come online.
-    const triedAtMs = isBeforeJoin ? facts.online.afterTogether([reader.id], atMs, showMs) : dueAtMs
+    const triedAtMs = isBeforeJoin ? fetchedAtMs : dueAtMs
     if (facts.wasInvitedByFormerDevice(reader, group, triedAtMs)) return 'unverifiable'
     if (!facts.isOwned(writer) && !view.knownDevices.has(keyOf(writer))) return 'unverifiable'
     const needsLog = facts.hasJustReturned(reader, dueAtMs) || facts.hasJustReturned(writer, atMs)

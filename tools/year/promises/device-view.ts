@@ -2,7 +2,7 @@
 import { messageFromRow } from '../../../client/messaging/conversations/history.js'
 import type { Contact, Conversation, Message } from '../../../client/messaging/events.js'
 import type { RowChange } from '../../../client/messaging/store/message-store.js'
-import type { GroupRow } from '../../../client/messaging/store/rows/group-rows.js'
+import type { GroupRow, PendingCommitRow } from '../../../client/messaging/store/rows/group-rows.js'
 import type { HistoryRow } from '../../../client/messaging/store/rows/history-rows.js'
 import type { Stream, StreamsRow } from '../../../client/messaging/store/rows/stream-rows.js'
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
@@ -54,6 +54,13 @@ export class DeviceView {
   readonly ownSettings = new Map<string, number>()
   /** When the device last created a commit in each MLS group. */
   readonly committedAtMs = new Map<string, number>()
+  /** The devices that this one has added or renewed, with the epoch that its commit ended. */
+  readonly additions: {
+    readonly group: string
+    readonly epoch: number
+    readonly device: string
+    readonly atMs: number
+  }[] = []
   /** The epoch in which the device made its name an admin, by MLS group. Only groups with 0.3.0 count, whose commits state no time. */
   readonly takeovers = new Map<string, number>()
   /** The groups in which a restore has taken a commit from the device that made it. MLS cannot process such a commit again. */
@@ -62,7 +69,7 @@ export class DeviceView {
   readonly knownDevices = new Set<string>()
   /** When the device reached each epoch of an MLS group. */
   readonly #epochs = new Map<string, { readonly epoch: number; readonly atMs: number }[]>()
-  readonly #committedEpochs = new Map<string, number>()
+  readonly #lastCommits = new Map<string, PendingCommitRow>()
   /** The results of `countShownIn` since the last transaction. */
   readonly #counts = new Map<string, number>()
   readonly #requests = new Set<string>()
@@ -96,6 +103,11 @@ export class DeviceView {
     return this.#epochs.get(group)?.[0]?.atMs
   }
 
+  /** Returns whether the device has had any epoch from `first` to `last`. */
+  hasHadEpochBetween(group: string, first: number, last: number): boolean {
+    return (this.#epochs.get(group) ?? []).some(({ epoch }) => epoch >= first && epoch <= last)
+  }
+
   /** Returns when the device first reached a later epoch, or Infinity if it has not. */
   epochEndedAtMs(group: string, epoch: number): number {
     return this.#epochs.get(group)?.find((one) => one.epoch > epoch)?.atMs ?? Infinity
@@ -113,7 +125,7 @@ export class DeviceView {
       if (change.table === 'news') this.unread.add(change.put.key)
       if (change.table === 'pendings') {
         this.committedAtMs.set(change.put.key, nowMs)
-        this.#committedEpochs.set(change.put.key, change.put.epoch)
+        this.#lastCommits.set(change.put.key, change.put)
       }
       if (change.table === 'streams') this.#putStreams(change.put)
       if (change.table === 'groups') this.#putGroup(change.put, nowMs)
@@ -145,7 +157,10 @@ export class DeviceView {
     if (before?.epoch !== epoch)
       this.#epochs.set(key, [...(this.#epochs.get(key) ?? []), { epoch, atMs }])
     this.groups.set(key, row)
-    if (before === undefined || this.#committedEpochs.get(key) !== before.epoch) return
+    const commit = this.#lastCommits.get(key)
+    if (before === undefined || commit?.epoch !== before.epoch) return
+    for (const { deviceKey } of epoch > before.epoch ? commit.added : [])
+      this.additions.push({ group: key, epoch: before.epoch, device: bytesToHex(deviceKey), atMs })
     if (!before.upkeep && !isOwnNameAdmin(before) && isOwnNameAdmin(row))
       this.takeovers.set(key, before.epoch)
   }

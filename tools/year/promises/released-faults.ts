@@ -28,6 +28,26 @@ export function lacksCommitOfReleased(
 }
 
 /**
+ * Whether the keys of an envelope were in a Welcome by which 0.3.0 added the reader again, and which expired before `fetchedAtMs`.
+ * @param released The views of the devices on 0.3.0.
+ * @param device The reader's key (hex).
+ */
+export function lacksExpiredWelcome(
+  released: readonly DeviceView[],
+  { group, epoch }: Arrival,
+  { device, view }: { readonly device: string; readonly view: DeviceView },
+  fetchedAtMs: number,
+): boolean {
+  return released
+    .flatMap(({ additions }) => additions)
+    .filter((one) => one.group === group && one.device === device && one.epoch < epoch)
+    .some(
+      (one) =>
+        fetchedAtMs > one.atMs + outboxMs && !view.hasHadEpochBetween(group, one.epoch + 1, epoch),
+    )
+}
+
+/**
  * Whether a reader has yet to pass a commit by which a device took over as admin beside 0.3.0, and that device is no longer listed.
  * Such a commit states no time, so the reader cannot tell it from a thief's.
  */
