@@ -34,7 +34,7 @@ import { groupPictures } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { expectWithheldMessages, forgetWithheldMessages } from '../streams/gaps.js'
+import { forgetWithheldMessages } from '../streams/gaps.js'
 import { sendDecisionToOwnDevices } from './own-devices.js'
 import { removeRejectedContactProfile } from './receive-profile.js'
 
@@ -105,7 +105,6 @@ export function acceptRowAndRequestWithheld(
   { requestCharacters: _, ...before }: ConversationRow,
 ): ConversationRow {
   requestResendOfWithheld(deps, transaction, before.key)
-  if (before.kind === 'pair') expectWithheldMessages(deps, transaction, before.key)
   // The user sees a replaced group as part of its successor, and cannot accept it separately.
   for (const { key, continuedIn } of transaction.list('conversations'))
     if (continuedIn === before.key) markRequestAccepted(deps, transaction, key)

@@ -33,6 +33,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { PendingReceiptRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { scheduleRequest } from '../streams/gap-requests.js'
+import { expectWithheldMessages } from '../streams/gaps.js'
 import { pictureTimeOf, reportFor, streamsRowOf, titleTimeOf } from '../streams/streams.js'
 import { encryptAndQueueContent } from './outgoing-messages.js'
 import { queueProfileIfNeeded } from './send-profile.js'
@@ -212,6 +213,7 @@ export function requestResendOfWithheld(
     const dueAtMs = clock.nowMs() + randomDelayMs(timings.soonReceiptDelayMs, random)
     transaction.put('pendingReceipts', { ...row, about: 'wanted', attempts: 0, dueAtMs })
     transaction.remove('pendingReceipts', withheldReceiptRowKey(conversation, row.name))
+    expectWithheldMessages(deps, transaction, conversation, row.name)
   }
 }
 

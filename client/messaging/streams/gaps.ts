@@ -22,6 +22,7 @@ import {
 } from './number-ranges.js'
 import {
   findByDevice,
+  hasExpectedGap,
   hasGap,
   hasJustReturned,
   putStream,
@@ -173,26 +174,20 @@ export function expectNumbersBetween(
     putStream(deps, transaction, key, { ...stream, expectedFrom })
 }
 
-/**
- * Turns the withheld messages between the shown ones of an accepted request into a gap, which gets a note. Home nodes are read in
- * any order, so a request need not hold the first messages.
- */
+/** Turns the withheld messages of a name into a gap once they are wanted, so that the chat has a note until all have come. */
 export function expectWithheldMessages(
   deps: MessengerDeps,
   transaction: Transaction,
   key: string,
+  name: string,
 ): void {
   const { streams, note } = streamsRowOf(transaction, key)
   for (const stream of streams) {
-    const lastShown = withoutRanges(stream.received, stream.unshown).at(-1)?.last ?? 0
-    const holes = (stream.withheld ?? []).filter(({ last }) => last < lastShown)
-    if (holes.length === 0) continue
-    putStream(deps, transaction, key, {
-      ...stream,
-      received: withoutRanges(stream.received, holes),
-    })
-    scheduleRequest(deps, transaction, key, stream.name)
-    if (note === undefined)
+    if (stream.name !== name || !stream.withheld?.length) continue
+    const opened = { ...stream, received: withoutRanges(stream.received, stream.withheld) }
+    putStream(deps, transaction, key, opened)
+    scheduleRequest(deps, transaction, key, name)
+    if (note === undefined && hasExpectedGap(opened))
       updateStreamsRow(transaction, key, { noteDueAtMs: deps.clock.nowMs() + gapNoteDelayMs })
   }
 }
