@@ -75,6 +75,7 @@ export class ContactDecisions {
   /** The latest decision, by user and conversation. */
   readonly #latest = new Map<string, ContactDecision>()
   readonly #acceptedSinceMs = new Map<string, number>()
+  readonly #restores = new Map<Device, { readonly atMs: number; readonly savedAtMs: number }>()
 
   constructor(simulation: SimulationContext) {
     this.#simulation = simulation
@@ -98,6 +99,7 @@ export class ContactDecisions {
     device: Device,
     savedAtMs: number,
   ): Promise<void> {
+    this.#restores.set(device, { atMs: this.#simulation.town.time.elapsedMs, savedAtMs })
     for (const [key, { answer, atMs, known, open }] of this.#latest) {
       if (!key.startsWith(`${person.name} `) || atMs < savedAtMs) continue
       const conversation = key.slice(person.name.length + 1)
@@ -137,8 +139,14 @@ export class ContactDecisions {
   /**
    * Repeats a user's recent decisions on their remaining devices after a device is lost. A decision of the last hour,
    * such as blocking a name, may not have reached those devices: docs/devices.md, "A lost or stolen device".
+   * That also holds for the decisions that a device has lost in a restore during that hour.
    */
   async repeatAfterLoss(person: SimulatedUser, lost: Device): Promise<void> {
+    for (const device of person.open) {
+      const restore = this.#restores.get(device)
+      if (restore && this.#simulation.town.time.elapsedMs - restore.atMs <= unsentMs)
+        await this.repeatAfterRestore(person, device, restore.savedAtMs)
+    }
     for (const [key, { answer, atMs, known, open }] of this.#latest) {
       const [first] = known
       if (first !== lost || this.#simulation.town.time.elapsedMs - atMs > unsentMs) continue
