@@ -47,10 +47,14 @@ export async function createPendingCommit(
   // Changes may have been dropped while the key packages were fetched, and our role may have changed.
   const queued = wanted.filter((change) => transaction.find('pendingChanges', change.key))
   const changes = filterAllowedChanges(deps, transaction, row, queued)
+  // A commit may also have removed a device meanwhile. Its renewal must not bring it back.
+  const isMember = ({ name, deviceKey }: AddableDevice): boolean =>
+    row.members.some((leaf) => matchesDevice(leaf, name, deviceKey))
   const addable = gathered.filter((one) =>
     changes.some(
       (change) =>
-        doesChangeTargetLeaf('add', change, one) || doesChangeTargetLeaf('renew', change, one),
+        doesChangeTargetLeaf('add', change, one) ||
+        (doesChangeTargetLeaf('renew', change, one) && isMember(one)),
     ),
   )
   // A device that is re-added has its old leaf removed in the same commit.

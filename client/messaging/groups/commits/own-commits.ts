@@ -99,9 +99,12 @@ export async function runGroupChanges(deps: MessengerDeps, key: string): Promise
   }
   const doable = changes.filter((change) => !failed.some((one) => one.change === change))
   try {
-    await stepWithLookups(deps, (transaction) =>
-      createPendingCommit(deps, transaction, key, doable, addable),
-    )
+    await stepWithLookups(deps, (transaction) => {
+      // A removal may have been announced while the key packages were fetched.
+      const committable = new Set(committableChanges(deps).map((change) => change.key))
+      const wanted = doable.filter((change) => committable.has(change.key))
+      return createPendingCommit(deps, transaction, key, wanted, addable)
+    })
   } catch (error) {
     if (deps.signal.aborted) return
     const refused = error instanceof RefusedError
