@@ -1,5 +1,6 @@
 /** Tests that a device passes on a reaction whose message is older than the device. */
 import t from 'tap'
+import { matches } from '../../support/matches.js'
 import { backUpWithPositions, countGapNotes, day, hour } from './gaps.js'
 import { createWalks } from './walks.js'
 
@@ -16,6 +17,6 @@ t.test('a restored device gets its lost reaction back from a newer own device', 
   await restore()
   await clock.pass(day)
   const { reactions } = await bob.messenger.message(message.key)
-  t.match(reactions, [{ name: 'bob', emoji: '👍' }])
+  matches(t, reactions, [{ name: 'bob', emoji: '👍' }])
   t.equal(await countGapNotes(bob, key), 0)
 })
