@@ -81,3 +81,48 @@ t.test(
     t.strictSame(await findingsAfter(formerMemberMs / turnMs), ['group split'])
   },
 )
+
+/** Alice has an old copy of the group. Between two checks it gets a successor, which she joins and which lacks her history. */
+async function joinSuccessor({ wasMember }) {
+  const alice = { id: 'alice', name: 'alice', isOpen: true, runInSimulatedTime: async () => [] }
+  const bob = { id: 'bob', name: 'bob', isReleased: true }
+  const devices = [alice, bob]
+  const state = { members: ['alice', 'bob'], listed: { alice: ['old'], bob: ['old'] } }
+  const chatsOn = ({ name }) => state.listed[name].map((key) => ({ key }))
+  const copies = new Map([['hello', { message: { id: 'hello', conversation: 'old' } }]])
+  const time = { elapsedMs: 0 }
+  const online = new OnlineTimes()
+  online.record('alice', 0, { isOnline: true })
+  const facts = {
+    get nowMs() {
+      return time.elapsedMs
+    },
+    online,
+    devices,
+    simulation: {
+      ledger: { changes: { pending: [] }, confirmMembership: () => {} },
+      decisions: { isBlocked: () => false },
+    },
+    viewOf: () => ({ copies }),
+    originOf: () => 'old',
+    membersOf: () => state.members,
+    devicesOf: (name) => devices.filter((one) => one.name === name),
+    chatsOn,
+    chatOn: (device) => chatsOn(device)[0],
+  }
+  const findings: string[] = []
+  const checks = new GroupChecks(facts, new Verdicts(time, ({ kind }) => findings.push(kind)))
+  await checks.check()
+  if (!wasMember) Object.assign(state, { members: ['bob'], listed: { alice: [], bob: ['old'] } })
+  await checks.check()
+  Object.assign(state, { members: ['alice', 'bob'], listed: { alice: ['new'], bob: ['new'] } })
+  await checks.check()
+  time.elapsedMs = 3 * turnMs
+  await checks.check()
+  return findings
+}
+
+t.test('a successor of 0.3.0 must continue the history of a member only', async (t) => {
+  t.strictSame(await joinSuccessor({ wasMember: true }), ['group split'])
+  t.strictSame(await joinSuccessor({ wasMember: false }), [])
+})

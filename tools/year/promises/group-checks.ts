@@ -19,6 +19,8 @@ export class GroupChecks {
   readonly #lastSeen = new Map<string, Conversation>()
   /** The members of each group and successor when it first appeared, in that order. */
   readonly #founders = new Map<string, readonly string[]>()
+  /** The members of each group in the previous round of checks, by its origin. */
+  readonly #earlierMembers = new Map<string, readonly string[]>()
   readonly #firstSeenAtMs = new Map<string, number>()
 
   constructor(
@@ -31,22 +33,20 @@ export class GroupChecks {
     this.#earlier = this.#unmet
     this.#unmet = new Map()
     const keys = facts.devices.flatMap((device) => facts.chatsOn(device)).map(({ key }) => key)
-    const { pending } = facts.simulation.ledger.changes
     for (const key of new Set(keys)) {
       if (!this.#firstSeenAtMs.has(key)) this.#firstSeenAtMs.set(key, facts.nowMs)
       if (isDirect(key) || this.#founders.get(key)?.length) continue
-      // An invitation that waits for the sequencer is made only in the successor.
-      const invited = pending
-        .filter(({ group }) => group === facts.originOf(key))
-        .map(({ topic }) => topic)
+      // An invitation can itself cause the successor, and be complete by now.
+      const earlier = this.#earlierMembers.get(facts.originOf(key))
       this.#founders.set(
         key,
-        facts.membersOf(key).filter((name) => !invited.includes(name)),
+        this.#settledMembersOf(key).filter((name) => earlier?.includes(name) ?? true),
       )
     }
     for (const group of new Set(
       keys.filter((key) => !isDirect(key)).map((key) => facts.originOf(key)),
     )) {
+      this.#earlierMembers.set(group, this.#settledMembersOf(group))
       const members = facts.membersOf(group).flatMap((name) => facts.devicesOf(name))
       for (const { name } of members.filter(({ isReleased }) => isReleased))
         this.#doubtIfDeclined(name, group, members)
@@ -56,6 +56,15 @@ export class GroupChecks {
       }
     }
     this.#checkRequestedChanges()
+  }
+
+  /** Returns the members except those whose invitation waits for the sequencer. It may be made only in a successor. */
+  #settledMembersOf(key: string): string[] {
+    const { facts } = this
+    const invited = facts.simulation.ledger.changes.pending
+      .filter(({ group }) => group === facts.originOf(key))
+      .map(({ topic }) => topic)
+    return facts.membersOf(key).filter((name) => !invited.includes(name))
   }
 
   #expectationOf(subject: string): Expectation {
