@@ -229,6 +229,24 @@ t.test('a device that was offline is checked when it is back', (t) => {
   t.end()
 })
 
+t.test('the receipt of a device that was added late must follow within the deadline', (t) => {
+  const faults: SimulationFault[] = []
+  const ledger = new DeliveryLedger((fault) => faults.push(fault))
+  const checkOn = (day: number) => ledger.check(() => ({ ...at(day), nowMs: (20 + day) * dayMs }))
+  for (const text of ['confirmed', 'never confirmed']) {
+    ledger.write({ text, from: text, device: 'alice-1', conversation: '@bob', atMs: 0 }, ['bob'])
+    ledger.tell(text, 'bob', 'alice-1', awaitingDevice)
+    ledger.show(text, 'bob', 'bob-1')
+  }
+  checkOn(2)
+  t.strictSame(faults, [])
+  ledger.tell('confirmed', 'bob', 'alice-1', told('delivered'))
+  checkOn(4)
+  matches(t, faults, [{ sentence: /^'never confirmed' .* is called waiting$/ }])
+  t.equal(faults.length, 1)
+  t.end()
+})
+
 t.test('the ledger reports each fault once, even for messages that were settled long ago', (t) => {
   const faults: SimulationFault[] = []
   const ledger = new DeliveryLedger((fault) => faults.push(fault))

@@ -6,6 +6,7 @@
 import { GroupChanges } from './group-changes.js'
 import type { PromiseNumber, Waiver } from './promises/rules.js'
 import {
+  awaitsNewDevice,
   type DeliveryConditions,
   deliveryDeadlineMs,
   findDeliveryFault,
@@ -356,6 +357,7 @@ export class DeliveryLedger {
         if (delivery.isSettled) continue
         const conditions = conditionsOf(message, name)
         delivery.cutOff = [...new Set([...(delivery.cutOff ?? []), ...(conditions.cutOff ?? [])])]
+        if (delivery.shown.size > 0) delivery.firstShownAtMs ??= conditions.nowMs
         const isJudged = [message.from, name].some(this.#isHeldToRelease)
         const fault = isJudged ? findDeliveryFault(delivery, conditions, message.atMs) : undefined
         if (fault !== undefined)
@@ -363,6 +365,7 @@ export class DeliveryLedger {
         const isOverdue = conditions.togetherMs > deliveryDeadlineMs
         const awaitsReceipt =
           isStoredButUnconfirmed(delivery.told) ||
+          (isJudged && awaitsNewDevice(delivery.told)) ||
           (delivery.isResent && delivery.told?.state === 'stored')
         const isComplete = isOverdue && delivery.shown.size > 0 && !awaitsReceipt
         delivery.isSettled =

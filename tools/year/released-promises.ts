@@ -116,7 +116,8 @@ export function findDeliveryFault(
     told: reported,
     cutOff = [],
     isResent,
-  }: Pick<DeliveryRecord, 'shown' | 'told' | 'cutOff' | 'isResent'>,
+    firstShownAtMs = 0,
+  }: Pick<DeliveryRecord, 'shown' | 'told' | 'cutOff' | 'isResent' | 'firstShownAtMs'>,
   conditions: DeliveryConditions,
   sentAtMs: number,
 ): string | undefined {
@@ -180,6 +181,8 @@ export function findDeliveryFault(
   if (state === 'stored' && sentAtMs < writerBackAtMs && conditions.isNodeOff) return undefined
   // The sender has just resent the message, because the receipt was lost with a node.
   if (state === 'stored' && reportedForMs < deliveryDeadlineMs) return undefined
+  // The new device has just been added and has shown the message. Its receipt is on its way.
+  if (awaitsNewDevice(reported) && nowMs - firstShownAtMs < deliveryDeadlineMs) return undefined
   if (state !== 'delivered') return `was shown, and is called ${state}`
   // A device that was offline may show the message before it learns that the sender is blocked, while the other devices
   // hide it.
@@ -195,7 +198,7 @@ export function isStoredButUnconfirmed(reported: ReportedState | undefined): boo
   )
 }
 
-function awaitsNewDevice(reported: ReportedState | undefined): boolean {
+export function awaitsNewDevice(reported: ReportedState | undefined): boolean {
   const hasReason = newDeviceReason.test(reported?.reason ?? '')
   return hasReason && (reported?.state === 'waiting' || reported?.state === 'stored')
 }

@@ -15,6 +15,8 @@ export interface ReportedState {
 export interface DeliveryRecord {
   /** The number of times that each device has shown the message, by device id. */
   readonly shown: Map<string, number>
+  /** The time of the first check at which a device had shown the message. */
+  firstShownAtMs?: number
   told: ReportedState | undefined
   /** Whether the user has sent the message again, and its state has not changed since. */
   isRetried?: boolean
