@@ -2,7 +2,7 @@
 import t from 'tap'
 import { DeviceView } from '../../tools/year/promises/device-view.js'
 import { HistoryChecks } from '../../tools/year/promises/history-checks.js'
-import { OnlineTimes } from '../../tools/year/promises/online-times.js'
+import { OnlineTimes, running } from '../../tools/year/promises/online-times.js'
 import { turnMs } from '../../tools/year/promises/rules.js'
 import { Verdicts } from '../../tools/year/promises/verdicts.js'
 
@@ -103,3 +103,28 @@ t.test("an edited message reveals a gap only with a number of its writer's strea
   findingsAfter(2)
   t.strictSame(findingsAfter(3), ['gap without a note'])
 })
+
+for (const isReleased of [true, false])
+  t.test(`a note outlasts a retired ${isReleased ? '0.3.0' : 'current'} writer`, async (t) => {
+    const { facts, views, findingsAfter, online } = createGap([])
+    const [alice, bob] = facts.devices
+    Object.assign(alice, { isReleased })
+    Object.assign(facts.simulation, {
+      retired: new Set(['alice']),
+      people: [],
+      ledger: { ...facts.simulation.ledger, isMembershipInDoubt: () => false },
+    })
+    Object.assign(facts, {
+      allDevices: [alice, bob],
+      ownLosses: [],
+      devicesOf: (name) => (name === 'bob' ? [bob] : []),
+      membersOf: () => ['bob'],
+      chatOn: () => ({ key: 'ab', members: ['alice'] }),
+      isRequestOn: () => false,
+    })
+    online.record(running, 0, { isOnline: true })
+    views.bob.copies.set('first', {})
+    views.bob.gapNotes.set('note', 'ab')
+    findingsAfter(1)
+    t.strictSame(findingsAfter(6), isReleased ? [] : ['too many notes'])
+  })

@@ -184,9 +184,14 @@ export class HistoryChecks {
   }
 
   /** Returns why a device cannot learn from all others that nothing is missing. */
-  #excuseForNote(device: Device, chat: string, all: readonly Device[]): Excuse | undefined {
+  #excuseForNote(device: Device, chat: string, names: readonly string[]): Excuse | undefined {
     const { facts } = this
-    if (all.some(({ isReleased }) => isReleased)) return '0.3.0'
+    const all = names.flatMap((name) => facts.devicesOf(name))
+    // A client of 0.3.0 never states what it has written. Its retirement does not end that doubt.
+    const retired = facts.allDevices.filter(
+      ({ name }) => names.includes(name) && facts.simulation.retired.has(name),
+    )
+    if ([...all, ...retired].some(({ isReleased }) => isReleased)) return '0.3.0'
     if (all.some((one) => this.#awaitsKey(device, one))) return 'key changed'
     if (isDirect(chat) && facts.isEitherBlocked(device.name, chat.slice(1))) return 'held'
     if (all.some((one) => facts.isRequestOn(one, chat))) return 'not accepted'
@@ -249,7 +254,7 @@ export class HistoryChecks {
       notes === count + losses.length + 1 &&
       (lacksNumbersOfFormerDevice(facts, device, chat) ||
         waitsForAbandonedMember(facts, device, chat))
-    const excuse = mayBePermanent ? 'device gone' : this.#excuseForNote(device, chat, devices)
+    const excuse = mayBePermanent ? 'device gone' : this.#excuseForNote(device, chat, names)
     if (excuse !== undefined) verdicts.excuse(excuse, `note ${scope}`)
     if (excuse !== undefined || !isOverdue('many', devices, 4 * turnMs)) return
     const details = `${device.id} has ${notes} for ${count} gaps in ${chat.slice(0, 8)}`
