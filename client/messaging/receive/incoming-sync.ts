@@ -225,7 +225,7 @@ async function applyPart(
       entry.last >= (before.expectedFrom ?? 0) &&
       !containsRange(before.received, entry) &&
       // Withheld messages are resent whatever their age.
-      !(key.startsWith('@') && containsRange(before.withheld ?? [], entry)),
+      !containsRange(before.withheld ?? [], entry),
   )
   if (isLost)
     await apply(encodeContent({ kind: 'history-note', note: 'messages-lost', text: '' }), {})

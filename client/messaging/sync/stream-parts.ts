@@ -115,7 +115,8 @@ async function ownPart(
       isLost: gap.first <= own.highest - journalRowsMax || mayLackDeleted,
     }
     for (const row of rows) {
-      if (isTooOld(selection, own, row) || !wasReader(reader, row)) {
+      const isExcluded = isTooOld(selection, own, row) && !(await awaitsReceipt(selection, row))
+      if (isExcluded || !wasReader(reader, row)) {
         rest = { ...rest, tag: row.tag, isLost: wasReader(reader, row) }
         break
       }
@@ -256,6 +257,21 @@ function isTooOld(
 ): boolean {
   return (
     place <= (acknowledged[bytesToHex(reader.device)] ?? 0) && atMs < askedAtMs - resendAgeMsMax
+  )
+}
+
+/** Whether we are still delivering a content of ours to the reader's name. A device acknowledges the numbers that it withholds. */
+async function awaitsReceipt(
+  { deps, transaction, key, reader }: Selection,
+  { id }: JournalRow,
+): Promise<boolean> {
+  const sent = id && (await transaction.get('history', messageKeyOf(key, deps.name, id)))
+  const delivery = deliveryTo(sent, reader.name)
+  return (
+    delivery !== undefined &&
+    !hasReceipt(delivery) &&
+    delivery.state !== 'failed' &&
+    delivery.state !== 'expired'
   )
 }
 

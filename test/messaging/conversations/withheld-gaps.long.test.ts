@@ -1,7 +1,9 @@
 /** Tests the note for withheld messages, once the user wants them and their sender is offline. */
 import t from 'tap'
-import { countGapNotes, hour } from './gaps.js'
-import { openUser } from './people.js'
+import { ClientError } from '../../../client/core/errors.js'
+import { countGapNotes, day, hour } from './gaps.js'
+import { closeAtEnd } from './hostile.js'
+import { createWorld, openUser } from './people.js'
 import { createWalks } from './walks.js'
 
 async function createChat(t) {
@@ -45,5 +47,44 @@ for (const isDeleted of [false, true]) {
     await erin.open()
     await clock.pass(3 * hour)
     t.strictSame(await counts(), [isDeleted ? 1 : 2, 0])
+  })
+}
+
+for (const isDeleted of [false, true]) {
+  const what = isDeleted ? 'are known to be deleted' : 'have come'
+  t.test(`a group accepted after 30 days has a note until its messages ${what}`, async (t) => {
+    const world = createWorld(1)
+    const { office, clock } = world
+    office.placesKnownMs = 400 * day
+    office.keepCommitLog()
+    const [alice, bob] = [await openUser(world, 'alice'), await openUser(world, 'bob')]
+    closeAtEnd(t, alice, bob)
+    const key = await alice.messenger.createGroup('Walks', ['bob'], { hasAdmins: true })
+    await clock.pass(hour)
+    const sent = []
+    for (let i = 0; i < 15; i++)
+      sent.push(await alice.messenger.sendGroup(key, `${i}`.padEnd(16_000, '.')))
+    await clock.pass(30 * day)
+    if (isDeleted) await alice.messenger.deleteForMe(sent.slice(12).map((one) => one.key))
+    await alice.messenger.close()
+    await bob.messenger.acceptRequest(key)
+    await clock.pass(hour)
+    const counts = async () => [(await bob.texts(key)).length, await countGapNotes(bob, key)]
+    t.strictSame(await counts(), [12, 1])
+    // Only short envelopes get through, so an answer without contents would overtake the resent messages.
+    const mail = office.mail(alice.address, () => true)
+    const post = async (letter, ...rest) => {
+      if (letter.envelope.length > 15_000) throw new ClientError('unreachable', 'The line is slow.')
+      return mail.post(letter, ...rest)
+    }
+    alice.options = { mail: { ...mail, post } }
+    await alice.open()
+    await clock.pass(2 * hour)
+    t.strictSame(await counts(), [12, isDeleted ? 0 : 1])
+    await alice.messenger.close()
+    alice.options = {}
+    await alice.open()
+    await clock.pass(day)
+    t.strictSame(await counts(), [isDeleted ? 12 : 15, 0])
   })
 }
