@@ -1,10 +1,11 @@
 /** Tests a device whose full mailbox has refused a commit, while the sequencer is away. */
 import t, { type Test } from 'tap'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { createClub } from './club.js'
 import { createSettledGroup, day, hour, minute } from './gaps.js'
-import { closeAtEnd } from './hostile.js'
+import { closeAtEnd, pretendAdmin } from './hostile.js'
 import { createWorld, type Device, openUser, type World } from './people.js'
-import { closeAll, epochOf, updateLeaf } from './three-members.js'
+import { closeAll, epochOf, queueChange, updateLeaf } from './three-members.js'
 
 const standby = new Uint8Array(32).fill(201)
 
@@ -43,7 +44,10 @@ for (const count of [1, 3]) {
 }
 
 /** Alice commits while Bob's mailbox is full, and goes offline. Carol then writes in the new epoch. */
-async function afterRefusedCommit(t: Test, fillCopy?: (carol: Device) => Promise<void>) {
+async function afterRefusedCommit(
+  t: Test,
+  { fillCopy = async (_carol: Device) => {}, hasOwnCommit = false } = {},
+) {
   const group = await createSettledGroup(7402)
   const { world, clock, alice, bob, phone, laptop, key } = group
   const { office } = world
@@ -52,16 +56,23 @@ async function afterRefusedCommit(t: Test, fillCopy?: (carol: Device) => Promise
   await clock.pass(7 * hour)
   await closeAll([bob, laptop])
   office.full.add('bob')
-  await fillCopy?.(laptop)
+  await fillCopy(laptop)
   await alice.messenger.changeRoles(key, { restrict: ['rename'] })
   await clock.pass(hour)
   await alice.messenger.close()
   office.full.clear()
   office.silentNodes.add(bytesToHex(sequencer))
+  if (hasOwnCommit) {
+    await queueChange(bob, key, { want: 'refresh', name: 'bob' })
+    await bob.open()
+    await clock.pass(minute)
+  }
   await phone.messenger.sendGroup(key, 'Waiting')
-  await clock.pass(hour)
-  await phone.messenger.close()
-  await bob.open()
+  await clock.pass(hasOwnCommit ? 0 : hour)
+  if (!hasOwnCommit) {
+    await phone.messenger.close()
+    await bob.open()
+  }
   await clock.pass(5 * minute)
   return group
 }
@@ -77,8 +88,13 @@ t.test('a member reads a group message without the committer', async (t) => {
   t.strictSame(await bob.texts(key), ['Waiting'])
 })
 
+t.test('a member reads it while a commit of his own waits for the sequencer', async (t) => {
+  const { bob, key } = await afterRefusedCommit(t, { hasOwnCommit: true })
+  t.strictSame(await bob.texts(key), ['Waiting'])
+})
+
 t.test('the sequencer undoes a false copy when it is back', async (t) => {
-  const { world, clock, bob, key } = await afterRefusedCommit(t, async (laptop) => {
+  const fillCopy = async (laptop: Device) => {
     const { office } = laptop.world
     // The commit of Carol's laptop reaches only the standby node.
     const mail = office.mail(laptop.address, () => true)
@@ -94,7 +110,8 @@ t.test('the sequencer undoes a false copy when it is back', async (t) => {
     await updateLeaf(laptop)
     laptop.kill()
     office.full.delete('alice')
-  })
+  }
+  const { world, clock, bob, key } = await afterRefusedCommit(t, { fillCopy })
   const falseEpoch = await epochOf(bob)
   t.strictSame(await bob.texts(key), [])
   t.equal((await bob.memory.all('unproven')).length, 1, 'he has followed the copy')
@@ -103,3 +120,38 @@ t.test('the sequencer undoes a false copy when it is back', async (t) => {
   t.equal(await epochOf(bob), falseEpoch)
   t.strictSame(await bob.texts(key), ['Waiting'])
 })
+
+for (const isSequencerOff of [true, false]) {
+  const source = isSequencerOff ? 'its copy' : 'the slot that his own commit loses'
+  t.test(`a member does not follow a premature takeover from ${source}`, async (t) => {
+    const { world, clock, office, alice, bob, carol, dave, key, replaceDevice, reads } =
+      await createClub(t)
+    const sequencer = addStandbyNode(world)
+    await clock.pass(7 * hour)
+    await pretendAdmin(bob, key)
+    await bob.messenger.changeRoles(key, { demote: ['alice'] })
+    await clock.pass(10 * minute)
+    await closeAll([bob, dave])
+    office.full.add('dave')
+    await alice.messenger.changeRoles(key, { promote: ['carol'] })
+    await clock.pass(hour)
+    // The loss of Alice's device would now justify the takeover.
+    await replaceDevice(alice)
+    office.setHomeNodes('alice', [sequencer, standby])
+    await clock.pass(7 * hour)
+    office.full.clear()
+    if (isSequencerOff) {
+      office.silentNodes.add(bytesToHex(sequencer))
+      await carol.messenger.sendGroup(key, 'Waiting')
+      await clock.pass(minute)
+    } else await queueChange(dave, key, { want: 'refresh', name: 'dave' })
+    await dave.open()
+    await clock.pass(hour)
+    const adminsOn = (one: Device) => one.messenger.conversation(key)?.roles?.admins
+    t.notOk(adminsOn(dave)?.includes('bob'))
+    office.silentNodes.clear()
+    await clock.pass(hour)
+    t.strictSame(adminsOn(dave), ['alice', 'carol'])
+    t.ok(await reads(dave, carol))
+  })
+}

@@ -6,19 +6,20 @@ import { equalBytes } from '../../../../proto/basics/bytes.js'
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import { sha256OfParts } from '../../../../proto/signatures/sha256.js'
 import { ClientError } from '../../../core/errors.js'
-import type { OrderedPostResult } from '../../mail/mail.js'
+import type { OrderedPostResult, SlotContent } from '../../mail/mail.js'
 import { rowForState } from '../../membership/group-states.js'
 import { isCommitAllowed, isConditionalCommit } from '../../membership/permissions.js'
 import { decodeGroup } from '../../mls/group.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import { commitSlotsMax } from '../../runtime/limits.js'
-import type { MessengerDeps } from '../../runtime/messenger-deps.js'
+import { type MessengerDeps, newRequestDeadline } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
-import { postToSequencer } from './ask-sequencer.js'
+import { askSequencer, postToSequencer } from './ask-sequencer.js'
 import { commitSlotOf, openWinningCommit } from './commit-order.js'
+import { isUnknownName } from './sequencer-failover.js'
 
 const slotDomain = new TextEncoder().encode('rookery next slot\n')
 
@@ -30,7 +31,8 @@ export type Slot = OrderedPostResult & {
   readonly isLater: boolean
   /**
    * The slot holds a conditional commit that looks forbidden, but we were away or the group seems to have followed it. The note
-   * or registration that justified it may be gone, and passing over it could split the group. Only set for our own commit.
+   * or registration that justified it may be gone, and passing over it could split the group. Or it looks allowed, but a member
+   * has passed over it. Only set for our own commit.
    */
   readonly isDisputed: boolean
 }
@@ -54,9 +56,12 @@ export async function claimSlot(
       isOther && group.roles
         ? await judgeSlotCommitAgainstRoles(deps, group, commit, ordered.envelope)
         : 'counts'
-    if (verdict !== 'forbidden')
-      return { ...ordered, isLater: slot > 0, isDisputed: verdict === 'disputed' }
     order = nextSlot(order)
+    if (verdict === 'forbidden') continue
+    const isDisputed =
+      verdict === 'disputed' ||
+      (verdict === 'conditional' && typeof (await readSlot(deps, group, order)) !== 'string')
+    return { ...ordered, isLater: slot > 0, isDisputed }
   }
   throw new ClientError('refused', 'A member blocks all changes. An admin can recreate the group.')
 }
@@ -65,16 +70,30 @@ export function nextSlot({ group, epoch }: CommitOrder): CommitOrder {
   return { group: sha256OfParts(slotDomain, group), epoch }
 }
 
+/** Reads a slot at the sequencer. Once the creator has retired, the sequencer refuses instead of reporting a free slot. */
+export function readSlot(
+  deps: MessengerDeps,
+  group: GroupRow,
+  slot: CommitOrder,
+): Promise<SlotContent> {
+  const read = async (node: Uint8Array): Promise<SlotContent> =>
+    deps.mail.readCommit?.(group.creator, slot, node, newRequestDeadline(deps)) ?? 'unsupported'
+  return askSequencer(deps, group, read).catch((error: unknown) =>
+    isUnknownName(error) ? 'free' : Promise.reject(error),
+  )
+}
+
 /**
  * Whether the commit in a slot breaks the group's roles. It is judged on a copy of the state that our commit was made
  * for.
+ * @returns `conditional` if it is allowed now, but may have been premature when it took the slot.
  */
 function judgeSlotCommitAgainstRoles(
   deps: MessengerDeps,
   group: GroupRow,
   commit: PendingCommitRow | UnprovenCommitRow,
   envelope: Uint8Array,
-): Promise<'counts' | 'forbidden' | 'disputed'> {
+): Promise<'counts' | 'conditional' | 'forbidden' | 'disputed'> {
   return stepWithLookups(deps, async (transaction) => {
     const bytes =
       'before' in commit ? commit.before : (await transaction.get('states', group.key))?.state
@@ -88,17 +107,14 @@ function judgeSlotCommitAgainstRoles(
     const received = await decryptAndVerifyMessage(deps.engine, state, winner)
     // The author of the commit that we offer has passed over this slot, so the facts of that time count.
     const atMs = 'before' in commit ? commit.arrivedAtMs : undefined
-    if (
-      received.kind !== 'commit' ||
-      isCommitAllowed(deps, transaction, before, received.summary, atMs)
-    )
-      return 'counts'
+    if (received.kind !== 'commit') return 'counts'
+    const isAllowed = isCommitAllowed(deps, transaction, before, received.summary, atMs)
+    if ('before' in commit || !isConditionalCommit(deps, before, received.summary))
+      return isAllowed ? 'counts' : 'forbidden'
+    if (isAllowed) return 'conditional'
     const isUnsure =
-      !('before' in commit) &&
-      (isUnconfirmedAfterAbsence(transaction, group.key) ||
-        isMissingCommits(deps, transaction, group.key))
-    return isUnsure && isConditionalCommit(deps, before, received.summary)
-      ? 'disputed'
-      : 'forbidden'
+      isUnconfirmedAfterAbsence(transaction, group.key) ||
+      isMissingCommits(deps, transaction, group.key)
+    return isUnsure ? 'disputed' : 'forbidden'
   })
 }

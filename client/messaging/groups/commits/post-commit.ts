@@ -32,6 +32,7 @@ import type {
 } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { deviceKeysByName } from '../new-group.js'
+import { receiveCommitCopy } from '../resync/commit-copies.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { askAboutAbsence, markStateStale } from '../resync/stale-groups.js'
@@ -82,7 +83,10 @@ export async function postPendingCommit(
     if (isSlotForgotten(error) || needsCommitsFromMembers(deps, row, error, sinceMs))
       return deps.transactions.step(markStale)
     const silent = { ...pending, silentSinceMs: storedMs }
-    return postponePendingCommit(deps, silent, isRetryable(error), errorMessageOf(error))
+    await postponePendingCommit(deps, silent, isRetryable(error), errorMessageOf(error))
+    // The log is not read while our commit is pending.
+    if (storedMs !== undefined) await receiveCommitCopy(deps, row)
+    return
   }
   if (ordered.isDisputed) {
     await deps.transactions.step(async (transaction) =>

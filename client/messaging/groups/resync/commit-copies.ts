@@ -2,7 +2,7 @@
 
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import { loadMlsState } from '../../membership/group-states.js'
-import { isCommitAllowed } from '../../membership/permissions.js'
+import { isCommitAllowed, isConditionalCommit } from '../../membership/permissions.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import { nextCommitOrder } from '../../mls/order.js'
 import {
@@ -82,6 +82,8 @@ export async function receiveCommitCopy(deps: MessengerDeps, group: GroupRow): P
       const message = await openWinningCommit(deps, state, creator, envelope)
       const received = message && (await decryptAndVerifyMessage(deps.engine, state, message))
       if (!message || received?.kind !== 'commit' || received.isSelfRemoved) return false
+      // A copy has no time of arrival, so it may be a premature commit that the members have passed over.
+      if (isConditionalCommit(deps, row, received.summary)) return false
       if (!isCommitAllowed(deps, transaction, row, received.summary)) return false
       transaction.put('waiting', {
         key: `${key}/commit-copy`,

@@ -36,9 +36,9 @@ import { resumeAbandonedCommit } from '../commits/abandoned-commits.js'
 import { retryWaitingMessages } from '../commits/after-commit.js'
 import { askSequencer } from '../commits/ask-sequencer.js'
 import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order.js'
-import { nextSlot } from '../commits/commit-slots.js'
+import { nextSlot, readSlot } from '../commits/commit-slots.js'
 import { applyCommit } from '../commits/incoming-commits.js'
-import { isLogLost, isUnknownName, silenceAfter } from '../commits/sequencer-failover.js'
+import { isLogLost, silenceAfter } from '../commits/sequencer-failover.js'
 import {
   firstSlotOf,
   knownStandbyNodesOf,
@@ -181,12 +181,6 @@ async function readNextCommit(
 ): Promise<LogVerdict | undefined> {
   const read = async (slot: CommitOrder, node: Uint8Array): Promise<SlotContent> =>
     deps.mail.readCommit?.(group.creator, slot, node, newRequestDeadline(deps)) ?? 'unsupported'
-  // Once the creator has retired, the sequencer refuses instead of reporting a free slot.
-  const isFree = (slot: CommitOrder): Promise<boolean> =>
-    askSequencer(deps, group, (node) => read(slot, node)).then(
-      (content) => content === 'free',
-      (error: unknown) => isUnknownName(error) || Promise.reject(error),
-    )
   const first = await firstSlotOf(deps, group)
   if (first === undefined) return undefined
   for (let slot = first, count = 0; count < commitSlotsMax; slot = nextSlot(slot), count++) {
@@ -219,7 +213,7 @@ async function readNextCommit(
       )
     let outcome = await apply({ isLastSlot: false })
     // The log has no times of arrival. A conditional commit may have been premature, and then the members have used the next slot.
-    if (outcome === 'conditional' && (await isFree(nextSlot(slot))))
+    if (outcome === 'conditional' && (await readSlot(deps, group, nextSlot(slot))) === 'free')
       outcome = await apply({ isLastSlot: true })
     if (outcome === 'conditional') return 'incomplete'
     if (outcome !== 'forbidden') return outcome
