@@ -286,6 +286,17 @@ export class DeliveryChecks {
       })
   }
 
+  /** Returns whether the writing device is gone, and all that can supply its message have yet to accept the reader's changed key. */
+  #doSuppliersAwaitKey(expected: ExpectedMessage): boolean {
+    const { facts } = this
+    const { message, reader } = expected
+    if (facts.isOwned(message.writer)) return false
+    const suppliers = this.#suppliersOf(expected)
+    return (
+      suppliers.length > 0 && suppliers.every((one) => facts.awaitsKeyDecision(one, [reader.name]))
+    )
+  }
+
   #waiverOf(expected: ExpectedMessage): Waiver | undefined {
     const { message, reader } = expected
     // A reader cannot verify a device that its name no longer lists, so another device has to vouch for the message.
@@ -361,7 +372,8 @@ export class DeliveryChecks {
       return 'rejoining'
     if (
       facts.awaitsKeyDecision(writer, message.permitted) ||
-      facts.awaitsKeyDecision(reader, [from])
+      facts.awaitsKeyDecision(reader, [from]) ||
+      this.#doSuppliersAwaitKey(expected)
     )
       return 'key changed'
     if (isDirect(conversation) && facts.simulation.decisions.isBlocked(from, reader.name))
