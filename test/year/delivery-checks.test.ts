@@ -1,0 +1,60 @@
+/** Tests when the year simulation expects another device to supply the message of a lost one. */
+import t from 'tap'
+import { DeliveryChecks } from '../../tools/year/promises/delivery-checks.js'
+import { DeviceView } from '../../tools/year/promises/device-view.js'
+import { OnlineTimes, running } from '../../tools/year/promises/online-times.js'
+import { turnMs } from '../../tools/year/promises/rules.js'
+import { Verdicts } from '../../tools/year/promises/verdicts.js'
+
+/** Alice has lost the phone that wrote a message. Her laptop has a copy, and is online like Bob, who lacks it. */
+function createMissedMessage(undecided: Set<string>) {
+  const [phone, laptop] = ['phone', 'laptop'].map((id) => ({ id, name: 'alice' }))
+  const bob = { id: 'bob', name: 'bob', isOpen: true }
+  const views = { phone: new DeviceView(0), laptop: new DeviceView(0), bob: new DeviceView(0) }
+  views.laptop.copies.set('hello', { message: { kind: 'text' }, isRemoved: false, shownAtMs: 0 })
+  const time = { elapsedMs: 0 }
+  const online = new OnlineTimes()
+  for (const id of ['laptop', 'bob', running]) online.record(id, 0, { isOnline: true })
+  const facts = {
+    get nowMs() {
+      return time.elapsedMs
+    },
+    online,
+    fullAtMs: new Map(),
+    simulation: {
+      town: { nodes: [] },
+      ledger: { waiverOf: () => undefined, hasLeftSince: () => false },
+      lifetimes: { hasEndedForAuthor: () => false },
+    },
+    viewOf: ({ id }) => views[id],
+    originOf: () => 'ab',
+    chatKeyFor: () => 'ab',
+    chatOn: () => ({ standing: 'open' }),
+    isOwned: (device) => device !== phone,
+    devicesOf: (name) => (name === 'bob' ? [bob] : [laptop]),
+    arrivalsOf: () => [],
+    repairArrivalsOf: () => [],
+    isRequestOn: () => false,
+    hasJustReturned: () => false,
+    awaitsKeyDecision: ({ id }, names) => undecided.has(id) && names.includes('bob'),
+  }
+  const findings: string[] = []
+  const checks = new DeliveryChecks(facts, new Verdicts(time, ({ kind }) => findings.push(kind)))
+  const message = { text: 'hello', from: 'alice', conversation: 'ab', atMs: 0, characters: 5 }
+  checks.recordWritten({ ...message, writer: phone, readers: [bob], permitted: ['bob'] })
+  return (turns: number) => {
+    time.elapsedMs = turns * turnMs
+    checks.check()
+    return [...findings]
+  }
+}
+
+t.test("a supplier's four turns start once it has accepted the reader's changed key", async (t) => {
+  t.strictSame(createMissedMessage(new Set())(5), ['still missing'])
+  const undecided = new Set(['laptop'])
+  const findingsAfter = createMissedMessage(undecided)
+  t.strictSame(findingsAfter(5), [])
+  undecided.clear()
+  t.strictSame(findingsAfter(6), [])
+  t.strictSame(findingsAfter(11), ['still missing'])
+})
