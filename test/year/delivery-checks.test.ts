@@ -1,7 +1,9 @@
-/** Tests when the year simulation expects another device to supply the message of a lost one. */
+/** Tests when the year simulation waits for a missed message, and when it stops expecting it. */
 import t from 'tap'
+import { DeliveryLedger } from '../../tools/year/ledger.js'
 import { DeliveryChecks } from '../../tools/year/promises/delivery-checks.js'
 import { DeviceView } from '../../tools/year/promises/device-view.js'
+import { waiverBySuccessor } from '../../tools/year/promises/excuse-conditions.js'
 import { OnlineTimes, running } from '../../tools/year/promises/online-times.js'
 import { turnMs } from '../../tools/year/promises/rules.js'
 import { Verdicts } from '../../tools/year/promises/verdicts.js'
@@ -20,6 +22,7 @@ function createMissedMessage(undecided: Set<string>) {
       return time.elapsedMs
     },
     online,
+    successors: new Map(),
     fullAtMs: new Map(),
     simulation: {
       town: { nodes: [] },
@@ -57,4 +60,27 @@ t.test("a supplier's four turns start once it has accepted the reader's changed 
   undecided.clear()
   t.strictSame(findingsAfter(6), [])
   t.strictSame(findingsAfter(11), ['still missing'])
+})
+
+t.test('a removal from a group that was recreated by hand also ends the old one', async (t) => {
+  const ledger = new DeliveryLedger(() => {})
+  const facts = {
+    simulation: { ledger },
+    successors: new Map([['old', 'new']]),
+    originOf: (key) => key,
+  }
+  const write = (text: string) => {
+    ledger.write({ text, from: 'alice', device: 'phone', conversation: 'old', atMs: 0 }, ['bob'])
+    return ledger.find(text)
+  }
+  ledger.rights.recordMembersAdded('new', ['alice', 'bob'])
+  const before = write('before')
+  t.equal(waiverBySuccessor(facts, before, 'bob'), undefined)
+  ledger.remove('new', 'alice', 0)
+  t.equal(waiverBySuccessor(facts, before, 'bob'), undefined)
+  t.equal(waiverBySuccessor(facts, write('after'), 'bob'), 'writer left')
+  ledger.remove('new', 'bob', 0)
+  t.equal(waiverBySuccessor(facts, before, 'bob'), 'reader left')
+  ledger.invite('new', 'bob')
+  t.equal(waiverBySuccessor(facts, before, 'bob'), undefined)
 })

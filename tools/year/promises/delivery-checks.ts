@@ -8,6 +8,7 @@ import {
   hasWriterLeft,
   isRejoiningWithoutSequencer,
   isRepairCutOff,
+  waiverBySuccessor,
 } from './excuse-conditions.js'
 import { type Arrival, type Facts, isDirect, keyOf } from './facts.js'
 import { awake, running } from './online-times.js'
@@ -305,7 +306,10 @@ export class DeliveryChecks {
     if (!this.facts.isOwned(reader)) return 'device gone'
     if (this.facts.simulation.lifetimes.hasEndedForAuthor(reader.name, message.text))
       return 'deleted'
-    return this.facts.simulation.ledger.waiverOf(message, reader.name)
+    return (
+      this.facts.simulation.ledger.waiverOf(message, reader.name) ??
+      waiverBySuccessor(this.facts, message, reader.name)
+    )
   }
 
   /** Returns why nobody has to supply a message that is in none of the reader's mailboxes. */

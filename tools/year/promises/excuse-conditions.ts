@@ -107,6 +107,29 @@ export function hasWriterLeft(
   return false
 }
 
+/**
+ * Returns who is out of a group that a user has created to replace that of a message. Members make later removals only there, and
+ * apply them to both. The writer counts only if she was out before she wrote.
+ */
+export function waiverBySuccessor(
+  facts: Facts,
+  message: TrackedMessage,
+  reader: string,
+): 'reader left' | 'writer left' | undefined {
+  const { ledger } = facts.simulation
+  const chain = new Set([message.conversation])
+  for (const conversation of chain) {
+    chain.add(facts.successors.get(conversation) ?? conversation)
+    if (facts.originOf(conversation) === facts.originOf(message.conversation)) continue
+    const isOut = (name: string): boolean =>
+      ledger.isGone(conversation, name) && !ledger.rights.isMember(conversation, name)
+    if (isOut(reader)) return 'reader left'
+    if (isOut(message.from) && !ledger.hasLeftSince({ ...message, conversation }, message.from))
+      return 'writer left'
+  }
+  return undefined
+}
+
 /** Returns whether a repair from `sender` waits at a node that is off, and its reader has not had a turn to notice that. */
 export function isRepairCutOff(
   facts: Facts,

@@ -92,6 +92,8 @@ export class Facts {
   readonly ownLosses: Pick<TrackedMessage, 'from' | 'conversation'>[] = []
   /** The messages that were among those contents, or whose edit or deletion was. */
   readonly lostUpdates = new Set<string>()
+  /** The group that has replaced each group, as last seen on any device. */
+  readonly successors = new Map<string, string>()
   readonly #views = new Map<Device, DeviceView>()
   readonly #envelopes = new Map<string, Envelope>()
   /** The times at which a full mailbox refused a message, by its sending device and the mailbox's name. */
@@ -348,6 +350,8 @@ export class Facts {
         view.chats = await rookery.conversations()
         view.contacts = await rookery.contacts.list()
       })
+      for (const { key, successor } of view.chats)
+        if (successor) this.successors.set(key, successor)
     }
   }
 
