@@ -212,14 +212,24 @@ export function removedAtMs(
   const knownMs = [recordedMs, announcedMs].filter((ms) => ms !== undefined)
   if (knownMs.length > 0) return Math.min(...knownMs)
   if (!hasKey(memberDevicesOf(group, sender.name), sender.deviceKey)) return longAgo
-  // A group that was recreated is still read, but later removals are made in its successors only.
+  return removedInSuccessorAtMs(reading, group, sender)
+}
+
+/** Returns when a device's name was removed from a successor. A recreated group is still read, but later removals are made there only. */
+export function removedInSuccessorAtMs(
+  reading: RowReader,
+  group: GroupRow,
+  sender: Pick<Member, 'name' | 'deviceKey'>,
+): number | undefined {
   const visited = new Set<string>()
   let key = reading.find('conversations', group.conversation)?.successor
   while (key !== undefined && !visited.has(key)) {
     visited.add(key)
     const successor = reading.find('conversations', key)
+    const next = reading.find('groups', key)
     const isOut =
-      memberDevicesOf(reading.find('groups', key) ?? { members: [] }, sender.name).length === 0
+      next === undefined ||
+      (memberDevicesOf(next, sender.name).length === 0 && !isMemberWithoutDevice(next, sender.name))
     if (isOut && successor?.formerMembers?.includes(sender.name)) {
       return removedDevices.find(reading, key, idOf(sender))?.atMs ?? longAgo
     }

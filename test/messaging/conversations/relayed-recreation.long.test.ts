@@ -214,3 +214,31 @@ t.test("the creator's announcement completes a relayed one", async (t) => {
   await clock.pass(day)
   t.strictSame(await recreations(), [['A fresh start', ['alice']]])
 })
+
+for (const isRemoved of [true, false])
+  t.test(
+    `an absent member who is ${isRemoved ? 'removed from' : 'still in'} the new group`,
+    async (t) => {
+      const world = createWorld(7209)
+      const { clock, office } = world
+      office.keepCommitLog()
+      const [alice, bob, carol] = [
+        await openUser(world, 'alice'),
+        await openUser(world, 'bob'),
+        await openUser(world, 'carol'),
+      ]
+      t.teardown(() => closeAll([alice, bob, carol]))
+      const key = await alice.messenger.createGroup('Club', ['bob', 'carol'])
+      await clock.pass(hour)
+      for (const { messenger } of [bob, carol]) await messenger.acceptRequest(key)
+      await clock.pass(8 * hour)
+      await carol.messenger.close()
+      const successor = await alice.messenger.recreate(key, 'A fresh start')
+      await clock.pass(hour)
+      if (isRemoved) await alice.messenger.remove(successor, 'carol')
+      await clock.pass(20 * day)
+      await carol.open()
+      await clock.pass(hour)
+      t.equal(carol.messenger.conversation(key)?.standing, isRemoved ? 'removed' : 'open')
+    },
+  )

@@ -20,7 +20,7 @@ import {
   queueGroupChange,
 } from '../../membership/pending-changes.js'
 import { hasPermission } from '../../membership/permissions.js'
-import { hasLeftWithoutCommit } from '../../membership/removed-senders.js'
+import { hasLeftWithoutCommit, removedInSuccessorAtMs } from '../../membership/removed-senders.js'
 import type { Member } from '../../mls/group.js'
 import { isOnLaterBranch } from '../../mls/sequencer-move.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
@@ -90,7 +90,7 @@ async function answerRejoinRequest(
     handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
     return answerInSuccessor(deps, transaction, row, request)
   }
-  if (isOut) {
+  if (isOut || removedInSuccessorAtMs(transaction, row, request) !== undefined) {
     if (transaction.find('resyncs', key) !== undefined) return
     handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
     return queueRemovalNotice(deps, transaction, row, request)
