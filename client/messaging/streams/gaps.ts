@@ -95,9 +95,10 @@ export function recordHead(
   const row = streamsRowOf(transaction, key)
   const stream = streamOf(row, author)
   if (number <= stream.highest && stream.expectedFrom !== undefined) return
-  // `first` moves with each member who joins, so it may hide what the author has written to us during our absence.
+  // `first` moves with each member who joins, so it may hide what the author has written to us as a founding member, or during our absence.
+  const isFounder = transaction.find('conversations', key)?.joinedEpoch === 1
   const mayBeMoved =
-    hasJustReturned(deps, row) &&
+    (isFounder || hasJustReturned(deps, row)) &&
     row.readers.some(({ name, joinedEpoch }) => name !== author.name && joinedEpoch !== undefined)
   const highest = Math.max(stream.highest, number)
   putStream(deps, transaction, key, {
