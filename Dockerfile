@@ -2,13 +2,13 @@
 # How to use it: docs/public-network.md, "From an empty server to a chat page"
 #
 #   docker build -t rookery .
-#   docker build -t rookery --build-arg NODE_IMAGE=node:26-bookworm-slim .
+#   docker build -t rookery --build-arg NODE_IMAGE=node:26-trixie-slim .
 #
 # Build arguments
-#   NODE_IMAGE    any Debian image with Node.js 22.14 or newer and a user `node`
+#   NODE_IMAGE    any Debian image with Node.js 26 or newer and a user `node`
 #   NPM_REGISTRY  the registry that packages come from; empty: as npm in that image has it
 # A registry that asks who you are: --secret id=npmrc,src=$HOME/.npmrc (it stays out of the image).
-ARG NODE_IMAGE=node:24-bookworm-slim
+ARG NODE_IMAGE=node:26-bookworm-slim
 
 # All that runs while building runs on the machine that builds, also for another architecture.
 FROM --platform=$BUILDPLATFORM ${NODE_IMAGE} AS packages

@@ -6,7 +6,7 @@ services:
     build:
       context: .
       args:
-        NODE_IMAGE: ${NODE_IMAGE:-node:24-bookworm-slim}
+        NODE_IMAGE: ${NODE_IMAGE:-node:26-bookworm-slim}
         NPM_REGISTRY: ${NPM_REGISTRY:-}
     image: ${ROOKERY_IMAGE:-rookery}
     command: [rookery-node, start]

@@ -29,7 +29,9 @@ t.test('the check detects each form of loose assertion', async (t) => {
     't.resolveMatch(promise, [])',
     't.setTimeout(1_800_000)',
     "t.test('long', { timeout: 1_800_000 }, run)",
-    'fc.assert(property, { numRuns: 10 })',
+    'await fc.assert(property, { numRuns: 10 })',
+    'fc.assert(property, { seed })',
+    't.doesNotThrow(() => fc.assert(property, { seed }))',
   ]
   for (const source of loose) t.equal(looseAssertions(source).length, 1, source)
   const strict = [
@@ -38,7 +40,8 @@ t.test('the check detects each form of loose assertion', async (t) => {
     't.match(text, new RegExp(x))',
     "t.throws(() => run([]), { code: 'busy' })",
     'text.match(pattern)',
-    'fc.assert(property, { seed, numRuns: 10 })',
+    'await fc.assert(property, { seed, numRuns: 10 })',
+    'await t.resolves(fc.assert(property, { seed }))',
   ]
   for (const source of strict) t.strictSame(looseAssertions(source), [], source)
 })

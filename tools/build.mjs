@@ -45,7 +45,7 @@ async function compileTests() {
     outbase: '.',
     outdir: 'dist',
     tsconfig: 'tsconfig.json',
-    target: 'node22',
+    target: 'node26',
     sourcemap: true,
     sourcesContent: false,
     logLevel: 'warning',

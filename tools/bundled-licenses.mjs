@@ -29,7 +29,8 @@ const licenseFile = /^licen[cs]e/i
 /** Packages that are published without their license's text, with a file in the repository that has the same text. */
 const missingLicenses = {
   '@nymproject/sdk': 'LICENSE',
-  '@zxcvbn-ts/language-common': 'node_modules/@zxcvbn-ts/core/LICENSE.txt',
+  '@zxcvbn-ts/core': 'tools/zxcvbn-ts-license.txt',
+  '@zxcvbn-ts/language-common': 'tools/zxcvbn-ts-license.txt',
 }
 
 /** The LGPL and the MPL require saying where the source is. The LGPL also requires the text of the GPL. */

@@ -143,7 +143,7 @@ function escapeHelpName(name: string): string {
  */
 function findTextCommand(words: readonly string[], options: KnownOptions) {
   const path: string[] = []
-  for (let i = 0; i < words.length; ) {
+  for (let i = 0; i < words.length;) {
     const word = words[i] ?? ''
     const length = argumentCountOfOptionAt(words, i, options)
     if (length === 0 && word.startsWith('-')) return undefined

@@ -142,7 +142,7 @@ async function showUntilTypedBack(
   name: string | undefined,
   newWords: string,
 ): Promise<void> {
-  for (let remark: string[] = []; ; ) {
+  for (let remark: string[] = []; ;) {
     await onPrivateScreen(context, () => {
       for (const line of [...remark, ...formatSheet(name, newWords), '', ...advice])
         context.feedback.show(line)

@@ -95,14 +95,7 @@ export type RecordErrorCode =
 
 /** The kind of data from a node that failed verification. */
 export type Statement =
-  | 'answer'
-  | 'manifest'
-  | 'presence'
-  | 'certificate'
-  | 'absence'
-  | 'order'
-  | 'checkpoint'
-  | 'proof'
+  'answer' | 'manifest' | 'presence' | 'certificate' | 'absence' | 'order' | 'checkpoint' | 'proof'
 
 /** Details of a ClientError. Its `code` determines which of them are set. */
 export interface ClientErrorDetails {

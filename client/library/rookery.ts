@@ -82,11 +82,7 @@ export interface CommonOptions {
  * An event of an open Rookery. Use `kind` to tell events apart. client/core/events.ts describes the events about names.
  */
 export type RookeryEvent =
-  | ClientEvent
-  | MessengerEvent
-  | FileProgress
-  | PollEvent
-  | NameWarningEvent
+  ClientEvent | MessengerEvent | FileProgress | PollEvent | NameWarningEvent
 
 /** The result of `register` and `recover`: a name that belongs to the user. */
 export interface Registered {

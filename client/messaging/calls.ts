@@ -178,7 +178,7 @@ async function readVisibleRows(
 ): Promise<HistoryRow[]> {
   const shown: HistoryRow[] = []
   const { nowMs } = currentTimeForExpiry(deps)
-  for (let from = before, isMore = true; isMore && shown.length < limit; ) {
+  for (let from = before, isMore = true; isMore && shown.length < limit;) {
     const wanted = limit - shown.length
     const page = await deps.transactions.page(conversation, from, wanted)
     shown.push(...page.filter((row) => !hasExpired(row, nowMs)))

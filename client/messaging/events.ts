@@ -288,8 +288,7 @@ export interface Profile {
  * - `alike`: it could be mistaken for the contact that `alike` names.
  */
 export type HiddenDisplayName =
-  | { readonly why: 'characters' | 'registered' }
-  | { readonly why: 'alike'; readonly alike: string }
+  { readonly why: 'characters' | 'registered' } | { readonly why: 'alike'; readonly alike: string }
 
 /** Our own profile, as our contacts receive it. */
 export interface OwnProfile {

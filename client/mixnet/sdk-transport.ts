@@ -254,7 +254,7 @@ export class SdkTransport implements ServerTransport {
     // A gateway accepts only one login per second from a client.
     const nextLoginMs = (Math.floor(this.#connectedAtMs / 1_000) + 1) * 1_000
     await this.#sleep(Math.min(1_000, nextLoginMs - Date.now()))
-    for (let attempt = firstAttempt; ; ) {
+    for (let attempt = firstAttempt; ;) {
       const delayMs = retryDelayMs(attempt, retryDelays)
       try {
         await this.#adoptIdentity(await this.#startClientThreads(attempt, deadline, timeoutMs))

@@ -157,7 +157,7 @@ function openAccountStore(
   const texts = openSealedTable<NymchatText>(database, vault, `${account} texts`)
 
   function* iterateAllMessages(): Generator<NymchatText, void, undefined> {
-    for (let last = 0; ; ) {
+    for (let last = 0; ;) {
       const page = texts.after(last, pageRows)
       yield* page
       if (page.length < pageRows) return

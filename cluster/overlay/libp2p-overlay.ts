@@ -510,5 +510,5 @@ function outboundGossipStreamOf({ streams }: Connection) {
  */
 function isWrongIdentity(error: unknown): boolean {
   if (error instanceof AggregateError) return error.errors.some(isWrongIdentity)
-  return error instanceof Error && /does not match expected remote identity/.test(error.message)
+  return error instanceof Error && /does not match expected remote peer/.test(error.message)
 }

@@ -1,7 +1,6 @@
 /**
  * Builds the overlay network between nodes on libp2p: TCP, noise, yamux, gossipsub, and Rookery's own stream protocols.
  */
-import './promise-with-resolvers.js'
 import { randomInt } from 'node:crypto'
 import { identify } from '@libp2p/identify'
 import { ping } from '@libp2p/ping'

@@ -162,7 +162,7 @@ export class IncomingCertificates {
 
   /** Stores a certificate that follows from its predecessor, and then those that have been waiting for it. */
   #storeWithSuccessors(first: ReceivedCertificate | undefined, turn: Turn): void {
-    for (let next = first; next !== undefined && this.#followsElseWait(next, turn); ) {
+    for (let next = first; next !== undefined && this.#followsElseWait(next, turn);) {
       const { certificate, from, storedAtMs, encoded } = next
       const fetched = { certificate, storedAtMs: turn.nowMs, encoded }
       // A successor's slot may have been decided here while it was waiting.

@@ -95,7 +95,7 @@ export class ContentReader {
    * @throws BackupError if the backup has fewer
    */
   async *streamNextBytes(length: number): AsyncGenerator<Uint8Array> {
-    for (let left = length; left > 0; ) {
+    for (let left = length; left > 0;) {
       if (this.#buffered.length === 0) await this.#bufferNextChunk()
       const part = this.#buffered.subarray(0, left)
       this.#buffered = this.#buffered.subarray(part.length)

@@ -105,7 +105,7 @@ function* checkCertificates(
   const select = database.prepare<[number, number], CertificateRow>(
     `SELECT rowid, * FROM certificates WHERE rowid > ? AND rowid <= ? ORDER BY rowid LIMIT ${certificatesPerStep}`,
   )
-  for (let after = 0; after < lastRow; ) {
+  for (let after = 0; after < lastRow;) {
     if (after > 0) yield
     const rows = select.all(after, lastRow)
     for (const row of rows) {

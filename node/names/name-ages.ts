@@ -33,7 +33,7 @@ export function registrationsInForceSince(
   sinceMs: number,
 ): readonly StoredCertificate[] {
   const found: StoredCertificate[] = []
-  for (let current = names.newest(name); current !== undefined; ) {
+  for (let current = names.newest(name); current !== undefined;) {
     found.push(current)
     const { registration } = current.certificate
     if (certifiedAtMs(current) <= sinceMs || registration.sequence === 0) break

@@ -49,7 +49,7 @@ export function createProofOfWorkSolver(
       if (jobs.size === 0) started.unref()
       done.resolve(counter)
     })
-    started.on('error', (reason) => {
+    started.on('error', (reason: Error) => {
       options.log?.warn({ reason: reason.message }, 'the working thread failed')
     })
     started.on('exit', () => {

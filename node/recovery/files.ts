@@ -120,7 +120,7 @@ export function writeRecordFile(path: string, kind: FileKind, records: Iterable<
 
 /** Yields the bytes of a file from `from` up to `to`. It keeps the file open only while it reads. */
 function* readChunks(path: string, from: number, to: number): Generator<Buffer> {
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const chunk = Buffer.allocUnsafe(Math.min(chunkBytes, to - at))
     const file = openSync(path, 'r')
     try {

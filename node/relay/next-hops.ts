@@ -12,8 +12,7 @@ import { bytesToHex } from '../../proto/basics/bytes.js'
  *   another of the recipient's home nodes, and stores nothing.
  */
 export type NextHop =
-  | { readonly kind: 'here' }
-  | { readonly kind: 'home' | 'carried'; readonly home: NodeId }
+  { readonly kind: 'here' } | { readonly kind: 'home' | 'carried'; readonly home: NodeId }
 
 export interface NextHopDeps {
   readonly names: Pick<MemberStore, 'newest'>

@@ -15,8 +15,7 @@ const refusalsOfNode = { perSecond: 100, burst: 100 }
 
 /** The decision on a request: handle it, refuse it with a time to wait, or drop it without a response. */
 export type Admission =
-  | { readonly kind: 'admitted' | 'dropped' }
-  | { readonly kind: 'refused'; readonly waitMs: number }
+  { readonly kind: 'admitted' | 'dropped' } | { readonly kind: 'refused'; readonly waitMs: number }
 
 export interface RateLimits {
   /**

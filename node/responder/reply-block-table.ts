@@ -190,7 +190,7 @@ export class ReplyBlockTable {
     const { bytesMax, blocksPerSenderMax } = this.#limits
     const isFull = (): boolean => this.#bytes > shareAfterEviction * bytesMax
     const routed = this.#evictStrangers()
-    for (let kept = blocksPerSenderMax; isFull() && kept > trimmedBlocksMin; ) {
+    for (let kept = blocksPerSenderMax; isFull() && kept > trimmedBlocksMin;) {
       kept = Math.ceil(kept / 2)
       for (const sender of routed.values()) if (isFull()) this.#trim(sender, kept)
     }

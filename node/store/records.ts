@@ -29,7 +29,7 @@ export function packRecords(records: readonly Uint8Array[]): Uint8Array {
 export function unpackRecords(column: Uint8Array): Uint8Array[] {
   const view = new DataView(column.buffer, column.byteOffset, column.length)
   const records: Uint8Array[] = []
-  for (let at = 0; at < column.length; ) {
+  for (let at = 0; at < column.length;) {
     const from = at + lengthBytes
     const to = from <= column.length ? from + view.getUint32(at) : Number.POSITIVE_INFINITY
     if (to > column.length) throw new StoreFault('A column of records is damaged.')

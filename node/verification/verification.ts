@@ -140,7 +140,7 @@ class WorkerVerification implements ClosableVerification {
       this.#endWhenIdle()
       done?.(holds)
     })
-    worker.on('error', (reason) => {
+    worker.on('error', (reason: Error) => {
       this.#log?.warn({ reason: reason.message }, 'a verifying worker failed')
     })
     worker.on('exit', () => {

@@ -44,7 +44,7 @@ export function* childrenOf(
   content: Uint8Array,
   { from, to }: EbmlElement,
 ): Generator<EbmlElement> {
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const child = elementAt(content, at)
     if (child.to > to) throw new RangeError('An element ends outside its parent.')
     yield child

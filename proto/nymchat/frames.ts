@@ -11,11 +11,7 @@ export interface UnsignedServerReply {
 }
 
 export type ReplyAction =
-  | 'challenge'
-  | 'challengeResponse'
-  | 'queryResponse'
-  | 'sendResponse'
-  | 'incomingMessage'
+  'challenge' | 'challengeResponse' | 'queryResponse' | 'sendResponse' | 'incomingMessage'
 export type ReplyContext = 'registration' | 'login' | 'query' | 'chat'
 
 /**

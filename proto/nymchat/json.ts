@@ -203,7 +203,7 @@ function readString(reader: JsonParserState): string {
   const { text } = reader
   let read = ''
   reader.at += 1
-  for (let from = reader.at; ; ) {
+  for (let from = reader.at; ;) {
     const code = text.charCodeAt(reader.at)
     if (code === quoteCode) {
       read += text.slice(from, reader.at)

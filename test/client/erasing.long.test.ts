@@ -97,7 +97,7 @@ function withTraces(t: Test) {
   const path = join(folder, name)
   const database = openAndLockDatabase(path)
   const deleted = deleteSome(database)
-  t.ok(countTraces(path, deleted) > 0, 'secure_delete alone leaves copies')
+  t.ok(countTraces(path, deleted) > 0, 'the file has stale copies')
   return { folder, path, database, deleted, kept: hashOfSamples(database) }
 }
 

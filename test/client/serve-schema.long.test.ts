@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import * as openRpc from '@open-rpc/meta-schema'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import Schema from 'typebox/schema'
 import { nymchatRequests } from '../../client/rpc/nymchat/requests.js'
@@ -52,7 +52,7 @@ t.test('exactly the parameters that the schema allows are accepted', async (t) =
   for (const [what, { schema, take }] of kinds) {
     const check = Schema.Compile(schema)
     const isSame = (one: unknown) => (take(one) !== undefined) === check.Check(one)
-    fc.assert(fc.property(value, isSame), { seed: 1, numRuns: 500 })
+    await fc.assert(fc.property(value, isSame), { seed: 1, numRuns: 500 })
     t.ok(true, what)
   }
 })

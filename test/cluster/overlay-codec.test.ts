@@ -1,5 +1,5 @@
 /** Tests the wire encoding of peer messages: each message has one valid encoding, and all other input is refused. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import {
   createCloseContentJoiner,
@@ -95,7 +95,7 @@ function holds(bytes: Uint8Array): boolean {
 }
 
 t.test('random and corrupted bytes are refused unless they are a canonical encoding', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       codeOf(bytes)
       return holds(bytes)
@@ -109,20 +109,19 @@ t.test('random and corrupted bytes are refused unless they are a canonical encod
       taken: fc.nat({ max: 40 }),
       given: fc.uint8Array({ maxLength: 12 }),
     })
-    t.doesNotThrow(
-      () =>
-        fc.assert(
-          fc.property(change, ({ at, taken, given }) => {
-            const damaged = Uint8Array.from([
-              ...sample.subarray(0, at),
-              ...given,
-              ...sample.subarray(at + taken),
-            ])
-            codeOf(encodePeerFrame({ federationId, number: 0, messages: [damaged] }))
-            return holds(damaged)
-          }),
-          { seed, numRuns: 150 },
-        ),
+    await t.resolves(
+      fc.assert(
+        fc.property(change, ({ at, taken, given }) => {
+          const damaged = Uint8Array.from([
+            ...sample.subarray(0, at),
+            ...given,
+            ...sample.subarray(at + taken),
+          ])
+          codeOf(encodePeerFrame({ federationId, number: 0, messages: [damaged] }))
+          return holds(damaged)
+        }),
+        { seed, numRuns: 150 },
+      ),
       name,
     )
   }

@@ -354,7 +354,7 @@ t.test('stops reading from a peer that does not read its outcomes', async (t) =>
   let sent = 0
   let taken = 0
   // The node accepts each batch until the peer's receive window for outcomes is full.
-  for (let isTaken = true; isTaken && sent < 100_000; ) {
+  for (let isTaken = true; isTaken && sent < 100_000;) {
     for (let i = 0; i < 1_000; i++) stream.send(frameOf(messageOf(`unread ${sent++}`, 1)))
     isTaken = false
     for (let i = 0; i < 500 && !isTaken; i++) {

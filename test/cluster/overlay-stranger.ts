@@ -1,5 +1,4 @@
 /** A non-member peer with its own libp2p node, through which a test can send anything. */
-import '../../cluster/overlay/promise-with-resolvers.js'
 import { type GossipSub, gossipsub, StrictNoSign } from '@chainsafe/libp2p-gossipsub'
 import { identify } from '@libp2p/identify'
 import type { Libp2p, Stream } from '@libp2p/interface'

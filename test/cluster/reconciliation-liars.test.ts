@@ -2,7 +2,7 @@
  * Tests which reconciliation messages are valid, and that a lying peer causes only bounded work. See
  * docs/protocol/peer-wire.md, "Compare".
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import { emptySummary, type RangeSummary, rangeSetOf } from '../../cluster/rules/range-set.js'
 import {
@@ -187,7 +187,7 @@ t.test(
   async (t) => {
     const set = rangeSetOf([...somePairs, ...pairs(400, 'more')])
     let answered = 0
-    fc.assert(
+    await fc.assert(
       fc.property(anyMessage, (message) => {
         let asked: ReturnType<typeof readRangeRequest>
         try {

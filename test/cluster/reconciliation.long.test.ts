@@ -2,7 +2,7 @@
  * Tests reconciliation: the requester ends up with everything that its peer has, at a cost proportional to their
  * difference. See docs/protocol/peer-wire.md, "Compare".
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import { type InMemoryRangeSet, type RangeSet, rangeSetOf } from '../../cluster/rules/range-set.js'
 import {
@@ -92,7 +92,7 @@ function setFrom(parts: readonly { prefix: string; count: number }[], label: str
 }
 
 t.test('two sets that reconcile with each other converge, whatever their overlap', async (t) => {
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(
         fc.array(someSlots, { maxLength: 4 }),

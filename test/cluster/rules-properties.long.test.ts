@@ -2,7 +2,7 @@
  * Property tests for the invariants of a slot under arbitrary input (docs/protocol/deciding.md). A failure prints its
  * counterexample.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import type { SlotInput } from '../../cluster/rules/inputs.js'
 import type { StepOutput } from '../../cluster/rules/mutable-slot.js'
@@ -338,7 +338,7 @@ function anyLife(step = applyInputAndRules) {
 }
 
 t.test('the invariants hold for any events in any order', async (t) => {
-  fc.assert(anyLife(), { seed, numRuns: 3_000 })
+  await fc.assert(anyLife(), { seed, numRuns: 3_000 })
   for (const [end, count] of Object.entries(ends)) t.ok(count > 100, `${end}: ${count} worlds`)
 })
 
@@ -353,16 +353,16 @@ t.test('the properties detect each fault planted in the rules', async (t) => {
     'late-quorum-precommits',
   ] as const) {
     activateFault(planted)
-    const { failed, counterexample } = fc.check(anyLife(patched.applyInputAndRules), {
-      seed,
-      numRuns: 3_000,
-    })
-    t.ok(failed, `${planted}: ${JSON.stringify(counterexample?.[0].events)}`)
+    await t.rejects(
+      fc.assert(anyLife(patched.applyInputAndRules), { seed, numRuns: 3_000 }),
+      /Counterexample/,
+      planted,
+    )
   }
 })
 
 t.test('a step is a pure function of its arguments', async (t) => {
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(world, ({ members, events, ...settings }) => {
         const one = new Subject(members, settings)

@@ -173,7 +173,7 @@ async function fill(memory: MessageStore, count: number): Promise<void> {
 
 async function allTexts({ rookery }: Device): Promise<readonly string[]> {
   const all: string[] = []
-  for (let before = Number.MAX_SAFE_INTEGER; ; ) {
+  for (let before = Number.MAX_SAFE_INTEGER; ;) {
     const page = await rookery.history('@bob', { before, limit: 200 })
     all.unshift(...textsOf(page))
     if (page[0] === undefined) return all

@@ -1,7 +1,7 @@
 /** Tests recovery phrases: every owner key survives a round trip, and typos are reported. */
 
 import { p256 } from '@noble/curves/nist.js'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import {
   findRecoveryPhraseProblem,
@@ -22,7 +22,7 @@ t.test('every valid key is recovered from its phrase', async (t) => {
     return isSame && words.split(' ').length === 24
   }
   for (const scalar of [1n, 2n, 255n, 1n << 200n, last]) t.ok(comesBack(scalar), `${scalar}`)
-  fc.assert(fc.property(fc.bigInt({ min: 1n, max: last }), comesBack), { seed: 1 })
+  await fc.assert(fc.property(fc.bigInt({ min: 1n, max: last }), comesBack), { seed: 1 })
 })
 
 t.test('rejects numbers that are not valid keys, even with a correct checksum', async (t) => {

@@ -69,7 +69,7 @@ async function openHome(t: Test) {
     blocks,
     async texts(conversation = '@bob'): Promise<string[]> {
       const all: string[] = []
-      for (let before = Number.MAX_SAFE_INTEGER; before > 0; ) {
+      for (let before = Number.MAX_SAFE_INTEGER; before > 0;) {
         const page = await readTextPage(memory, conversation, before)
         all.push(...page.texts.map(({ text }) => text))
         before = page.from

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import { splitFinalMessage } from '../../client/mixnet/wire/final-message.js'
 import { decodeMixPacket, MixPacketError } from '../../client/mixnet/wire/mix-packet.js'
@@ -61,10 +61,7 @@ t.test('binary decoders throw only their own errors on random input', async (t) 
     signature: (bytes) => !verifyBytes(bytes.subarray(0, 32), bytes, bytes.subarray(0, 64)),
   }
   for (const [name, holds] of Object.entries(decoders)) {
-    t.doesNotThrow(
-      () => fc.assert(fc.property(anyBytes(3000), holds), { seed: 7, numRuns: 300 }),
-      name,
-    )
+    await t.resolves(fc.assert(fc.property(anyBytes(3000), holds), { seed: 7, numRuns: 300 }), name)
   }
 })
 
@@ -123,35 +120,33 @@ t.test('the request parser copes with fields of any type', async (t) => {
     },
     { requiredKeys: ['type'] },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(request, (fields) =>
       throwsOnly(() => parseClientRequest(JSON.stringify(fields)), RequestError),
     ),
     { seed: 7, numRuns: 2000 },
   )
-  t.doesNotThrow(
-    () =>
-      fc.assert(
-        fc.property(request, (fields) =>
-          throwsOnly(() => parseHandshakeMessage(JSON.stringify(fields))),
-        ),
-        { seed: 7, numRuns: 2000 },
+  await t.resolves(
+    fc.assert(
+      fc.property(request, (fields) =>
+        throwsOnly(() => parseHandshakeMessage(JSON.stringify(fields))),
       ),
+      { seed: 7, numRuns: 2000 },
+    ),
     'what cannot be read is refused',
   )
 })
 
 t.test('any Host header gives a safe address or none', async (t) => {
   const host = fc.oneof(fc.string(), fc.webAuthority(), fc.ipV6(), fc.ipV4(), fc.domain())
-  t.doesNotThrow(
-    () =>
-      fc.assert(
-        fc.property(host, (value) => {
-          const reached = resolveAdvertisedAddress(value, '127.0.0.1')
-          return reached === undefined || /^[a-z0-9_.:[\]-]+$/.test(reached.hostname ?? reached.ip)
-        }),
-        { seed: 7, numRuns: 2000 },
-      ),
+  await t.resolves(
+    fc.assert(
+      fc.property(host, (value) => {
+        const reached = resolveAdvertisedAddress(value, '127.0.0.1')
+        return reached === undefined || /^[a-z0-9_.:[\]-]+$/.test(reached.hostname ?? reached.ip)
+      }),
+      { seed: 7, numRuns: 2000 },
+    ),
     'only names and addresses come back',
   )
 })

@@ -1,5 +1,5 @@
 /** Tests message contents: each has exactly one encoding, and none may contain terminal control characters. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import {
   type Content,
@@ -197,7 +197,7 @@ t.test('any bytes that decode are the canonical encoding', async (t) => {
     .filter((one) => !('text' in one) || one.text.length < 1_000)
     .map(encodeContent)
   const mutation = fc.tuple(fc.constantFrom(...frames), fc.nat(), fc.integer({ min: 1, max: 255 }))
-  fc.assert(
+  await fc.assert(
     fc.property(mutation, ([frame, at, flip]) => {
       const bytes = Uint8Array.from(frame)
       bytes[at % bytes.length] = (bytes[at % bytes.length] ?? 0) ^ flip
@@ -315,7 +315,7 @@ t.test('a profile picture must be a small JPEG, and loses all extra data', async
   for (let length = 0; length < plain.length; length += 7) {
     t.equal(stripProfilePicture(plain.subarray(0, length)), undefined, `cut off at ${length}`)
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(plain.length - 1), fc.nat(255), (at, byte) => {
       const damaged = plain.slice()
       damaged[at] = byte

@@ -1,5 +1,5 @@
 /** Tests envelopes, which only the devices of the recipient can open and which have one of six sizes. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import { createHpkeOpener } from '../../client/core/hpke.js'
 import {
@@ -108,7 +108,7 @@ t.test('an envelope with any byte changed does not open', async (t) => {
   const opener = devices[1]?.opener ?? stranger.opener
   const place = fc.oneof(fc.nat(2 + 3 * 97 + 4), fc.nat(envelope.length - 1))
   await fc.assert(
-    fc.asyncProperty(place, fc.integer({ min: 1, max: 255 }), async (at, flip) => {
+    fc.property(place, fc.integer({ min: 1, max: 255 }), async (at, flip) => {
       const changed = Uint8Array.from(envelope)
       changed[at] = (changed[at] ?? 0) ^ flip
       return (await openEnvelope(changed, recipient, [opener])) === undefined

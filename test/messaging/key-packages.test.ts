@@ -1,5 +1,5 @@
 /** Tests creating and verifying key packages, and each reason for rejecting one. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import {
   type Capabilities,
@@ -187,7 +187,7 @@ t.test('rejects any modified key package', async (t) => {
   })
   await t.resolves(
     fc.assert(
-      fc.asyncProperty(mutation, async ({ at, flip, cut, more }) => {
+      fc.property(mutation, async ({ at, flip, cut, more }) => {
         const changed = Uint8Array.from([...bytes.subarray(0, cut), ...more])
         if (at < changed.length) changed[at] = (changed[at] ?? 0) ^ flip
         else if (cut === undefined && more.length === 0) return
@@ -229,23 +229,19 @@ t.test('a Welcome opens only with its own key package, on its own device', async
     await joinGroup(bob.engine, bytes, used)
   }
   await fc.assert(
-    fc.asyncProperty(
-      fc.nat(welcome.length - 1),
-      fc.integer({ min: 1, max: 255 }),
-      async (at, flip) => {
-        const changed = Uint8Array.from(welcome)
-        changed[at] = (changed[at] ?? 0) ^ flip
-        readMessageHeader(changed)
-        const outcome = await joinGroup(bob.engine, changed, used).then(
-          () => 'joined',
-          (error) =>
-            catchRefusal(() => {
-              throw error
-            }) && 'refused',
-        )
-        if (outcome !== 'refused') throw new Error(`${outcome}`)
-      },
-    ),
+    fc.property(fc.nat(welcome.length - 1), fc.integer({ min: 1, max: 255 }), async (at, flip) => {
+      const changed = Uint8Array.from(welcome)
+      changed[at] = (changed[at] ?? 0) ^ flip
+      readMessageHeader(changed)
+      const outcome = await joinGroup(bob.engine, changed, used).then(
+        () => 'joined',
+        (error) =>
+          catchRefusal(() => {
+            throw error
+          }) && 'refused',
+      )
+      if (outcome !== 'refused') throw new Error(`${outcome}`)
+    }),
     { seed: 43, numRuns: 200 },
   )
 })

@@ -1,5 +1,5 @@
 /** Tests which characters in user text are kept, removed or replaced. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import {
   type Content,
@@ -152,7 +152,7 @@ t.test(
         const before = typed.replace(/(?![\u200c\u200d])\p{Cf}|[\p{Cc}\p{Zl}\p{Zp}\p{Cs}]/gu, '')
         return toShowable(before, shape) === before
       })
-      fc.assert(property, { seed: 71, numRuns: 2_000 })
+      await fc.assert(property, { seed: 71, numRuns: 2_000 })
     }
   },
 )

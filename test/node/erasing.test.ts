@@ -10,12 +10,12 @@ async function withTraces(t: Test) {
   const database = openBlobDatabase(path)
   const deleted = await database.write(() => deleteSome(database.sql))
   database.sql.pragma('wal_checkpoint(TRUNCATE)')
-  t.ok(countTraces(path, deleted) > 0, 'secure_delete alone leaves copies')
+  t.ok(countTraces(path, deleted) > 0, 'the file has stale copies')
   return { path, database, deleted, kept: hashOfSamples(database.sql) }
 }
 
 function sweepTwice(database: { reclaimSpaceOneStep(): boolean }): void {
-  for (let sweeps = 0; sweeps < 2; ) if (!database.reclaimSpaceOneStep()) sweeps += 1
+  for (let sweeps = 0; sweeps < 2;) if (!database.reclaimSpaceOneStep()) sweeps += 1
 }
 
 t.test('sweeps erase the copies, and change no row', async (t) => {

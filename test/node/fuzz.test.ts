@@ -1,6 +1,6 @@
 /** Tests that no malformed frame makes the request handler throw. That would count as a fault and stop the node. */
 import { randomBytes } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import { signRegistration } from '../../proto/names/registration.js'
 import { decodeResponse, encodeRequest, type RequestBody } from '../../proto/requests/requests.js'
@@ -64,7 +64,7 @@ t.test('mutated requests of every kind are answered or dropped', async (t) => {
     senderTag: fc.constantFrom(undefined, loggedIn.tag),
   })
   await fc.assert(
-    fc.asyncProperty(mutation, async ({ frame, changes, keep, tail, senderTag }) => {
+    fc.property(mutation, async ({ frame, changes, keep, tail, senderTag }) => {
       const mutated = Buffer.concat([frame.subarray(0, Math.max(1, keep)), tail])
       for (const { at, to } of changes) mutated[1 + (at % (mutated.length - 1 || 1))] = to
       const answer = await node.handle(mutated, senderTag ?? newTag())
@@ -73,7 +73,7 @@ t.test('mutated requests of every kind are answered or dropped', async (t) => {
     { numRuns: 3_000, seed: 1 },
   )
   await fc.assert(
-    fc.asyncProperty(fc.uint8Array({ maxLength: 300 }), async (bytes) => {
+    fc.property(fc.uint8Array({ maxLength: 300 }), async (bytes) => {
       const answer = await node.handle(Uint8Array.of(1, ...bytes), newTag())
       if (answer !== undefined) decodeResponse(answer)
     }),

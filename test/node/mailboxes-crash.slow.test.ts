@@ -33,7 +33,7 @@ t.test('confirmed stores and acknowledgements survive kill -9', async (t) => {
   const box = openTestMailboxes(t, { path })
   t.strictSame(box.database.sql.pragma('integrity_check', { simple: true }), 'ok')
   const waiting = new Set<string>()
-  for (let after = 0, more = true; more; ) {
+  for (let after = 0, more = true; more;) {
     const page = box.fetch('ada', undefined, after)
     for (const { messageId } of page.messages) waiting.add(bytesToHex(messageId))
     after = page.messages.at(-1)?.place ?? after

@@ -88,7 +88,7 @@ t.test(
       await once(node.stderr, 'data')
       node.stderr.destroy()
       const ask = () => askOperatorJson(join(data, 'operator.sock'), 'status')
-      for (let asked = 0; asked < 20; ) {
+      for (let asked = 0; asked < 20;) {
         // Each request adds a line to the node's log.
         if ((await ask()) === undefined) await pause(20)
         else asked += 1

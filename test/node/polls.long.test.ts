@@ -57,7 +57,7 @@ async function pollAt(place: Place, content: Partial<PollHeadContent> = {}): Pro
 /** Reads all ballots in pages of `count`. */
 async function readAll({ caller }: Place, { hash: fileHash }: PollFile, count: number) {
   const pages = []
-  for (let after: Uint8Array | undefined; ; ) {
+  for (let after: Uint8Array | undefined; ;) {
     const body = { kind: 'read-ballots', fileHash, after, count, isIdsOnly: false } as const
     const page = expectKind(await caller.ask(body), 'read-ballots')
     if (page.ids.length === 0) return pages

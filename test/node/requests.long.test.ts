@@ -160,7 +160,7 @@ t.test('pages presences by size, in ascending order of node key', async (t) => {
     ),
   )
   const listed: string[] = []
-  for (let after: Uint8Array | undefined, more = true; more; ) {
+  for (let after: Uint8Array | undefined, more = true; more;) {
     const page = presencePage(nodes, after, presencePageBytesMax)
     const body = { kind: 'presence', ...page } as const
     t.ok(encodeResponse({ requestId: randomBytes(16), body }).length <= presencePageBytesMax + 100)

@@ -2,7 +2,7 @@
  * Tests nymCHAT's encodings (JSON, keys, signatures, encryption, messages) against the output of the original
  * implementation.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import { bytesToHex, hexToBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -178,7 +178,7 @@ t.test('accepts exactly one PEM for each key', async (t) => {
 })
 
 t.test('base64 matches that of Node.js', async (t) => {
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       const text = Buffer.from(bytes).toString('base64')
       return (
@@ -286,7 +286,7 @@ t.test('any JSON that JavaScript writes survives a round trip', async (t) => {
     const again = stringifyLikePython(parseJson(text))
     return JSON.stringify(JSON.parse(again)) === JSON.stringify(JSON.parse(text))
   })
-  t.doesNotThrow(() => fc.assert(property, { seed: 2, numRuns: 500 }))
+  await t.resolves(fc.assert(property, { seed: 2, numRuns: 500 }))
 })
 
 t.test("isFalsyInPython() matches Python's truthiness", async (t) => {

@@ -106,7 +106,7 @@ t.test('npm ci contacts only the registry, and install scripts contact no host',
       HTTPS_PROXY: proxy.url,
       http_proxy: proxy.url,
       https_proxy: proxy.url,
-      // This makes scripts on Node.js 24 and later use the proxy too, whichever HTTP client they use.
+      // This makes scripts use the proxy too, whichever HTTP client they use.
       NODE_USE_ENV_PROXY: '1',
       npm_config_noproxy: '',
       npm_config_cache: join(folder, 'cache'),

@@ -170,7 +170,7 @@ t.test(
     const strict = join(folder, 'strict')
     mkdirSync(strict)
     writeFileSync(join(strict, 'package.json'), '{ "private": true, "type": "module" }')
-    const pnpm = join(root, 'node_modules/pnpm/bin/pnpm.cjs')
+    const pnpm = join(root, 'node_modules/pnpm/bin/pnpm.mjs')
     const options = ['--store-dir', join(folder, 'store')]
     await run(process.execPath, [pnpm, 'add', file, ...options], { cwd: strict })
     writeChatProgram(strict)
@@ -243,43 +243,10 @@ t.test('its types compile in strict programs', async (t) => {
   }
 })
 
-/** These test stores, signatures and packets, which differ most between versions of Node.js. */
-const portabilityTests = [
-  'client/store',
-  'node/store',
-  'proto/signatures',
-  'localnet/sphinx-vectors',
-]
-
-/** Checks that users of the installed package can exchange a message, and that the portability tests pass. */
-async function expectWorksOn(t: Test, nodeVersion: string, installedIn: string): Promise<void> {
-  const node = await fetchNode(nodeVersion)
-  t.equal((await run(node, ['--version'])).stdout, `v${nodeVersion}\n`)
-  writeChatProgram(installedIn)
-  t.equal(
-    (await run(node, ['talk.js'], { cwd: installedIn, env: envOf(node) })).stdout,
-    expectedChatOutput,
-  )
-  const files = portabilityTests.map((name) => `${name}.test`)
-  const runner = ['dist/tools/test-runner/main.js', '--jobs', '1', ...files]
-  t.match((await run(node, runner, { cwd: root })).stdout, /^\d+ passed, 0 failed$/m)
-}
-
-t.test(
-  'works on Node.js 22.14, the oldest version that runs everything itself',
-  { skip },
-  async (t) => {
-    await expectWorksOn(t, '22.14.0', app)
-    const node = await fetchNode('22.14.0')
-    const args = ['tools/run.mjs', 'start', '--once', '--json', '--mean-delay-ms', '0']
-    const { stdout } = await run(node, args, { cwd: root, env: envOf(node) })
-    matches(t, JSON.parse(stdout.trimEnd().split('\n').at(-1) ?? ''), { ok: true, caughtUp: true })
-  },
-)
-
 t.test('Node.js 24 installs the same files from git', { skip }, async (t) => {
   await installingFromGit
-  await expectWorksOn(t, '24.18.1', fromGit)
+  writeChatProgram(fromGit)
+  t.equal((await run(process.execPath, ['talk.js'], { cwd: fromGit })).stdout, expectedChatOutput)
   const { stdout } = await run('git', ['status', '--porcelain'], { cwd: root })
   t.test(
     'the files are identical byte for byte',
@@ -291,15 +258,22 @@ t.test('Node.js 24 installs the same files from git', { skip }, async (t) => {
   )
 })
 
-t.test('on Node.js 20 the programs run on a newer version', { skip }, async (t) => {
-  const node = await fetchNode(oldestNode)
-  const { stdout, stderr } = await run(
-    join(app, 'node_modules/.bin/rookery'),
-    ['whoami', '--home', join(folder, 'nobody'), '--json'],
-    { cwd: app, env: envOf(node) },
-  ).catch((error: { stdout: string; stderr: string }) => error)
-  matches(t, JSON.parse(stdout), { ok: false, error: { code: 'missing' } }, stderr)
-  writeChatProgram(app)
-  const refused = run(node, ['talk.js'], { cwd: app, env: envOf(node) })
-  await t.rejects(refused, /need Node\.js 22\.14 or newer; this is 20\.19\.6/)
-})
+for (const version of [oldestNode, '24.18.1'])
+  t.test(`on Node.js ${version} the programs run on a newer version`, { skip }, async (t) => {
+    const node = await fetchNode(version)
+    const rookery = join(app, 'node_modules/.bin/rookery')
+    const options = { cwd: app, env: envOf(node) }
+    const { stdout, stderr } = await run(
+      rookery,
+      ['whoami', '--home', join(folder, 'nobody'), '--json'],
+      options,
+    ).catch((error: { stdout: string; stderr: string }) => error)
+    matches(t, JSON.parse(stdout), { ok: false, error: { code: 'missing' } }, stderr)
+    const args = ['tools/run.mjs', 'start', '--once', '--json', '--mean-delay-ms', '0']
+    const started = await run(node, args, { ...options, cwd: root })
+    const result = JSON.parse(started.stdout.trimEnd().split('\n').at(-1) ?? '')
+    matches(t, result, { ok: true, caughtUp: true })
+    writeChatProgram(app)
+    const refusal = new RegExp(`need Node\\.js 26 or newer; this is ${version}`)
+    await t.rejects(run(node, ['talk.js'], options), refusal)
+  })

@@ -8,7 +8,7 @@ import { npm } from './install.js'
 export const canFetchNode = process.env.ROOKERY_TEST_NODES === 'fetch'
 export const skip = canFetchNode
   ? false
-  : 'ROOKERY_TEST_NODES=fetch fetches three versions of Node.js'
+  : 'ROOKERY_TEST_NODES=fetch fetches two older versions of Node.js'
 export const oldestNode = '20.19.6'
 
 /** Returns the path of a Node.js executable, which is downloaded once. */

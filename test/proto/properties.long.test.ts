@@ -2,7 +2,7 @@
  * Property tests for every decoder: it throws only RefusedError, accepts exactly one encoding per value, and finishes
  * in time. Seeds are fixed, and a failure prints its counterexample.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import { concatBytes, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
@@ -83,7 +83,7 @@ for (const [name, codec] of Object.entries(codecs)) {
   const samples = Object.values(codec.values).map((value) => codec.encode(value))
 
   t.test(`${name}: handles random bytes`, async (t) => {
-    t.doesNotThrow(() =>
+    await t.resolves(
       fc.assert(
         fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => holds(codec, bytes)),
         { seed, numRuns: 300 },
@@ -112,7 +112,7 @@ for (const [name, codec] of Object.entries(codecs)) {
           ),
         ),
       )
-    t.doesNotThrow(() =>
+    await t.resolves(
       fc.assert(
         fc.property(
           message,
@@ -125,7 +125,7 @@ for (const [name, codec] of Object.entries(codecs)) {
 
   t.test(`${name}: handles corrupted samples`, async (t) => {
     const damaged = fc.tuple(fc.nat(), fc.array(mutation, { minLength: 1, maxLength: 3 }))
-    fc.assert(
+    await fc.assert(
       fc.property(damaged, ([which, changes]) => {
         const sample = samples[which % samples.length] ?? new Uint8Array()
         return holds(codec, changes.reduce(mutate, sample))
@@ -209,7 +209,7 @@ t.test('every registration that can be signed survives a round trip', async (t) 
   const codec = codecs.registration as Codec
   const owner = testOwner('owner')
   const counters = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER })
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(names, content, counters, (name, one, counter) => {
         const all = { ...claimContent(federation, name, one), ownerKey: owner.publicKey }
@@ -228,7 +228,7 @@ t.test('every registration that can be signed survives a round trip', async (t) 
 })
 
 t.test('parsers of user input either succeed or throw a RefusedError', async (t) => {
-  t.doesNotThrow(() =>
+  await t.resolves(
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 120 }), fc.nat(130), (text, at) => {
         for (const parse of [

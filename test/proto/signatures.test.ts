@@ -1,5 +1,5 @@
 import { sha256, sha512 } from '@noble/hashes/sha2.js'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import { nodeEd25519Signer, nodeP256Signer, nodeSignatures } from '../../node/keys/signatures.js'
 import { asciiBytes, concatBytes, hexToBytes } from '../../proto/basics/bytes.js'
@@ -144,7 +144,7 @@ t.test(
       key: mutation,
       signature: mutation,
     })
-    t.doesNotThrow(() =>
+    await t.resolves(
       fc.assert(
         fc.property(arbitrary, ({ signer, message, odd, key, signature }) => {
           const pick = <T>(list: readonly T[], i: number) => list[i % list.length] as T

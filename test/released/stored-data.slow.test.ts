@@ -186,7 +186,7 @@ async function numberedTexts(t: Test, user: ChatUser): Promise<string[]> {
   const beginning = user.page.getByText('This is the beginning')
   const all = new Set<string>()
   const duplicates: string[] = []
-  for (let isAtBeginning = false; !isAtBeginning; ) {
+  for (let isAtBeginning = false; !isAtBeginning;) {
     await earlier.or(beginning).first().waitFor()
     isAtBeginning = await beginning.isVisible()
     const shown = (await user.texts()).filter((text) => /^Text \d+ of many\.$/.test(text))

@@ -57,7 +57,7 @@ async function searchIndexRows(): Promise<unknown[]> {
  */
 async function indexedTexts(rookery: Rookery, conversation: string): Promise<string[]> {
   const all: { readonly place: number; readonly text: string }[] = []
-  for (let before = Number.MAX_SAFE_INTEGER; before > 0; ) {
+  for (let before = Number.MAX_SAFE_INTEGER; before > 0;) {
     const page = await rookery.texts(conversation, { before })
     all.push(...page.texts)
     before = page.from

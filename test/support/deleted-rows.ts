@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import type Database from 'better-sqlite3'
 
 const rows = 4_000
+const copies = 100
 const prefix = 'row-'
 
 /**
@@ -26,8 +27,28 @@ export function deleteSome(database: Database.Database): ReadonlySet<string> {
       insert.run(key, Buffer.alloc(i % 20 < 2 ? 10_000 : 100 + (i % 600), key))
     }
     for (const key of deleted) remove.run(key)
+    leaveCopies(database, [...deleted].slice(0, copies))
   })()
   return deleted
+}
+
+/**
+ * Leaves each key in the unallocated region of a page, as SQLite before 3.55 did when it moved rows. The pages have two
+ * long rows and no free blocks, so a short row that is deleted without erasing returns to that region.
+ */
+function leaveCopies(database: Database.Database, keys: readonly string[]): void {
+  database.exec('CREATE TABLE IF NOT EXISTS fillers (id INTEGER PRIMARY KEY, content)')
+  const start = Number(database.prepare('SELECT max(id) FROM fillers').pluck().get()) + 1
+  const insert = database.prepare('INSERT INTO fillers VALUES (?, ?)')
+  const remove = database.prepare('DELETE FROM fillers WHERE id = ?')
+  for (const [i, key] of keys.entries()) {
+    const id = start + 3 * i
+    for (const filler of [id, id + 2]) insert.run(filler, Buffer.alloc(1_500))
+    insert.run(id + 1, key)
+    database.pragma('secure_delete = OFF')
+    remove.run(id + 1)
+    database.pragma('secure_delete = ON')
+  }
 }
 
 /** Returns how many of these rows have left a trace in the file. */

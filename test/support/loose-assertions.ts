@@ -14,7 +14,7 @@ const refusedMethods: ReadonlyMap<string, string> = new Map([
 
 /** Returns `LINE: reason` for each refused call in a test's source. */
 export function looseAssertions(source: string): string[] {
-  const file = ts.createSourceFile('test.ts', source, ts.ScriptTarget.Latest)
+  const file = ts.createSourceFile('test.ts', source, ts.ScriptTarget.Latest, true)
   const found: string[] = []
   const visit = (node: ts.Node): void => {
     if (ts.isCallExpression(node) && ts.isPropertyAccessExpression(node.expression)) {
@@ -40,6 +40,9 @@ function faultOf(
   const second = call.arguments[1]
   const secondText = second?.getText(file) ?? ''
   if (receiver === 'fc' && method === 'assert') {
+    // Nobody would see the failure of a property that is not awaited.
+    const outer = ts.isCallExpression(call.parent) ? call.parent : call
+    if (!ts.isAwaitExpression(outer.parent)) return 'needs an await'
     return /\bseed\b/.test(secondText) ? undefined : 'needs a fixed seed'
   }
   if (receiver !== 't') return undefined

@@ -1,7 +1,7 @@
 /** Tests the rewriting of voice messages, with recordings of the browsers' fake microphones. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import t from 'tap'
 import { mediaTypeOf } from '../../client/messaging/files/media-type.js'
 import { seekableAudio } from '../../client/web/page/audio/seekable-audio.js'
@@ -43,7 +43,7 @@ for (const [name, hash] of Object.entries(rewrittenHashes)) {
       for (const [at, byte] of changes) damaged[at] = byte
       return seekableAudio(damaged, type).length < 2 * recording.length
     })
-    t.doesNotThrow(() => fc.assert(staysSmall, { seed: 1, numRuns: 200 }), 'damage does no harm')
+    await t.resolves(fc.assert(staysSmall, { seed: 1, numRuns: 200 }), 'damage does no harm')
   })
 }
 

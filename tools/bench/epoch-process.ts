@@ -47,7 +47,7 @@ const certified = packAllCertifiedNames()
 /** Returns all certified names in the packed form in which the other members' epoch closes arrive from the network. */
 function packAllCertifiedNames(): PackedPairs {
   const pairs = new PackedPairs()
-  for (let after: Uint8Array | undefined; ; ) {
+  for (let after: Uint8Array | undefined; ;) {
     const page = store.certifiedAfter(after, 10_000)
     pairs.add(page)
     after = page.at(-1)?.slot
@@ -89,7 +89,7 @@ let lookups = 0
  */
 async function lookUpUntil(driver: Driver, condition: () => boolean): Promise<number> {
   const started = performance.now()
-  for (let last = started; !condition(); ) {
+  for (let last = started; !condition();) {
     await new Promise((resolve) => setImmediate(resolve))
     lookups += 1
     const known = driver.lookUpName(syntheticName(permuteIndex(lookups % names, names)))

@@ -179,7 +179,7 @@ const handlers: {
     await verification.close()
     await late.close()
     await shutdown.run()
-    setImmediate(() => process.disconnect())
+    setImmediate(() => process.disconnect?.())
     return 0
   },
 }

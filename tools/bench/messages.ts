@@ -94,7 +94,7 @@ async function deliveredPerSecond(bench: InProcessNode): Promise<number> {
   const delivered = await Promise.all(
     Array.from({ length: users }, async (_, user) => {
       let count = 0
-      for (let after = 0, more = true; more; ) {
+      for (let after = 0, more = true; more;) {
         const page = await fetchMailboxPage(bench, tagOf(user), { after, bytesMax: 64 * 1_400 })
         const messageIds = page.messages.map(({ messageId }) => messageId)
         await bench.ask({ kind: 'acknowledge', messageIds }, tagOf(user))

@@ -22,9 +22,7 @@ export interface MeasureRequest {
 }
 
 export type StandInMessage =
-  | { readonly url: string }
-  | { readonly rates: NymchatRates }
-  | { readonly error: string }
+  { readonly url: string } | { readonly rates: NymchatRates } | { readonly error: string }
 
 const network = createMemoryNetwork()
 const postbox = new IncomingQueue()

@@ -136,17 +136,11 @@ async function readTarFilesByName(from: Readable): Promise<ReadonlyMap<string, B
   return found
 }
 
-/**
- * Returns a layer as plain tar. Engines with the containerd image store save layers compressed with gzip or zstd.
- * @throws ReleaseError if this Node.js cannot read zstd
- */
+/** Returns a layer as plain tar. Engines with the containerd image store save layers compressed with gzip or zstd. */
 function decompressLayer(layer: Buffer): Buffer {
   const magic = layer.toString('hex', 0, 4)
   if (magic.startsWith('1f8b08')) return zlib.gunzipSync(layer)
-  if (magic !== '28b52ffd') return layer
-  const { zstdDecompressSync } = zlib as { zstdDecompressSync?: (content: Buffer) => Buffer }
-  if (zstdDecompressSync !== undefined) return zstdDecompressSync(layer)
-  throw new ReleaseError('The image has a layer in zstd, which needs Node.js 22.15 or newer.')
+  return magic === '28b52ffd' ? zlib.zstdDecompressSync(layer) : layer
 }
 
 /**

@@ -145,7 +145,7 @@ class TrafficCountingFederation {
   }
 
   rest(): void {
-    for (let before = -1; before !== this.messages; ) {
+    for (let before = -1; before !== this.messages;) {
       before = this.messages
       this.#time.runUntil(this.#time.nowMs + idleMs)
     }

@@ -110,7 +110,7 @@ export function installDeterministicScheduler(): DeterministicScheduler {
 
   return {
     async settle() {
-      for (let quiet = 0; quiet < quietTurns; ) {
+      for (let quiet = 0; quiet < quietTurns;) {
         // Sleep while a task waits for another thread. Polling would take the processor away from that thread.
         if (isDraining) await current
         await new Promise<void>((resolve) => inNextTurn(resolve))

@@ -19,15 +19,7 @@ import { trace } from './traces.js'
  * - `pair`: it is for direct conversations, and has no effect in a group.
  */
 export type RequiredRight =
-  | 'member'
-  | 'rename'
-  | 'timer'
-  | 'manage'
-  | 'admin'
-  | 'author'
-  | 'own-device'
-  | 'pair'
-  | 'nobody'
+  'member' | 'rename' | 'timer' | 'manage' | 'admin' | 'author' | 'own-device' | 'pair' | 'nobody'
 
 export interface ForgedContent {
   /** The contents to send, in this order. */

@@ -91,7 +91,7 @@ async function showProgressUntilTransfersEnd(
 ): Promise<readonly Transfer[]> {
   const { feedback, signal } = context
   feedback.doing('Copying messages')
-  for (let hasShownHint = false; ; ) {
+  for (let hasShownHint = false; ;) {
     const all = (await ask('devices.bringing', {})).transfers
     const transfers = all.filter((one) => device === undefined || one.device === device)
     const [first] = transfers.filter(isInProgress)

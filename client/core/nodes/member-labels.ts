@@ -84,7 +84,7 @@ async function fetchAllPages(
 ): Promise<OrderedLabel[]> {
   const found = new Map<string, OrderedLabel>()
   let after: Uint8Array | undefined
-  for (let more = true; more; ) {
+  for (let more = true; more;) {
     const { body } = await federation.ask(node, { kind: 'labels', after }, deadline)
     for (const proof of body.labels) {
       const entry = await verifyLabel(federation, proof, node, deadline)

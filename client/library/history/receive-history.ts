@@ -19,7 +19,7 @@ const hourMs = 3_600_000
 export async function receiveHistory(work: TransferTask): Promise<void> {
   const { transfers } = work.parts.messenger
   let sinceMs = work.parts.clock.elapsedMs()
-  for (let failures = 0; ; ) {
+  for (let failures = 0; ;) {
     const row = work.row()
     if (row?.state !== 'going') return
     const { part, transfer } = row

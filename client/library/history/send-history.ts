@@ -39,7 +39,7 @@ interface ReadyPart extends PackedPart {
 export async function sendHistory(work: TransferTask): Promise<void> {
   let ready: ReadyPart | undefined
   let hasAnnounced = false
-  for (let failures = 0; ; ) {
+  for (let failures = 0; ;) {
     const row = work.row()
     if (row?.state !== 'going' || row.rounds === undefined) return
     if (ready && !equalBytes(ready.transfer, row.transfer)) ready = undefined

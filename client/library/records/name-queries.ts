@@ -47,7 +47,7 @@ export function createNameQueries(
       verifyNameSignature(context, { content, signature, namespace }, deadlineOf(options), options),
     async *watch(name, { intervalMs = watchIntervalMsDefault, ...options } = {}) {
       const signal = AbortSignal.any([closed, options.signal ?? closed])
-      for (let last = ''; !signal.aborted; ) {
+      for (let last = ''; !signal.aborted;) {
         const state = await stateOf(name, { ...options, signal })
         if (signal.aborted) return
         const { resolved, error } = state

@@ -64,7 +64,7 @@ type ErrorFields = Readonly<Record<string, unknown>>
 /** Returns an error or event, followed by its causes. */
 function causeChainOf(error: unknown): readonly ErrorFields[] {
   const chain: ErrorFields[] = []
-  for (let one = error; chain.length < problemCausesMax; ) {
+  for (let one = error; chain.length < problemCausesMax;) {
     if (typeof one !== 'object' || one === null) break
     const fields = one as ErrorFields
     chain.push(fields)

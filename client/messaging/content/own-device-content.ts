@@ -55,10 +55,7 @@ export interface ContactProfileContent extends Omit<ProfileContent, 'kind'> {
 }
 
 export type OwnDeviceContent =
-  | LocalDeletionContent
-  | MarksContent
-  | ContactProfileContent
-  | DeviceLabelsContent
+  LocalDeletionContent | MarksContent | ContactProfileContent | DeviceLabelsContent
 
 export function localDeletionFromWire(
   content: wire.LocalDeletionContent.$Properties,

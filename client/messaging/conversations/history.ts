@@ -294,7 +294,7 @@ export async function readHistoryRows(
 ): Promise<HistoryRow[]> {
   const rows: HistoryRow[] = []
   let before = Number.MAX_SAFE_INTEGER
-  for (let count = historyPageMax; count === historyPageMax; ) {
+  for (let count = historyPageMax; count === historyPageMax;) {
     const page = await transaction.readHistoryPage(conversation, before, historyPageMax)
     rows.push(...page.filter(matches))
     before = page.at(-1)?.place ?? 0

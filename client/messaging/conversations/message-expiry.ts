@@ -110,7 +110,7 @@ export async function applyLifetimeSince(
   announcedAtMs: number,
 ): Promise<void> {
   if (lifetime.seconds === 0) return
-  for (let before = Number.MAX_SAFE_INTEGER, isMore = true; isMore; ) {
+  for (let before = Number.MAX_SAFE_INTEGER, isMore = true; isMore;) {
     const page = await transaction.readHistoryPage(conversation, before, pageRows)
     for (const row of page) {
       const isAffected = row.kind === 'text' && row.lifetime === undefined && !row.isDeleted
@@ -201,7 +201,7 @@ export async function startExpiryFromReadReceipt(
 ): Promise<void> {
   const missing = new Set(ids.map((id) => bytesToHex(id)))
   let before = Number.MAX_SAFE_INTEGER
-  for (let isMore = nextEndMs !== undefined; isMore && missing.size > 0; ) {
+  for (let isMore = nextEndMs !== undefined; isMore && missing.size > 0;) {
     const page = await transaction.readHistoryPage(conversation, before, pageRows)
     for (const row of page) {
       if (row.direction === 'out' || row.endsAtMs === undefined) continue

@@ -130,7 +130,7 @@ async function findNeighbours(
   // absence is late too, although it has its date as its time of arrival.
   const isPrompt = arrivedAtMs > sentAtMs && arrivedAtMs < sentAtMs + reorderingMs
   let later: HistoryRow | undefined
-  for (let before = from + 1, read = 0; read < neighbourRowsMax; ) {
+  for (let before = from + 1, read = 0; read < neighbourRowsMax;) {
     const rows = Math.min(read + 1, historyPageMax)
     read += rows
     const page = await transaction.readHistoryPage(conversation, before, rows)

@@ -81,7 +81,7 @@ export async function rowsPossiblyArrivedAfter(
   const from = recentStartPosition(deps, untilMs)
   const rows: HistoryRow[] = []
   let before = Number.MAX_SAFE_INTEGER
-  for (let count = historyPageMax; count === historyPageMax && before > from; ) {
+  for (let count = historyPageMax; count === historyPageMax && before > from;) {
     const page = await transaction.readHistoryPage(key, before, historyPageMax)
     rows.push(...page.filter(({ place = 0 }) => place >= from))
     before = page.at(-1)?.place ?? 0

@@ -103,7 +103,7 @@ function fourCharacterCodeAt(view: DataView, at: number): string {
  * scans.
  */
 function measureJpeg(view: DataView, found: Measurement): void {
-  for (let at = 2, scans = 0; ; ) {
+  for (let at = 2, scans = 0; ;) {
     const marker = view.getUint8(at) === 0xff ? view.getUint8(at + 1) : 0
     if (marker === 0xd9) return
     if (marker <= 0x01 || marker === 0xff || (marker >= 0xd0 && marker <= 0xd8)) {

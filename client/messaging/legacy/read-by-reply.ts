@@ -18,7 +18,7 @@ export async function startExpiryOnReply(
   if (transaction.find('conversations', conversation)?.nextEndMs === undefined) return
   const readAtMs = Math.min(sentAtMs, deps.timeMs())
   // Paging stops when a page changes nothing: if its messages were read already, so were the older ones.
-  for (let before = place, isMore = true; isMore; ) {
+  for (let before = place, isMore = true; isMore;) {
     const page = await transaction.readHistoryPage(conversation, before, pageRows)
     before = page.at(-1)?.place ?? 0
     isMore = false

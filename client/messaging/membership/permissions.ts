@@ -164,8 +164,7 @@ export function isConditionalCommit(
 
 /** A fact outside the group's agreed state: the sender is the admins' successor, or a name lists or has dropped a device. */
 type Condition =
-  | { readonly kind: 'successor' }
-  | { readonly kind: 'listed' | 'dropped'; readonly device: Device }
+  { readonly kind: 'successor' } | { readonly kind: 'listed' | 'dropped'; readonly device: Device }
 
 /** Returns the facts that a commit needs, or undefined if the roles forbid it in any case. */
 function conditionsOf(

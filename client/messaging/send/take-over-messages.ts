@@ -84,7 +84,7 @@ async function unconfirmedFromOtherDevices(
 ): Promise<readonly HistoryRow[]> {
   const sinceMs = deps.earliestTimeMs() - resendAgeMsMax
   const found: HistoryRow[] = []
-  for (let before = Number.MAX_SAFE_INTEGER, isMore = true; isMore; ) {
+  for (let before = Number.MAX_SAFE_INTEGER, isMore = true; isMore;) {
     const page = await transaction.readHistoryPage(key, before, historyPageMax)
     found.push(
       ...page.filter(

@@ -15,7 +15,8 @@ export const positionMax = Number.MAX_SAFE_INTEGER - 1
  */
 export function positionInPartition({ shelf, place = 0 }: Row): number | undefined {
   if (shelf === undefined) return undefined
-  if (Number.isSafeInteger(place) && place >= 0 && place <= positionMax) return place
+  // SQLite refuses minus zero in a column of integers.
+  if (Number.isSafeInteger(place) && place >= 0 && place <= positionMax) return Math.abs(place)
   throw new RangeError(
     `A row has the place ${place}: it is a whole number from 0 to ${positionMax}.`,
   )

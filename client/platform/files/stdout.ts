@@ -24,7 +24,7 @@ export class OutputError extends PathError {
  * not notice.
  */
 export function writeAllSync(file: number, bytes: Uint8Array): void {
-  for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at)
+  for (let at = 0; at < bytes.length;) at += writeSync(file, bytes, at)
 }
 
 /**

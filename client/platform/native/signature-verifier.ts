@@ -66,7 +66,8 @@ export async function preloadP256Keys(publicKeys: readonly Uint8Array[]): Promis
 async function preloadP256Key(publicKey: Uint8Array): Promise<void> {
   if (!isCompressedP256Key(publicKey) || p256Keys.has(publicKey)) return
   try {
-    const key = await webcrypto.subtle.importKey('raw', publicKey, ecdsa, true, ['verify'])
+    const raw = Uint8Array.from(publicKey)
+    const key = await webcrypto.subtle.importKey('raw', raw, ecdsa, true, ['verify'])
     p256Keys.keep(publicKey, KeyObject.from(key))
   } catch {
     // The key is not on the curve, or this platform's WebCrypto does not accept its form.

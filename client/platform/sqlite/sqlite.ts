@@ -3,13 +3,13 @@ import Database from 'better-sqlite3'
 
 /**
  * Opens a database.
- * @throws Error if the Node-API version of this Node.js is too old, because the SQLite module would crash the process.
+ * @throws Error if this Node.js is too old, on which the SQLite module may crash the process.
  *   The programs of this package bring a newer Node.js themselves.
  */
 export function openSqlite(path: string, options?: Database.Options): Database.Database {
-  if (Number(process.versions.napi) < 10) {
-    const { node } = process.versions
-    throw new Error(`Homes and nodes need Node.js 22.14 or newer; this is ${node}.`)
+  const { node } = process.versions
+  if (Number.parseInt(node, 10) < 26) {
+    throw new Error(`Homes and nodes need Node.js 26 or newer; this is ${node}.`)
   }
   const database = new Database(path, options)
   // On macOS, a plain fsync leaves the data in the drive's cache. Other systems ignore these two settings.

@@ -9,14 +9,7 @@ import { type StyledSpan, truncateRow, wrapSpansIntoLines } from './wrap.js'
 export type TextStyle = NamedTextStyle | Emphasis
 
 export type NamedTextStyle =
-  | 'plain'
-  | 'quiet'
-  | 'alarm'
-  | 'own'
-  | 'peer-0'
-  | 'peer-1'
-  | 'peer-2'
-  | 'peer-3'
+  'plain' | 'quiet' | 'alarm' | 'own' | 'peer-0' | 'peer-1' | 'peer-2' | 'peer-3'
 
 const peerStyles = ['peer-0', 'peer-1', 'peer-2', 'peer-3'] as const
 

@@ -57,7 +57,7 @@ function conformance(name: string, make: (t: Test) => Promise<MessageStore>): vo
     const others = [{ ...said('note', 3), kind: 'note' } as const, said('deleted', 4, '')]
     await memory.commit([...rows, ...others].map((put) => ({ table: 'history', put })))
     const read: BareText[] = []
-    for (let before = Number.MAX_SAFE_INTEGER; before > 0; ) {
+    for (let before = Number.MAX_SAFE_INTEGER; before > 0;) {
       const page = await readTextPage(memory, '@bob', before)
       read.push(...page.texts)
       before = page.from

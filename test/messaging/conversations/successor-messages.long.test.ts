@@ -270,7 +270,7 @@ t.test('a receipt counts for an earlier group although its own was replaced too'
   office.silent.add('alice')
   await dave.open()
   const isShown = async () => (await dave.texts(current(bob)).catch(() => [])).includes('Missed')
-  for (const endMs = clock.nowMs() + 5 * day; clock.nowMs() < endMs && !(await isShown()); )
+  for (const endMs = clock.nowMs() + 5 * day; clock.nowMs() < endMs && !(await isShown());)
     await clock.pass(1000)
   t.ok(await isShown())
   // Dave's receipt is delayed, and travels in the first successor.

@@ -9,7 +9,7 @@ export function virtualClock(startMs = 1_800_000_000_000): VirtualClock {
 }
 
 async function settle(): Promise<void> {
-  for (let quiet = 0; quiet < 3; ) {
+  for (let quiet = 0; quiet < 3;) {
     await new Promise((resolve) => setImmediate(resolve))
     quiet = countPendingCrypto() === 0 ? quiet + 1 : 0
     if (quiet === 0) await untilCryptoIsDone()

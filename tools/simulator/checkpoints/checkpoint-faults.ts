@@ -10,12 +10,7 @@ import { nameOfNode } from '../node-identity.js'
 import { votingSigner } from '../voting-keys.js'
 
 export type CheckpointPromise =
-  | 'complete'
-  | 'provable'
-  | 'fresh'
-  | 'resume'
-  | 'compatible'
-  | 'no fault'
+  'complete' | 'provable' | 'fresh' | 'resume' | 'compatible' | 'no fault'
 
 /** The promise that each fault must break. */
 export const promiseBrokenBy = {

@@ -90,7 +90,7 @@ function reviewProposals(world: OrderWorld, agrees: (node: number, order: Order)
 /** Waits until no order is new, and then compares each node with the latest entries of all stored orders. */
 function expectConvergence(world: OrderWorld): void {
   const { time, stored, nodes } = world
-  for (let before = -1; before !== stored.size; ) {
+  for (let before = -1; before !== stored.size;) {
     before = stored.size
     time.runUntil(time.nowMs + 2 * reconcileMs)
   }

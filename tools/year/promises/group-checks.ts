@@ -200,7 +200,7 @@ export class GroupChecks {
   ): Promise<boolean> {
     const { facts } = this
     const ids = new Set<string>()
-    for (let before: number | undefined = Number.MAX_SAFE_INTEGER; before !== undefined; ) {
+    for (let before: number | undefined = Number.MAX_SAFE_INTEGER; before !== undefined;) {
       const options: { limit: number; before: number } = { limit: pageLength, before }
       const page = await device.runInSimulatedTime((rookery) => rookery.history(key, options))
       for (const { id } of page) ids.add(id)

@@ -45,7 +45,7 @@ export class OnlineTimes {
    */
   afterTogether(parties: readonly string[], sinceMs: number, ms: number): number {
     let remainingMs = ms
-    for (let atMs = sinceMs; atMs < Infinity; ) {
+    for (let atMs = sinceMs; atMs < Infinity;) {
       const periods = parties.map((party) => this.#firstPeriodEndingAfter(party, atMs))
       const fromMs = Math.max(atMs, ...periods.map((one) => one?.fromMs ?? Infinity))
       const untilMs = Math.min(...periods.map((one) => one?.untilMs ?? Infinity))
@@ -64,7 +64,7 @@ export class OnlineTimes {
   #firstPeriodEndingAfter(party: string, atMs: number): Period | undefined {
     const periods = this.#periods.get(party) ?? []
     let low = 0
-    for (let high = periods.length; low < high; ) {
+    for (let high = periods.length; low < high;) {
       const middle = (low + high) >> 1
       if ((periods[middle]?.untilMs ?? Infinity) <= atMs) low = middle + 1
       else high = middle

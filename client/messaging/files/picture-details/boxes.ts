@@ -28,7 +28,7 @@ export function boxAt(view: DataView, at: number, limit: number): Box {
  */
 export function boxesIn(view: DataView, from: number, to: number): Box[] {
   const boxes: Box[] = []
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     // QuickTime may end a list with four zero bytes.
     if (to - at === 4 && view.getUint32(at) === 0) break
     const box = boxAt(view, at, to)

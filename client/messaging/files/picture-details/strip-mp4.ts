@@ -91,7 +91,7 @@ function zeroMetadataAndFindEnd(content: Uint8Array): number | undefined {
 function topLevelBoxes(view: DataView): Box[] {
   const boxes: Box[] = []
   const { byteLength } = view
-  for (let at = 0; at + 8 <= byteLength; ) {
+  for (let at = 0; at + 8 <= byteLength;) {
     const size = view.getUint32(at)
     if (size > 1 && size < 8) break
     const box = boxAt(view, at, byteLength)

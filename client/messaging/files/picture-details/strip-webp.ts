@@ -21,7 +21,7 @@ export function stripWebpMetadata(content: Uint8Array): StrippedPicture | undefi
   const chunks: Uint8Array[] = []
   let extended: Uint8Array | undefined
   let exif: Uint8Array | undefined
-  for (let at = headBytes; at < end; ) {
+  for (let at = headBytes; at < end;) {
     if (at + 8 > end) return undefined
     const size = view.getUint32(at + 4, true)
     const name = asciiAt(content, at, 4)

@@ -3,48 +3,21 @@ import {
   createPublicKey,
   diffieHellman,
   generateKeyPairSync,
-  type JsonWebKeyInput,
   type KeyObject,
 } from 'node:crypto'
 
 /**
- * X25519 on node:crypto. Raw keys are imported as JWK because OpenSSL's DER decoders cost twelve times as
+ * X25519 on node:crypto. Keys are not imported as DER, because OpenSSL's decoders for that cost twelve times as
  * much, and a forward hop imports two keys.
  */
-
-/**
- * A placeholder for the public key, which a private JWK must contain. Before Node.js 24, JWK is the only fast way to
- * import a private key, and OpenSSL derives the public key itself and ignores this field. Node.js 26 compares the two.
- */
-const unusedPublicHalf = Buffer.alloc(32, 9).toString('base64url')
 
 /**
  * Imports an X25519 private key.
  * @param raw 32 bytes. They are clamped on use, as always in X25519.
  */
-export const importPrivateKey = supportsRawKeys() ? importRawPrivateKey : importPrivateKeyViaJwk
-
-function importRawPrivateKey(raw: Uint8Array): KeyObject {
-  const key = { key: Buffer.from(raw), format: 'raw-private', asymmetricKeyType: 'x25519' }
-  // The cast is needed because the type definitions are those of the oldest supported Node.js.
-  return createPrivateKey(key as unknown as JsonWebKeyInput)
-}
-
-function importPrivateKeyViaJwk(raw: Uint8Array): KeyObject {
-  const d = base64url(raw)
-  return createPrivateKey({
-    key: { kty: 'OKP', crv: 'X25519', x: unusedPublicHalf, d },
-    format: 'jwk',
-  })
-}
-
-function supportsRawKeys(): boolean {
-  try {
-    importRawPrivateKey(new Uint8Array(32))
-    return true
-  } catch {
-    return false
-  }
+export function importPrivateKey(raw: Uint8Array): KeyObject {
+  const key = Buffer.from(raw)
+  return createPrivateKey({ key, format: 'raw-private', asymmetricKeyType: 'x25519' })
 }
 
 /**

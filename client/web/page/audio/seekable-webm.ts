@@ -86,7 +86,7 @@ export function seekableWebm(original: Uint8Array): Uint8Array<ArrayBuffer> | un
 /** Yields the elements in the order of the file, up to the first one that is damaged or cut off. */
 function* elementsOf(bytes: Uint8Array): Generator<EbmlElement> {
   try {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const found = elementAt(bytes, at)
       const isContainer = containerIds.includes(found.id)
       if (found.id > idMax || (!isContainer && found.to > bytes.length)) return

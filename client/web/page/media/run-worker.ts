@@ -2,9 +2,7 @@
 
 /** The messages of a worker: its progress from 0 to 1, and then a result or an error. */
 type WorkerMessage<Result> =
-  | { readonly progress: number }
-  | { readonly result: Result }
-  | { readonly error: string }
+  { readonly progress: number } | { readonly result: Result } | { readonly error: string }
 
 export type ProgressListener = (share: number) => void
 

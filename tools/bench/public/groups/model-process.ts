@@ -1,6 +1,6 @@
 /** Runs the model in a process of its own, whose clock is simulated. It prints the figures as JSON. */
 import { mkdtempSync, rmSync } from 'node:fs'
-import nodeModule from 'node:module'
+import { registerHooks } from 'node:module'
 import process from 'node:process'
 import { ramDiskOrTempDirectory } from '../../../soak/scratch.js'
 import { seedGlobalRandomness } from '../../../year/seeded-random.js'
@@ -16,12 +16,6 @@ const replacedConstants: Record<string, Record<string, number>> = {
   'runtime/timings.js': { leafUpdateFirstDelayMs: 10 * dayMs },
   'mail/timings.js': { keyPackagesMin: 1, keyPackagesTarget: 2 },
   'peers/heartbeat.js': { checkIntervalMs: 10_000 },
-}
-
-type Load = (url: string, context: unknown) => { source: unknown }
-// The project's type declarations are those of an older Node.js, which lacks this function.
-const { registerHooks } = nodeModule as unknown as {
-  registerHooks(hooks: { load(url: string, context: unknown, nextLoad: Load): unknown }): void
 }
 
 registerHooks({
