@@ -8,6 +8,7 @@ const reasons: Readonly<Record<string, string>> = {
   '@scarf/scarf': 'would report the installation; allowScripts and scarfSettings both turn it off',
   'better-sqlite3': 'compiles SQLite',
   esbuild: 'takes the program of this platform',
+  pnpm: 'would link its native program; allowScripts turns it off, and a test starts it through Node.js',
 }
 const whileInstalling = ['preinstall', 'install', 'postinstall']
 
