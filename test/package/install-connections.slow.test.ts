@@ -39,9 +39,6 @@ http.get({ hostname, port, agent, path: 'http://elsewhere.test/' }, ({ statusCod
   process.exit(statusCode === 403 ? 0 : 1)
 })`
 
-/** A package that depends on Scarf, which reports an installation only on behalf of such a package. */
-const scarfUser = 'swagger-ui-dist'
-
 /** Returns the packages that have install scripts, and their dependencies. */
 function withScripts(packages: Packages, allowed: readonly string[]): Packages {
   const chosen = new Map<string, Locked>()
@@ -76,23 +73,21 @@ t.test('npm ci contacts only the registry, and install scripts contact no host',
 
   const folder = temporaryDirectory(t)
   const manifest = read('package.json')
-  const { version, scarfSettings } = manifest
+  const { version } = manifest
   // Older versions of npm run every script, including the one that we deny.
-  const allowScripts = { ...manifest.allowScripts, '@scarf/scarf': true }
+  const allowScripts = { ...manifest.allowScripts, pnpm: true }
   const lock = read('package-lock.json')
-  const chosen = withScripts(lock.packages, [...Object.keys(allowScripts), scarfUser])
+  const chosen = withScripts(lock.packages, Object.keys(allowScripts))
   const dependencies = Object.fromEntries(
     Object.entries(chosen).flatMap(([place, one]) =>
-      one.optional || place.endsWith('@scarf/scarf')
-        ? []
-        : [[place.slice('node_modules/'.length), one.version]],
+      one.optional ? [] : [[place.slice('node_modules/'.length), one.version]],
     ),
   )
   const project = { name: 'rookery', version, dependencies }
   const scripts = { postinstall: 'node asks.cjs' }
   const write = (file: string, value: unknown) =>
     writeFileSync(join(folder, file), typeof value === 'string' ? value : JSON.stringify(value))
-  write('package.json', { ...project, allowScripts, scarfSettings, scripts })
+  write('package.json', { ...project, allowScripts, scripts })
   write('package-lock.json', { ...lock, packages: { '': project, ...chosen } })
   write('asks.cjs', asksElsewhere)
 

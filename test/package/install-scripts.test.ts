@@ -5,7 +5,6 @@ import t from 'tap'
 import { repositoryFile } from '../support/vectors.js'
 
 const reasons: Readonly<Record<string, string>> = {
-  '@scarf/scarf': 'would report the installation; allowScripts and scarfSettings both turn it off',
   'better-sqlite3': 'compiles SQLite',
   esbuild: 'takes the program of this platform',
   pnpm: 'would link its native program; allowScripts turns it off, and a test starts it through Node.js',
@@ -15,7 +14,6 @@ const whileInstalling = ['preinstall', 'install', 'postinstall']
 interface Manifest {
   readonly name?: string
   readonly scripts?: Readonly<Record<string, string>>
-  readonly scarfSettings?: { readonly enabled: boolean }
   readonly allowScripts?: Readonly<Record<string, boolean>>
 }
 
@@ -45,14 +43,10 @@ t.test('no package has an install script that is not listed here', async (t) => 
   lookIn(`${root}/node_modules`)
   t.ok(count > 100, `${count} packages`)
   t.strictSame([...found].sort(), Object.keys(reasons).sort())
-  const { allowScripts, scarfSettings } = JSON.parse(
-    readFileSync(`${root}/package.json`, 'utf8'),
-  ) as Manifest
+  const { allowScripts } = JSON.parse(readFileSync(`${root}/package.json`, 'utf8')) as Manifest
   t.strictSame(
     Object.keys(allowScripts ?? {}).sort(),
     Object.keys(reasons).sort(),
     'npm asks for no other',
   )
-  t.equal(allowScripts?.['@scarf/scarf'], false)
-  t.strictSame(scarfSettings, { enabled: false }, 'for versions of npm that ignore allowScripts')
 })

@@ -118,8 +118,7 @@ t.test(
     for (const name of ['libp2p', '@chainsafe/libp2p-gossipsub', 'fastify', 'pino']) {
       t.ok(isInstalled(name), name)
     }
-    for (const name of ['tap', 'typescript', 'esbuild', '@scarf/scarf'])
-      t.notOk(isInstalled(name), name)
+    for (const name of ['tap', 'typescript', 'esbuild', 'pnpm']) t.notOk(isInstalled(name), name)
   },
 )
 

@@ -6,7 +6,7 @@ interface PackageJson {
 }
 
 /** The fields that are needed only when working on the sources. */
-const developmentFields = ['private', 'scripts', 'devDependencies', 'allowScripts', 'scarfSettings']
+const developmentFields = ['private', 'scripts', 'devDependencies', 'allowScripts']
 
 export function toPublishedManifest(manifest: PackageJson, name: string): PackageJson {
   const kept = Object.entries(manifest).filter(([key]) => !developmentFields.includes(key))
