@@ -162,6 +162,11 @@ export function isConditionalCommit(
   return (conditionsOf(deps, group, commit) ?? []).length > 0
 }
 
+/** Whether a commit is allowed only if its sender is the admins' successor. */
+export function isTakeover(deps: MessengerDeps, group: GroupRow, commit: CommitSummary): boolean {
+  return (conditionsOf(deps, group, commit) ?? []).some(({ kind }) => kind === 'successor')
+}
+
 /** A fact outside the group's agreed state: the sender is the admins' successor, or a name lists or has dropped a device. */
 type Condition =
   { readonly kind: 'successor' } | { readonly kind: 'listed' | 'dropped'; readonly device: Device }

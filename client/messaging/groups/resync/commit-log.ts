@@ -13,6 +13,7 @@ import {
   isAdmin,
   isCommitAllowed,
   isConditionalCommit,
+  isTakeover,
   wasCommitAllowed,
 } from '../../membership/permissions.js'
 import { removedAtMs } from '../../membership/removed-senders.js'
@@ -121,7 +122,7 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
   if (copy?.epoch === group.epoch && (await readFromCopies(deps, group, [copy.node]))) return
   let failures = 0
   let sinceMs: number | undefined
-  const verdict = await readNextCommit(deps, group).catch((error: unknown) => {
+  const outcome = await readNextCommit(deps, group).catch((error: unknown) => {
     if (!deps.signal.aborted) rethrowIfFault(error)
     const last = logReads.find(deps.transactions, key)
     const earlier = last?.epoch === group.epoch ? last : undefined
@@ -132,9 +133,11 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
       ? ('incomplete' as const)
       : ('unavailable' as const)
   })
-  if (verdict === undefined || deps.signal.aborted) return
-  const isResyncing = deps.transactions.find('resyncs', key) !== undefined
-  const standby = isResyncing ? await otherNodesToRead(deps, group, verdict, failures) : []
+  if (outcome === undefined || deps.signal.aborted) return
+  const verdict = outcome === 'disputed' ? 'incomplete' : outcome
+  // The copy of a disputed slot has the same commit, and does not show that a member has passed over it.
+  const needsCopies = outcome !== 'disputed' && deps.transactions.find('resyncs', key) !== undefined
+  const standby = needsCopies ? await otherNodesToRead(deps, group, verdict, failures) : []
   if (await readFromCopies(deps, group, standby)) return
   await deps.transactions.step(async (transaction) => {
     if (transaction.find('groups', key)?.epoch !== group.epoch) return
@@ -174,11 +177,11 @@ async function otherNodesToRead(
   return knownStandbyNodesOf(deps, group)
 }
 
-/** @returns Undefined if the group has changed, through this read or meanwhile. */
+/** @returns Undefined if the group has changed, through this read or meanwhile, and `disputed` for a commit that may have been premature. */
 async function readNextCommit(
   deps: MessengerDeps,
   group: GroupRow,
-): Promise<LogVerdict | undefined> {
+): Promise<LogVerdict | 'disputed' | undefined> {
   const read = async (slot: CommitOrder, node: Uint8Array): Promise<SlotContent> =>
     deps.mail.readCommit?.(group.creator, slot, node, newRequestDeadline(deps)) ?? 'unsupported'
   const first = await firstSlotOf(deps, group)
@@ -215,7 +218,7 @@ async function readNextCommit(
     // The log has no times of arrival. A conditional commit may have been premature, and then the members have used the next slot.
     if (outcome === 'conditional' && (await readSlot(deps, group, nextSlot(slot))) === 'free')
       outcome = await apply({ isLastSlot: true })
-    if (outcome === 'conditional') return 'incomplete'
+    if (outcome === 'conditional') return 'disputed'
     if (outcome !== 'forbidden') return outcome
   }
   return 'incomplete'
@@ -271,6 +274,8 @@ async function applyFromLog(
     return undefined
   // The note or registration that justified a commit may be gone, and passing over the commit would then split the group.
   if (isConditional && !(isAllowed && isLastSlot)) return 'conditional'
+  // After a false takeover, this device would refuse the Welcome of the true admins.
+  if (copyAt && isTakeover(deps, row, summary)) return 'conditional'
   // An admin's device that we cannot verify may be forged, and may then promote anybody.
   const isUnverified = ({ name, deviceKey }: Device): boolean =>
     isAdmin(row, name) && !deps.nameCache.isDeviceKnown(name, deviceKey)
