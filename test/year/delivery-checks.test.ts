@@ -9,7 +9,7 @@ import { turnMs } from '../../tools/year/promises/rules.js'
 import { Verdicts } from '../../tools/year/promises/verdicts.js'
 
 /** Alice has lost the phone that wrote a message. Her laptop has a copy, and is online like Bob, who lacks it. */
-function createMissedMessage(undecided: Set<string>) {
+function createMissedMessage(undecided: Set<string>, adjust = (_facts, _views) => {}) {
   const [phone, laptop] = ['phone', 'laptop'].map((id) => ({ id, name: 'alice' }))
   const bob = { id: 'bob', name: 'bob', isOpen: true }
   const views = { phone: new DeviceView(0), laptop: new DeviceView(0), bob: new DeviceView(0) }
@@ -41,6 +41,7 @@ function createMissedMessage(undecided: Set<string>) {
     hasJustReturned: () => false,
     awaitsKeyDecision: ({ id }, names) => undecided.has(id) && names.includes('bob'),
   }
+  adjust(facts, views)
   const findings: string[] = []
   const checks = new DeliveryChecks(facts, new Verdicts(time, ({ kind }) => findings.push(kind)))
   const message = { text: 'hello', from: 'alice', conversation: 'ab', atMs: 0, characters: 5 }
@@ -61,6 +62,27 @@ t.test("a supplier's four turns start once it has accepted the reader's changed 
   t.strictSame(findingsAfter(6), [])
   t.strictSame(findingsAfter(11), ['still missing'])
 })
+
+t.test(
+  'a chat that a restore has erased is expected only if an own device knows its writer',
+  async (t) => {
+    const findingsIfTabletHas = (chats: object[]) =>
+      createMissedMessage(new Set(), (facts, views) => {
+        const { devicesOf } = facts
+        const tablet = { id: 'tablet', name: 'bob' }
+        views.tablet = new DeviceView(0)
+        views.bob = Object.assign(new DeviceView(1), { chatsBeforeRestore: new Set(['ab']) })
+        Object.assign(facts, {
+          chatOn: () => undefined,
+          chatsOn: (device) => (device === tablet ? chats : []),
+          devicesOf: (name) => [...devicesOf(name), ...(name === 'bob' ? [tablet] : [])],
+        })
+      })(100)
+    t.strictSame(findingsIfTabletHas([]), [])
+    const request = { standing: 'request', members: ['alice'] }
+    t.strictSame(findingsIfTabletHas([request]), ['still missing'])
+  },
+)
 
 t.test('a removal from a group that was recreated by hand also ends the old one', async (t) => {
   const ledger = new DeliveryLedger(() => {})

@@ -341,17 +341,22 @@ export class DeliveryChecks {
       .some((one) => one.isOpen && facts.chatOn(one, chat))
   }
 
-  /** Returns whether a restored device shares no chat with a writer, who has not written in the lost one since. */
+  /** Returns whether no device of a restored reader's name shares a chat with a writer, who has not written in the lost one since. */
   #isUntraceable(writer: Device, reader: Device, conversation: string): boolean {
     const { facts } = this
     const { sinceMs, chatsBeforeRestore } = facts.viewOf(reader)
+    // Another device of the name can also point to a chat that is still a request.
+    const knowsWriter = (device: Device): boolean =>
+      facts
+        .chatsOn(device)
+        .some(
+          ({ standing, members }) =>
+            (standing === 'open' || device !== reader) && members.includes(writer.name),
+        )
     return (
       chatsBeforeRestore.size > 0 &&
-      facts.devicesOf(reader.name).length === 1 &&
       (facts.viewOf(writer).sentAtMs.get(conversation) ?? 0) < sinceMs &&
-      !facts
-        .chatsOn(reader)
-        .some(({ standing, members }) => standing === 'open' && members.includes(writer.name))
+      !facts.devicesOf(reader.name).some(knowsWriter)
     )
   }
 
