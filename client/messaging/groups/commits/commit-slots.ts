@@ -70,16 +70,23 @@ export function nextSlot({ group, epoch }: CommitOrder): CommitOrder {
   return { group: sha256OfParts(slotDomain, group), epoch }
 }
 
+export async function readSlotAtNode(
+  deps: MessengerDeps,
+  { creator }: GroupRow,
+  slot: CommitOrder,
+  node: Uint8Array,
+): Promise<SlotContent> {
+  return deps.mail.readCommit?.(creator, slot, node, newRequestDeadline(deps)) ?? 'unsupported'
+}
+
 /** Reads a slot at the sequencer. Once the creator has retired, the sequencer refuses instead of reporting a free slot. */
 export function readSlot(
   deps: MessengerDeps,
   group: GroupRow,
   slot: CommitOrder,
 ): Promise<SlotContent> {
-  const read = async (node: Uint8Array): Promise<SlotContent> =>
-    deps.mail.readCommit?.(group.creator, slot, node, newRequestDeadline(deps)) ?? 'unsupported'
-  return askSequencer(deps, group, read).catch((error: unknown) =>
-    isUnknownName(error) ? 'free' : Promise.reject(error),
+  return askSequencer(deps, group, (node) => readSlotAtNode(deps, group, slot, node)).catch(
+    (error: unknown) => (isUnknownName(error) ? 'free' : Promise.reject(error)),
   )
 }
 

@@ -5,16 +5,13 @@ import { loadMlsState } from '../../membership/group-states.js'
 import { isCommitAllowed, isConditionalCommit } from '../../membership/permissions.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import { nextCommitOrder } from '../../mls/order.js'
-import {
-  type MessengerDeps,
-  newRequestDeadline,
-  rethrowIfFault,
-} from '../../runtime/messenger-deps.js'
+import { type MessengerDeps, rethrowIfFault } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { standbyNodesOf } from '../../send/log-copies.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { openWinningCommit } from '../commits/commit-order.js'
+import { readSlotAtNode } from '../commits/commit-slots.js'
 
 /** Returns the first slot of the group's current epoch, unless the group is gone. */
 export function firstSlotOf(
@@ -45,13 +42,12 @@ export async function offerCommitCopies(
   nodes: readonly Uint8Array[],
   accept: (transaction: Transaction, envelope: Uint8Array, node: Uint8Array) => Promise<boolean>,
 ): Promise<boolean> {
-  const { creator } = group
   const slot = nodes.length > 0 && (await firstSlotOf(deps, group))
   if (!slot) return false
   for (const node of nodes) {
     try {
-      const content = await deps.mail.readCommit?.(creator, slot, node, newRequestDeadline(deps))
-      if (content === undefined || typeof content === 'string') continue
+      const content = await readSlotAtNode(deps, group, slot, node)
+      if (typeof content === 'string') continue
       if (await stepWithLookups(deps, (transaction) => accept(transaction, content, node)))
         return true
     } catch (error) {

@@ -4,8 +4,6 @@
  */
 
 import { retryDelayMs } from '../../../../proto/basics/exponential-delay.js'
-import type { CommitOrder } from '../../../../proto/requests/messages.js'
-import type { SlotContent } from '../../mail/mail.js'
 import { distrustLaterAdmins } from '../../membership/admin-deletions.js'
 import { hasKey, loadMlsState } from '../../membership/group-states.js'
 import { absentSinceMs } from '../../membership/own-absence.js'
@@ -37,7 +35,7 @@ import { resumeAbandonedCommit } from '../commits/abandoned-commits.js'
 import { retryWaitingMessages } from '../commits/after-commit.js'
 import { askSequencer } from '../commits/ask-sequencer.js'
 import { hasUnconfirmedCommit, openWinningCommit } from '../commits/commit-order.js'
-import { nextSlot, readSlot } from '../commits/commit-slots.js'
+import { nextSlot, readSlot, readSlotAtNode } from '../commits/commit-slots.js'
 import { applyCommit } from '../commits/incoming-commits.js'
 import { isLogLost, silenceAfter } from '../commits/sequencer-failover.js'
 import {
@@ -182,8 +180,6 @@ async function readNextCommit(
   deps: MessengerDeps,
   group: GroupRow,
 ): Promise<LogVerdict | 'disputed' | undefined> {
-  const read = async (slot: CommitOrder, node: Uint8Array): Promise<SlotContent> =>
-    deps.mail.readCommit?.(group.creator, slot, node, newRequestDeadline(deps)) ?? 'unsupported'
   const first = await firstSlotOf(deps, group)
   if (first === undefined) return undefined
   for (let slot = first, count = 0; count < commitSlotsMax; slot = nextSlot(slot), count++) {
@@ -192,7 +188,7 @@ async function readNextCommit(
       group,
       async (asked) => ({
         node: asked,
-        content: await read(slot, asked),
+        content: await readSlotAtNode(deps, group, slot, asked),
       }),
       (answer) => typeof answer.content !== 'string',
     )
@@ -204,7 +200,9 @@ async function readNextCommit(
       // A replacement may have only a copy of our last commit, and lack that of the next.
       if (group.upkeep && !hasKey([group.sequencer, last?.replacement ?? group.sequencer], node))
         return 'incomplete'
-      const isKnown = last?.epoch === group.epoch && (await read(last.order, node)) !== 'free'
+      const isKnown =
+        last?.epoch === group.epoch &&
+        (await readSlotAtNode(deps, group, last.order, node)) !== 'free'
       // A restored device that knows no earlier slot was in sync some days ago, like any device that commits.
       const resync = deps.transactions.find('resyncs', group.key)
       const isRecent = resync?.isAfterGap && !resync.isAfterAbsence && group.epoch === 1
