@@ -15,8 +15,10 @@ const quiet = ['--no-save', '--no-package-lock', '--ignore-scripts', '--no-audit
 const withParent = new URL('with-parent.mjs?pipe=3', import.meta.url).href
 const pollIntervalMs = 500
 
+const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
+
 /** Whether the running Node.js is new enough. */
-export const isCurrent = Number.parseInt(process.versions.node, 10) >= 26
+export const isCurrent = major >= 26
 
 /** Prints a line to stderr, because stdout belongs to the program that runs afterwards. */
 export function printNotice(text) {
@@ -82,7 +84,6 @@ export function runNpm(args, options) {
 
 /** Returns the path of a current Node.js executable, fetching it first if necessary. */
 function currentNode() {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
   const needs = `Rookery needs Node.js 26 or newer; this is ${process.versions.node}.`
   if (major < oldestVersion[0] || (major === oldestVersion[0] && minor < oldestVersion[1]))
     fail(needs)

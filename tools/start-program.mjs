@@ -9,6 +9,6 @@ import { isCurrent, runOnCurrentNode } from './current-node.mjs'
 export async function startProgram(program) {
   if (!isCurrent) return runOnCurrentNode()
   // Caches compiled code in the system's temporary folder, which halves the time of the next start.
-  module.enableCompileCache?.()
+  module.enableCompileCache()
   await import(new URL(`../dist/${program}`, import.meta.url).href)
 }

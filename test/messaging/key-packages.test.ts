@@ -175,6 +175,18 @@ t.test('rejects an invalid key package with the reason', async (t) => {
   await t.rejects(openKeyPackage(ada.engine, long, nowMs), { code: 'oversized' })
 })
 
+/** Throws unless the work is refused. */
+async function requireRefusal(work: Promise<unknown>): Promise<void> {
+  const outcome = await work.then(
+    () => 'accepted',
+    (error) =>
+      catchRefusal(() => {
+        throw error
+      }) && 'refused',
+  )
+  if (outcome !== 'refused') throw new Error(`${outcome}`)
+}
+
 t.test('rejects any modified key package', async (t) => {
   const world = new World(42)
   const ada = await world.device('ada')
@@ -191,14 +203,7 @@ t.test('rejects any modified key package', async (t) => {
         const changed = Uint8Array.from([...bytes.subarray(0, cut), ...more])
         if (at < changed.length) changed[at] = (changed[at] ?? 0) ^ flip
         else if (cut === undefined && more.length === 0) return
-        const outcome = await openKeyPackage(ada.engine, changed, nowMs).then(
-          () => 'opened',
-          (error) =>
-            catchRefusal(() => {
-              throw error
-            }) && 'refused',
-        )
-        if (outcome !== 'refused') throw new Error(`${outcome}`)
+        await requireRefusal(openKeyPackage(ada.engine, changed, nowMs))
       }),
       { seed: 42, numRuns: 400 },
     ),
@@ -233,14 +238,7 @@ t.test('a Welcome opens only with its own key package, on its own device', async
       const changed = Uint8Array.from(welcome)
       changed[at] = (changed[at] ?? 0) ^ flip
       readMessageHeader(changed)
-      const outcome = await joinGroup(bob.engine, changed, used).then(
-        () => 'joined',
-        (error) =>
-          catchRefusal(() => {
-            throw error
-          }) && 'refused',
-      )
-      if (outcome !== 'refused') throw new Error(`${outcome}`)
+      await requireRefusal(joinGroup(bob.engine, changed, used))
     }),
     { seed: 43, numRuns: 200 },
   )

@@ -2,8 +2,9 @@
  * Zeroes the unallocated region of every b-tree page of an open SQLite database (sqlite.org/fileformat2.html, section 1.6).
  *
  * When SQLite rebalances pages, it can leave copies of the rows that it has moved in that region, and `secure_delete` later erases
- * only the row itself. SQLite 3.55 erases more, but not in the files that older versions have written. VACUUM would remove the copies too, but it blocks for seconds and needs space for two more copies of
- * the database. SQLite never reads the region, so zeroing it needs no journal and can be interrupted at any point.
+ * only the row itself. SQLite 3.55 erases more, but not in the files that older versions have written.
+ * VACUUM would remove the copies too, but it blocks for seconds and needs space for two more copies of the database.
+ * SQLite never reads the region, so zeroing it needs no journal and can be interrupted at any point.
  */
 import { closeSync, openSync, readSync, writeSync } from 'node:fs'
 import type Database from 'better-sqlite3'
