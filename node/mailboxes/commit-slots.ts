@@ -12,6 +12,7 @@ import {
   type CommitSlotKeys,
   monthMs,
   openWinningCommit,
+  type SealedCommit,
   sealWinningCommit,
   type WinningCommit,
 } from './message-traces.js'
@@ -50,6 +51,7 @@ export class CommitSlots {
 
   constructor(deps: CommitSlotsParts) {
     this.#deps = deps
+    addTimeColumnIfMissing(deps.database.sql)
     this.#statements = prepareStatements(deps.database.sql)
     this.#commitUsage = new UsageByOwner(this.#statements.kept.get())
     this.#count = this.#statements.count.get() ?? 0
@@ -90,9 +92,9 @@ export class CommitSlots {
     // names.
     const knownMs = taken > placesPerName ? 0 : placesKnownMs
     this.#count += insert.run(key, Math.ceil((untilMs + knownMs) / monthMs)).changes
-    const sealed = sealWinningCommit(secret, winner)
+    const { sealed, sealedTime } = sealWinningCommit(secret, winner)
     const bytes = sealed.length + messageOverheadBytes
-    insertCommit.run(key, owner, bytes, sealed)
+    insertCommit.run(key, owner, bytes, sealed, sealedTime)
     this.#deps.database.countWrittenOver(sealed.length)
     this.#commitUsage.add(owner, { count: 1, bytes })
     this.#enforceOwnerQuota(owner)
@@ -140,6 +142,14 @@ export class CommitSlots {
   }
 }
 
+/** This is no migration, so that 0.3.0 can still open the database. */
+function addTimeColumnIfMissing(sql: Database.Database): void {
+  const column = sql.prepare(
+    "SELECT 1 FROM pragma_table_info('kept_commits') WHERE name = 'sealed_time'",
+  )
+  if (column.get() === undefined) sql.exec('ALTER TABLE kept_commits ADD COLUMN sealed_time BLOB')
+}
+
 function prepareStatements(sql: Database.Database) {
   const kept = 'SELECT number, owner, bytes FROM kept_commits'
   return {
@@ -157,11 +167,11 @@ function prepareStatements(sql: Database.Database) {
         'SELECT order_key FROM places WHERE month <= ? ORDER BY month LIMIT ?',
       )
       .pluck(),
-    sealedAt: sql
-      .prepare<[Uint8Array], Uint8Array>('SELECT sealed FROM kept_commits WHERE order_key = ?')
-      .pluck(),
+    sealedAt: sql.prepare<[Uint8Array], SealedCommit>(
+      'SELECT sealed, sealed_time AS sealedTime FROM kept_commits WHERE order_key = ?',
+    ),
     insertCommit: sql.prepare(
-      'INSERT INTO kept_commits (order_key, owner, bytes, sealed) VALUES (?, ?, ?, ?)',
+      'INSERT INTO kept_commits (order_key, owner, bytes, sealed, sealed_time) VALUES (?, ?, ?, ?, ?)',
     ),
     removeCommit: sql.prepare<[number]>('DELETE FROM kept_commits WHERE number = ?'),
     keptAt: sql.prepare<[Uint8Array], KeptCommitRow>(`${kept} WHERE order_key = ?`),

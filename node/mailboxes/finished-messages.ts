@@ -9,7 +9,12 @@ import type { RelayedMessage } from '../../proto/requests/relay.js'
 import type { CommitSlots } from './commit-slots.js'
 import type { MailboxDatabase } from './database.js'
 import type { KeptWelcomes } from './kept-welcomes.js'
-import { type CommitSlotKeys, messageTraceKey, roundUpToHour } from './message-traces.js'
+import {
+  type CommitSlotKeys,
+  messageTraceKey,
+  roundUpToHour,
+  type WinningCommit,
+} from './message-traces.js'
 import { OwnerPseudonyms, UsageByOwner } from './owner-usage.js'
 import type { MailboxSettings } from './settings.js'
 import { type MailboxTotalsStore, noTotals, subtractTotals, totalsOfMessage } from './totals.js'
@@ -22,6 +27,8 @@ export interface MessageRow {
   readonly receiptHash: Uint8Array
   readonly bytes: number
   readonly storedAtMs: number
+  /** How far calendar time was ahead of steady time at `storedAtMs`. */
+  readonly leadMs: number
   readonly expiresAtMs: number
   /** The number of devices that still wait for the message. */
   readonly waiting: number
@@ -36,7 +43,7 @@ export interface MessageRow {
 export const messageColumns = `message, recipient, message_id AS messageId,
   receipt_hash AS receiptHash, bytes, expires_at_ms AS expiresAtMs, waiting, state,
   order_key AS orderKey, order_secret AS orderSecret, by_stranger AS byStranger,
-  stored_at_ms AS storedAtMs`
+  stored_at_ms AS storedAtMs, lead_ms AS leadMs`
 
 type FinishedState = 'fetched' | 'expired'
 
@@ -165,7 +172,11 @@ export class FinishedMessages {
   }
 
   /** Gives a slot to a commit that its recipient's mailbox has no space for. */
-  keepUndeliveredCommit(commit: RelayedMessage, keys: CommitSlotKeys, untilMs: number): void {
+  keepUndeliveredCommit(
+    commit: RelayedMessage & WinningCommit,
+    keys: CommitSlotKeys,
+    untilMs: number,
+  ): void {
     this.#deps.places.take(this.#owners.pseudonymOf(commit.recipient), keys, commit, untilMs)
   }
 
@@ -175,7 +186,8 @@ export class FinishedMessages {
     if (key === null || secret === null) return
     const envelope = this.#statements.envelopeOf.get(message)
     if (envelope === undefined) return
-    this.#deps.places.take(owner, { key, secret }, { messageId, envelope }, expiresAtMs)
+    const winner = { messageId, envelope, takenAtMs: row.storedAtMs + row.leadMs }
+    this.#deps.places.take(owner, { key, secret }, winner, expiresAtMs)
   }
 
   /** Deletes the owner's oldest trace, and the one that is due first overall, if the respective limit is exceeded. */

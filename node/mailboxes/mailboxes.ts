@@ -11,6 +11,7 @@ import type {
   DeliveryState,
   DeviceKeyPackage,
   SendOutcome,
+  SlotCommit,
 } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import { withStoreFault } from '../store/fault.js'
@@ -166,7 +167,7 @@ export class Mailboxes {
    * Returns the envelope of the commit in a slot, or undefined if the slot is free.
    * @throws RefusedError `superseded`
    */
-  readCommit(recipient: string, order: CommitOrder): Uint8Array | undefined {
+  readCommit(recipient: string, order: CommitOrder): SlotCommit | undefined {
     return readOrFault(() => this.#storage.readCommit(recipient, order))
   }
 

@@ -44,28 +44,52 @@ export function commitSlotKeysOf(recipient: string, { group, epoch }: CommitOrde
 export interface WinningCommit {
   readonly messageId: Uint8Array
   readonly envelope: Uint8Array
+  /** When the commit took its slot, in calendar time. Older versions did not keep it. */
+  readonly takenAtMs?: number
+}
+
+/** A winning commit as it is stored. The time is sealed apart, so that 0.3.0 can still read the commit. */
+export interface SealedCommit {
+  readonly sealed: Uint8Array
+  readonly sealedTime: Uint8Array | null
 }
 
 export function sealWinningCommit(
   secret: Uint8Array,
-  { messageId, envelope }: WinningCommit,
-): Uint8Array {
+  { messageId, envelope, takenAtMs }: WinningCommit,
+): SealedCommit {
+  return {
+    sealed: seal(secret, [messageId, envelope]),
+    sealedTime: takenAtMs ? seal(secret, [uint64BigEndianBytes(takenAtMs)]) : null,
+  }
+}
+
+export function openWinningCommit(
+  secret: Uint8Array,
+  { sealed, sealedTime }: SealedCommit,
+): WinningCommit {
+  const opened = open(secret, sealed)
+  return {
+    messageId: asPlainUint8Array(opened.subarray(0, messageIdBytes)),
+    envelope: asPlainUint8Array(opened.subarray(messageIdBytes)),
+    ...(sealedTime && { takenAtMs: Number(open(secret, sealedTime).readBigUInt64BE()) }),
+  }
+}
+
+function seal(secret: Uint8Array, plaintext: readonly Uint8Array[]): Uint8Array {
   const nonce = randomBytes(nonceBytes)
   const cipher = createCipheriv(cipherName, secret, nonce)
-  const parts = [nonce, cipher.update(messageId), cipher.update(envelope), cipher.final()]
+  const parts = [nonce, ...plaintext.map((part) => cipher.update(part)), cipher.final()]
   return Buffer.concat([...parts, cipher.getAuthTag()])
 }
 
-export function openWinningCommit(secret: Uint8Array, sealed: Uint8Array): WinningCommit {
+function open(secret: Uint8Array, sealed: Uint8Array): Buffer {
   const options = { authTagLength: tagBytes }
   const decipher = createDecipheriv(cipherName, secret, sealed.subarray(0, nonceBytes), options)
   decipher.setAuthTag(sealed.subarray(-tagBytes))
   const opened = decipher.update(sealed.subarray(nonceBytes, -tagBytes))
   decipher.final()
-  return {
-    messageId: asPlainUint8Array(opened.subarray(0, messageIdBytes)),
-    envelope: asPlainUint8Array(opened.subarray(messageIdBytes)),
-  }
+  return opened
 }
 
 /** Rounds a time up to a whole hour, so that nothing is forgotten too early. */

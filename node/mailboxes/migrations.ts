@@ -30,6 +30,7 @@ const applicationId = 0x526d7367
  *   only until the node restarts.
  * - `places`: the commit slots that are taken, and the month after which each is forgotten.
  * - `kept_commits`: the encrypted commits that won these slots, oldest first. `bytes` includes the overhead of the row.
+ *   commit-slots.ts adds the column `sealed_time`.
  * - `queues`, `waiting`: which device still waits for which message. `place` is the position in a queue, and rises by
  *   one. The first position is random, so that the last does not reveal how many messages there were. A queue without a
  *   device was dropped, and is emptied gradually. `seen_at_ms` is the end of the day on which the device was last
@@ -241,7 +242,7 @@ export function migrateMailboxes(
     order_secret: (recipient: string, group: Uint8Array, epoch: number) =>
       Buffer.from(commitSlotKeysOf(recipient, { group, epoch }).secret),
     sealed_winner: (secret: Uint8Array, messageId: Uint8Array, envelope: Uint8Array) =>
-      sealWinningCommit(secret, { messageId, envelope }),
+      sealWinningCommit(secret, { messageId, envelope }).sealed,
     whole_hours: roundUpToHour,
     shift_of: createStableRandomOffsets(),
     whole_days: roundUpToDay,

@@ -3,7 +3,12 @@ import type Database from 'better-sqlite3'
 import { asPlainUint8Array, equalBytes } from '../../proto/basics/bytes.js'
 import { RefusedError } from '../../proto/errors.js'
 import { welcomeRetentionMs } from '../../proto/requests/kept-welcomes.js'
-import type { CommitOrder, SendBody, SendOutcome } from '../../proto/requests/messages.js'
+import type {
+  CommitOrder,
+  SendBody,
+  SendOutcome,
+  SlotCommit,
+} from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import type { CommitSlots } from './commit-slots.js'
 import { isOpenToNewNames, isWithinFairShare, type SeniorityOf } from './fair-share.js'
@@ -14,6 +19,7 @@ import {
   commitSlotKeysOf,
   randomFirstPosition,
   roundUpToDay,
+  type WinningCommit,
 } from './message-traces.js'
 import type { MailboxSettings } from './settings.js'
 import { evictionCandidatesMax, mailboxFullRetryMs } from './settings.js'
@@ -63,11 +69,6 @@ const fullReason =
 interface EarlierRow {
   readonly receiptHash: Uint8Array
   readonly untilMs: number
-}
-
-interface WinnerRow {
-  readonly messageId: Uint8Array
-  readonly envelope: Uint8Array
 }
 
 export interface StorageDeps {
@@ -126,11 +127,14 @@ export class MessageStorage {
   }
 
   /**
-   * Returns the envelope of the commit in a slot, or undefined if the slot is free.
+   * Returns the commit in a slot, or undefined if the slot is free.
    * @throws RefusedError `superseded`
    */
-  readCommit(recipient: string, order: CommitOrder): Uint8Array | undefined {
-    return this.#findCommitSlotConflict(commitSlotKeysOf(recipient, order))?.envelope
+  readCommit(recipient: string, order: CommitOrder): SlotCommit | undefined {
+    const winner = this.#findWinner(commitSlotKeysOf(recipient, order))
+    if (winner === undefined) return undefined
+    const { envelope, takenAtMs } = winner
+    return { envelope: asPlainUint8Array(envelope), ...(takenAtMs && { takenAtMs }) }
   }
 
   /**
@@ -154,7 +158,8 @@ export class MessageStorage {
     if (!this.#makeSpace(recipient, totalsOfMessage(bytes, isByStranger), nowMs)) {
       if (keys === undefined) throw new RefusedError('mailbox-full', fullReason, mailboxFullRetryMs)
       // A full mailbox must not stop the changes of its owner's groups. The owner finds the commit in the log.
-      this.#deps.finished.keepUndeliveredCommit(message, keys, untilMs)
+      const takenAtMs = nowMs + (options.leadMs ?? 0)
+      this.#deps.finished.keepUndeliveredCommit({ ...message, takenAtMs }, keys, untilMs)
       return { outcome: { outcome: 'stored', untilMs }, arrivals: [] }
     }
     this.#deps.finished.deleteTrace(recipient, message.messageId)
@@ -180,18 +185,22 @@ export class MessageStorage {
   #findCommitSlotConflict(
     keys: CommitSlotKeys,
   ): Extract<SendOutcome, { outcome: 'conflict' }> | undefined {
-    const row = this.#statements.inOrder.get(keys.key) ?? this.#deps.places.winner(keys)
-    if (row === undefined) return undefined
-    if (row === 'taken') {
-      const reason = 'Another change of this group came first, and is no longer available.'
-      throw new RefusedError('superseded', reason)
-    }
-    const { messageId, envelope } = row
+    const winner = this.#findWinner(keys)
+    if (winner === undefined) return undefined
+    const { messageId, envelope } = winner
     return {
       outcome: 'conflict',
       messageId: asPlainUint8Array(messageId),
       envelope: asPlainUint8Array(envelope),
     }
+  }
+
+  /** @throws RefusedError `superseded` if the winning commit is no longer kept */
+  #findWinner(keys: CommitSlotKeys): WinningCommit | undefined {
+    const winner = this.#statements.inOrder.get(keys.key) ?? this.#deps.places.winner(keys)
+    if (winner !== 'taken') return winner
+    const reason = 'Another change of this group came first, and is no longer available.'
+    throw new RefusedError('superseded', reason)
   }
 
   #assertNodeHasSpace(recipient: string, more: number): void {
@@ -348,9 +357,9 @@ function prepareStatements(sql: Database.Database) {
     extend: sql.prepare<[number]>(
       `UPDATE messages SET expires_at_ms = stored_at_ms + ${welcomeRetentionMs} WHERE message = ?`,
     ),
-    inOrder: sql.prepare<[Uint8Array], WinnerRow>(
-      `SELECT message_id AS messageId, envelope FROM messages JOIN envelopes USING (message)
-       WHERE order_key = ?`,
+    inOrder: sql.prepare<[Uint8Array], WinningCommit>(
+      `SELECT message_id AS messageId, envelope, stored_at_ms + lead_ms AS takenAtMs
+       FROM messages JOIN envelopes USING (message) WHERE order_key = ?`,
     ),
     insert: sql.prepare(
       `INSERT INTO messages (recipient, message_id, receipt_hash, bytes, stored_at_ms, expires_at_ms,

@@ -41,8 +41,8 @@ export const answerReadCommit: Handler<'read-commit'> = (
   { recipient, order },
 ) => {
   const { mailboxes, home } = messages
-  const envelope = mailboxes.readCommit(recipient, order)
-  if (envelope === undefined && !home.isHomeOf(home.registration(recipient)))
+  const commit = mailboxes.readCommit(recipient, order)
+  if (commit === undefined && !home.isHomeOf(home.registration(recipient)))
     throw notHomeError('This node is not a home node of this name.')
-  return { kind: 'read-commit', envelope }
+  return { kind: 'read-commit', commit }
 }

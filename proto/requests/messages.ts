@@ -148,10 +148,17 @@ export interface DeviceKeyPackage {
   readonly isLastResort: boolean
 }
 
+/** The commit that occupies a slot. */
+export interface SlotCommit {
+  readonly envelope: Uint8Array
+  /** When the commit took the slot, by the node's clock. It is unknown for a commit that an older version has kept. */
+  readonly takenAtMs?: number
+}
+
 export type MessageResponseBody =
   | ({ readonly kind: 'send' } & SendOutcome)
-  /** `envelope` is undefined if the slot is free. */
-  | { readonly kind: 'read-commit'; readonly envelope: Uint8Array | undefined }
+  /** `commit` is undefined if the slot is free. */
+  | { readonly kind: 'read-commit'; readonly commit: SlotCommit | undefined }
   | {
       readonly kind: 'fetch'
       readonly messages: readonly WaitingMessage[]
@@ -317,7 +324,7 @@ export function messageResponseToWire(body: MessageResponseBody): ResponseFields
     case 'send':
       return { send: sendOutcomeToWire(body) }
     case 'read-commit':
-      return { readCommit: { envelope: body.envelope ?? new Uint8Array() } }
+      return { readCommit: body.commit ?? {} }
     case 'fetch':
       return {
         fetch: { messages: [...body.messages], waiting: body.waiting, more: body.more },
@@ -357,13 +364,7 @@ function sendOutcomeToWire(body: SendOutcome): wire.SendAnswer.$Properties {
  */
 export function readMessageResponse(one: wire.Response): MessageResponseBody | undefined {
   if (one.send) return { kind: 'send', ...readSendOutcome(one.send) }
-  if (one.readCommit) {
-    const { envelope } = one.readCommit
-    return {
-      kind: 'read-commit',
-      envelope: envelope?.length ? expectValidEnvelopeSize(envelope) : undefined,
-    }
-  }
+  if (one.readCommit) return { kind: 'read-commit', commit: readSlotCommit(one.readCommit) }
   if (one.fetch) {
     const messages = (one.fetch.messages ?? []).map(readWaitingMessage)
     if (messages.some(({ place }, i) => i > 0 && place <= (messages[i - 1]?.place ?? 0))) {
@@ -395,6 +396,12 @@ export function readMessageResponse(one: wire.Response): MessageResponseBody | u
     }
   }
   return undefined
+}
+
+function readSlotCommit(one: wire.ReadCommitAnswer.$Properties): SlotCommit | undefined {
+  if (!one.envelope?.length) return undefined
+  const takenAtMs = expectSafeInteger(one.takenAtMs, 'Time of a commit')
+  return { envelope: expectValidEnvelopeSize(one.envelope), ...(takenAtMs > 0 && { takenAtMs }) }
 }
 
 function readSendOutcome(one: wire.SendAnswer.$Properties): SendOutcome {

@@ -11,6 +11,7 @@ import { openMailboxDatabase } from '../../node/mailboxes/database.js'
 import { roundUpToHour } from '../../node/mailboxes/message-traces.js'
 import { defaultMailboxSettings } from '../../node/mailboxes/settings.js'
 import { defaultOutboxLimits, openOutbox } from '../../node/relay/outbox.js'
+import { uint64BigEndianBytes } from '../../proto/basics/bytes.js'
 import { matches } from '../support/matches.js'
 import { repositoryFile } from '../support/vectors.js'
 import { temporaryDirectory } from './support/directory.js'
@@ -160,6 +161,23 @@ t.test(
     t.strictSame(second.outcome, { outcome: 'conflict', messageId, envelope })
   },
 )
+
+t.test('keeps the time at which a commit took its slot, and stores it encrypted', async (t) => {
+  const box = openTestMailboxes(t, { settings: { messagesPerName: 1 } })
+  const leadMs = 3 * dayMs
+  const [fetched, undelivered] = [messageTo('ada'), messageTo('ada')]
+  const read = (epoch: number) => box.mailboxes.readCommit('ada', { group: orderGroup, epoch })
+  await box.store(fetched, { order: { group: orderGroup, epoch: 1 }, leadMs })
+  await box.store(undelivered, { order: { group: orderGroup, epoch: 2 }, leadMs })
+  const takenAtMs = startMs + leadMs
+  const expected = [fetched, undelivered].map(({ envelope }) => ({ envelope, takenAtMs }))
+  t.strictSame([read(1), read(2)], expected)
+  await box.mailboxes.acknowledge('ada', phone, [fetched.messageId])
+  await box.sweepAll()
+  box.reopen()
+  t.strictSame([read(1), read(2)], expected)
+  t.notOk(box.holds(uint64BigEndianBytes(takenAtMs).subarray(2)))
+})
 
 t.test('a queue reveals neither how many messages arrived nor when', async (t) => {
   const box = openTestMailboxes(t)

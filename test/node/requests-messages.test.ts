@@ -141,7 +141,7 @@ t.test(
     })
     t.equal(await codeOf(ask(sendTo('ada', { order: { ...order, epoch: 2 } }))), 'not-home')
     const read = { kind: 'read-commit', recipient: 'ada', order } as const
-    t.equal(expectKind(await ask(read), 'read-commit').envelope?.length, 1_400)
+    t.equal(expectKind(await ask(read), 'read-commit').commit?.envelope.length, 1_400)
     t.equal(await codeOf(ask({ ...read, order: { ...order, epoch: 2 } })), 'not-home')
   },
 )

@@ -523,8 +523,12 @@ export const responses: Record<string, ResponseBody> = {
       { kind: 'status', state },
     ]),
   ),
-  'occupied slot': { kind: 'read-commit', envelope },
-  'free slot': { kind: 'read-commit', envelope: undefined },
+  'occupied slot': { kind: 'read-commit', commit: { envelope } },
+  'occupied slot with its time': {
+    kind: 'read-commit',
+    commit: { envelope, takenAtMs: 1_800_000_000_000 },
+  },
+  'free slot': { kind: 'read-commit', commit: undefined },
   'refusal with a reason': {
     kind: 'refusal',
     code: 'unknown-name',

@@ -58,6 +58,8 @@ for (const version of newerVersions) {
       const { outcome } = await commitAt(epoch)
       const winner = outcome.outcome === 'conflict' ? bytesToHex(outcome.messageId) : undefined
       t.equal(winner, bytesToHex(numbered(5 + epoch).messageId), `epoch ${epoch} has its commit`)
+      const read = box.mailboxes.readCommit('ada', { group: orderGroup, epoch })
+      t.strictSame(read?.envelope, numbered(5 + epoch).envelope)
     }
 
     const outbox = openOutbox(database, defaultOutboxLimits)

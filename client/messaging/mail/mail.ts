@@ -10,6 +10,7 @@ import type {
   CommitOrder,
   DeliveryState,
   DeviceKeyPackage,
+  SlotCommit,
 } from '../../../proto/requests/messages.js'
 import type { RingPlace } from '../../../proto/requests/push.js'
 import type { Signer } from '../../../proto/signatures/signatures.js'
@@ -89,8 +90,8 @@ export type OrderedPostResult =
   /** Another commit already holds this slot. The answer carries its envelope. */
   | { readonly outcome: 'conflict'; readonly messageId: Uint8Array; readonly envelope: Uint8Array }
 
-/** The content of a commit slot: the envelope of its commit, or why there is none. */
-export type SlotContent = Uint8Array | 'free' | 'evicted' | 'unsupported'
+/** The content of a commit slot: its commit, or why there is none. */
+export type SlotContent = SlotCommit | 'free' | 'evicted' | 'unsupported'
 
 /** An envelope from our mailbox, or directly from a contact. */
 export interface ReceivedEnvelope {

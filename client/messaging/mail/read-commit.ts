@@ -19,7 +19,7 @@ export function readCommit(
       if (!node.servesCommitLog) return 'unsupported'
       try {
         const request = { kind: 'read-commit', recipient: creator, order } as const
-        return (await lane.federation.ask(node.address, request, share)).body.envelope ?? 'free'
+        return (await lane.federation.ask(node.address, request, share)).body.commit ?? 'free'
       } catch (error) {
         if (isRefusedFor(error, 'superseded')) return 'evicted'
         throw error

@@ -17,7 +17,7 @@ import {
   type Roles,
 } from '../mls/roles.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { unlistedTrustMs } from '../runtime/timings.js'
+import { commitClockSkewMsMax, unlistedTrustMs } from '../runtime/timings.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 import {
@@ -114,6 +114,23 @@ export function isCommitAllowed(
     if (commit.isMove) requireAdminLookups(deps, group)
     return isAdminSuccessor(deps, reading, group, commit.sender, atMs, earliestRemovalMs)
   })
+}
+
+/**
+ * Whether a commit that is allowed now was forbidden at a time, by a node's clock, because the events that justify it came later.
+ * @throws LookupNeeded
+ */
+export function isPrematureAt(
+  deps: MessengerDeps,
+  reading: RowReader,
+  group: GroupRow,
+  commit: CommitSummary,
+  atMs: number,
+): boolean {
+  return (
+    isCommitAllowed(deps, reading, group, commit) &&
+    !isCommitAllowed(deps, reading, group, commit, atMs + commitClockSkewMsMax)
+  )
 }
 
 /**

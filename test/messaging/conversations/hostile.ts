@@ -4,6 +4,7 @@ import { backgroundDeadline } from '../../../client/core/deadlines.js'
 import { type Content, encodeContent } from '../../../client/messaging/content/content.js'
 import { encodeInner } from '../../../client/messaging/content/inner-message.js'
 import { sealEnvelope } from '../../../client/messaging/envelope/envelope.js'
+import { nextSlot } from '../../../client/messaging/groups/commits/commit-slots.js'
 import {
   createPendingMlsCommit,
   type MembershipChange,
@@ -149,7 +150,7 @@ export async function forgeGroup(
 /**
  * Stops the device's own client, and makes a commit that removes the devices of `remove` and adds an unlisted device under the
  * name `plant`. The victims get the commit, and no Welcome is sent. With `isPosted`, the commit takes its slot and goes to
- * all mailboxes.
+ * all mailboxes. With `isInNextSlot`, it passes over the first slot of its epoch.
  */
 export async function forgeCommit(
   device: Device,
@@ -159,14 +160,16 @@ export async function forgeCommit(
     remove,
     plant,
     isPosted,
+    isInNextSlot,
     ...change
   }: Omit<MembershipChange, 'remove'> & {
     readonly remove?: string
     readonly plant?: string
     readonly isPosted?: boolean
+    readonly isInNextSlot?: boolean
   },
 ): Promise<void> {
-  await device.messenger.close()
+  if (device.isAlive) await device.messenger.close()
   const { world } = device
   const nowMs = world.clock.nowMs()
   const engine = await engineOf(device)
@@ -175,7 +178,8 @@ export async function forgeCommit(
     (await device.memory.get('states', key))?.state ?? new Uint8Array(),
   )
   const { members, roles, creatorName, sequencerNodeKey } = describeGroup(group)
-  const order = await nextCommitOrder(engine, group)
+  const first = await nextCommitOrder(engine, group)
+  const order = isInNextSlot ? nextSlot(first) : first
   const { publicKey } = await deriveEpochKeyPair(engine, group)
   const options = { nowMs, lifetimeMs: 30 * 86_400_000, isLastResort: false }
   const planted = plant && (await makeKeyPackage(await engineOf(new Device(world, plant)), options))

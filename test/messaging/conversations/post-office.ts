@@ -424,8 +424,13 @@ export class PostOffice extends OfficeSettings {
     this.slotReads++
     try {
       const winner = this.#winnerOf(`${bytesToHex(node)}/${bytesToHex(group)}/${epoch}`)
-      if (winner === undefined) this.#expectHome(creator, node)
-      return winner?.envelope ?? 'free'
+      if (winner)
+        return {
+          envelope: winner.envelope,
+          takenAtMs: this.#stored.get(letterKey(winner))?.storedAtMs,
+        }
+      this.#expectHome(creator, node)
+      return 'free'
     } catch (error) {
       if (isRefusedFor(error, 'superseded')) return 'evicted'
       throw error

@@ -1,21 +1,11 @@
 /** Tests a device whose full mailbox has refused a commit, while the sequencer is away. */
 import t, { type Test } from 'tap'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { createClub } from './club.js'
 import { createSettledGroup, day, hour, minute } from './gaps.js'
-import { closeAtEnd, pretendAdmin } from './hostile.js'
-import { createWorld, type Device, openUser, type World } from './people.js'
+import { closeAtEnd } from './hostile.js'
+import { createWorld, type Device, openUser } from './people.js'
+import { addStandbyNode, standby } from './standby-node.js'
 import { closeAll, epochOf, queueChange, updateLeaf } from './three-members.js'
-
-const standby = new Uint8Array(32).fill(201)
-
-/** Gives Alice a second home node, and returns her first one, which is the sequencer. */
-function addStandbyNode({ office }: World): Uint8Array {
-  const [sequencer = new Uint8Array()] = office.registered('alice').homeNodes
-  office.keepCommitLog()
-  office.setHomeNodes('alice', [sequencer, standby])
-  return sequencer
-}
 
 for (const count of [1, 3]) {
   t.test(`a direct message is shown within five minutes after ${count} commits`, async (t) => {
@@ -119,64 +109,4 @@ t.test('the sequencer undoes a false copy when it is back', async (t) => {
   await clock.pass(hour)
   t.equal(await epochOf(bob), falseEpoch)
   t.strictSame(await bob.texts(key), ['Waiting'])
-})
-
-for (const { source, isSequencerOff = false, awayMs = 7 * hour } of [
-  { source: 'its copy', isSequencerOff: true },
-  { source: 'its copy, after a long absence', isSequencerOff: true, awayMs: 20 * day },
-  { source: 'the slot that his own commit loses' },
-  { source: 'the log, after a long absence', awayMs: 20 * day },
-]) {
-  t.test(`a member does not follow a premature takeover from ${source}`, async (t) => {
-    const { world, clock, office, alice, bob, carol, dave, key, replaceDevice, reads } =
-      await createClub(t)
-    const sequencer = addStandbyNode(world)
-    await clock.pass(7 * hour)
-    await pretendAdmin(bob, key)
-    await bob.messenger.changeRoles(key, { demote: ['alice'] })
-    await clock.pass(10 * minute)
-    await closeAll([bob, dave])
-    office.full.add('dave')
-    await alice.messenger.changeRoles(key, { promote: ['carol'] })
-    await clock.pass(hour)
-    // The loss of Alice's device would now justify the takeover.
-    const replacement = await replaceDevice(alice)
-    office.setHomeNodes('alice', [sequencer, standby])
-    await clock.pass(awayMs)
-    office.full.clear()
-    if (isSequencerOff) {
-      office.silentNodes.add(bytesToHex(sequencer))
-      await carol.messenger.sendGroup(key, 'Waiting')
-      await clock.pass(minute)
-    } else await queueChange(dave, key, { want: 'refresh', name: 'dave' })
-    // No member's answer may overtake what Dave reads at the nodes.
-    await closeAll([carol, replacement])
-    await dave.open()
-    await clock.pass(hour)
-    const adminsOn = (one: Device) => one.messenger.conversation(key)?.roles?.admins
-    t.strictSame(adminsOn(dave), ['alice'])
-    office.silentNodes.clear()
-    await clock.pass(hour)
-    t.strictSame(adminsOn(dave), ['alice'])
-    for (const one of [carol, replacement]) await one.open()
-    await clock.pass(3 * hour)
-    t.strictSame(adminsOn(dave), ['alice', 'carol'])
-    t.ok(await reads(dave, carol))
-  })
-}
-
-t.test('a member who has missed a true takeover rejoins while the sequencer is off', async (t) => {
-  const { world, clock, office, alice, bob, carol, dave, key, reads } = await createClub(t)
-  const sequencer = addStandbyNode(world)
-  await clock.pass(7 * hour)
-  await dave.messenger.close()
-  await alice.messenger.leave(key)
-  await clock.pass(20 * day)
-  t.strictSame(carol.messenger.conversation(key)?.roles?.admins, ['bob'])
-  office.silentNodes.add(bytesToHex(sequencer))
-  await bob.messenger.close()
-  await dave.open()
-  await clock.pass(7 * hour)
-  t.strictSame(dave.messenger.conversation(key)?.roles?.admins, ['bob'])
-  t.ok(await reads(dave, carol))
 })

@@ -138,7 +138,9 @@ t.test('delivers an envelope, and lets the sender query its state', async (t) =>
     outcome: 'conflict',
     messageId: testEnvelope('bob', 2).messageId,
   })
-  t.strictSame(await read('bob'), testEnvelope('bob', 2).envelope)
+  const { envelope, takenAtMs } = await read('bob')
+  t.strictSame(envelope, testEnvelope('bob', 2).envelope)
+  t.ok(takenAtMs > 0, 'the node states when the commit took the slot')
   const reason = { code: 'name-not-registered', name: 'carol' }
   t.strictSame(await read('carol').catch((error) => error.details.refusal.reason), reason)
   await t.rejects(mail.post(testEnvelope('carol', 1), within()), { code: 'unknown-name' })

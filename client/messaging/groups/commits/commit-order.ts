@@ -12,6 +12,7 @@ import { openEnvelope } from '../../envelope/envelope.js'
 import { dropUnsettledCommitRows, saveMlsStateAndRow } from '../../membership/group-states.js'
 import { possibleMembersWithoutDevice } from '../../membership/membership.js'
 import { dropPendingChanges } from '../../membership/pending-changes.js'
+import { isConditionalCommit } from '../../membership/permissions.js'
 import { createPendingMlsCommit, type MembershipChange } from '../../mls/committing.js'
 import { deriveEpochKeyPair } from '../../mls/epoch-key.js'
 import { decodeGroup, encodeGroup, type MlsGroupHandle } from '../../mls/group.js'
@@ -140,6 +141,7 @@ export async function unconfirmedCommitOf(
     before,
     isHeld,
     ...(isSelfRenewed && { isRenewal: true }),
+    ...(isConditionalCommit(deps, row, summary) && { isConditional: true }),
     isOwn: false,
     isLeafUpdate: summary.added.length + summary.removed.length === 0,
     ...(summary.isMove && { movedFrom: { creator: row.creator, sequencer: row.sequencer } }),

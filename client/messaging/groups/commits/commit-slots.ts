@@ -8,13 +8,19 @@ import { sha256OfParts } from '../../../../proto/signatures/sha256.js'
 import { ClientError } from '../../../core/errors.js'
 import type { OrderedPostResult, SlotContent } from '../../mail/mail.js'
 import { rowForState } from '../../membership/group-states.js'
-import { isCommitAllowed, isConditionalCommit } from '../../membership/permissions.js'
+import {
+  isCommitAllowed,
+  isConditionalCommit,
+  isPrematureAt,
+} from '../../membership/permissions.js'
 import { decodeGroup } from '../../mls/group.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
+import type { CommitSummary } from '../../mls/roles.js'
 import { commitSlotsMax } from '../../runtime/limits.js'
 import { type MessengerDeps, newRequestDeadline } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
+import type { Transaction } from '../../store/transactions.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { askSequencer, postToSequencer } from './ask-sequencer.js'
@@ -54,14 +60,11 @@ export async function claimSlot(
       ordered.outcome === 'conflict' && !equalBytes(ordered.messageId, commit.messageId)
     const verdict =
       isOther && group.roles
-        ? await judgeSlotCommitAgainstRoles(deps, group, commit, ordered.envelope)
+        ? await judgeSlot(deps, group, commit, order, ordered.envelope)
         : 'counts'
+    if (verdict !== 'forbidden')
+      return { ...ordered, isLater: slot > 0, isDisputed: verdict === 'disputed' }
     order = nextSlot(order)
-    if (verdict === 'forbidden') continue
-    const isDisputed =
-      verdict === 'disputed' ||
-      (verdict === 'conditional' && typeof (await readSlot(deps, group, order)) !== 'string')
-    return { ...ordered, isLater: slot > 0, isDisputed }
   }
   throw new ClientError('refused', 'A member blocks all changes. An admin can recreate the group.')
 }
@@ -90,38 +93,74 @@ export function readSlot(
   )
 }
 
-/**
- * Whether the commit in a slot breaks the group's roles. It is judged on a copy of the state that our commit was made
- * for.
- * @returns `conditional` if it is allowed now, but may have been premature when it took the slot.
- */
-function judgeSlotCommitAgainstRoles(
+/** Decides whether the commit that has won a slot against ours counts under the group's roles. */
+async function judgeSlot(
   deps: MessengerDeps,
   group: GroupRow,
   commit: PendingCommitRow | UnprovenCommitRow,
+  slot: CommitOrder,
   envelope: Uint8Array,
-): Promise<'counts' | 'conditional' | 'forbidden' | 'disputed'> {
-  return stepWithLookups(deps, async (transaction) => {
-    const bytes =
-      'before' in commit ? commit.before : (await transaction.get('states', group.key))?.state
-    if (bytes === undefined) return 'counts'
-    const state = decodeGroup(deps.engine, bytes)
-    const before = rowForState(group, state)
-    const winner = await openWinningCommit(deps, state, group.creator, envelope)
-    // Another member may have offered the same commit, and it has been judged already.
-    if (before.roles === undefined || winner === undefined || equalBytes(winner, commit.commit))
-      return 'counts'
-    const received = await decryptAndVerifyMessage(deps.engine, state, winner)
+): Promise<'counts' | 'forbidden' | 'disputed'> {
+  const isApplied = 'before' in commit
+  const verdict = await stepWithLookups(deps, async (transaction) => {
+    const winner = await openWinner(deps, transaction, group, commit, envelope)
+    if (winner === undefined) return 'counts'
+    const { before, summary, isOffered } = winner
+    if (isOffered) return 'conditional'
     // The author of the commit that we offer has passed over this slot, so the facts of that time count.
-    const atMs = 'before' in commit ? commit.arrivedAtMs : undefined
-    if (received.kind !== 'commit') return 'counts'
-    const isAllowed = isCommitAllowed(deps, transaction, before, received.summary, atMs)
-    if ('before' in commit || !isConditionalCommit(deps, before, received.summary))
-      return isAllowed ? 'counts' : 'forbidden'
+    const atMs = isApplied ? commit.arrivedAtMs : undefined
+    const isAllowed = isCommitAllowed(deps, transaction, before, summary, atMs)
+    if (!isConditionalCommit(deps, before, summary)) return isAllowed ? 'counts' : 'forbidden'
     if (isAllowed) return 'conditional'
     const isUnsure =
       isUnconfirmedAfterAbsence(transaction, group.key) ||
       isMissingCommits(deps, transaction, group.key)
-    return isUnsure ? 'disputed' : 'forbidden'
+    return isUnsure && !isApplied ? 'disputed' : 'forbidden'
   })
+  if (verdict !== 'conditional') return verdict
+  if (typeof (await readSlot(deps, group, nextSlot(slot))) === 'string') return 'counts'
+  // Any member can fill the next slot, so only the sequencer's time shows that the members were right to pass over this one.
+  const content = await readSlot(deps, group, slot)
+  const takenAtMs = typeof content === 'string' ? undefined : content.takenAtMs
+  const wasPremature =
+    takenAtMs !== undefined &&
+    (await stepWithLookups(deps, async (transaction) => {
+      const winner = await openWinner(deps, transaction, group, commit, envelope)
+      return winner && isPrematureAt(deps, transaction, winner.before, winner.summary, takenAtMs)
+    }))
+  if (wasPremature) return 'forbidden'
+  return isApplied ? 'counts' : 'disputed'
+}
+
+interface Winner {
+  /** The group in the epoch of the slot. */
+  readonly before: GroupRow
+  readonly summary: CommitSummary
+  /** Whether it is the commit that we offer, from another member's claim. */
+  readonly isOffered: boolean
+}
+
+/**
+ * Opens the commit in a slot, on a copy of the state that our commit was made for.
+ * @returns Undefined if the roles have nothing to decide about it.
+ */
+async function openWinner(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+  commit: PendingCommitRow | UnprovenCommitRow,
+  envelope: Uint8Array,
+): Promise<Winner | undefined> {
+  const bytes =
+    'before' in commit ? commit.before : (await transaction.get('states', group.key))?.state
+  if (bytes === undefined) return undefined
+  const state = decodeGroup(deps.engine, bytes)
+  const before = rowForState(group, state)
+  const message = await openWinningCommit(deps, state, group.creator, envelope)
+  if (before.roles === undefined || message === undefined) return undefined
+  const isOffered = equalBytes(message, commit.commit)
+  // That commit was judged when it arrived. Only the time of a conditional one is still open.
+  if (isOffered && !('before' in commit && commit.isConditional)) return undefined
+  const received = await decryptAndVerifyMessage(deps.engine, state, message)
+  return received.kind === 'commit' ? { before, summary: received.summary, isOffered } : undefined
 }

@@ -48,7 +48,7 @@ export async function offerCommitCopies(
     try {
       const content = await readSlotAtNode(deps, group, slot, node)
       if (typeof content === 'string') continue
-      if (await stepWithLookups(deps, (transaction) => accept(transaction, content, node)))
+      if (await stepWithLookups(deps, (transaction) => accept(transaction, content.envelope, node)))
         return true
     } catch (error) {
       if (!deps.signal.aborted) rethrowIfFault(error)

@@ -210,7 +210,7 @@ async function readNextCommit(
     }
     const apply = (options: { readonly isLastSlot: boolean }) =>
       stepWithLookups(deps, (transaction) =>
-        applyFromLog(deps, transaction, group, content, options),
+        applyFromLog(deps, transaction, group, content.envelope, options),
       )
     let outcome = await apply({ isLastSlot: false })
     // The log has no times of arrival. A conditional commit may have been premature, and then the members have used the next slot.
