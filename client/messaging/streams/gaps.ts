@@ -10,7 +10,7 @@ import { storedRangesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs, strandedCheckMs } from '../runtime/timings.js'
 import type { StreamsRow } from '../store/rows/stream-rows.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { scheduleRequest } from './gap-requests.js'
 import { putJournalRow } from './journal.js'
 import {
@@ -95,16 +95,13 @@ export function recordHead(
   const row = streamsRowOf(transaction, key)
   const stream = streamOf(row, author)
   if (number <= stream.highest && stream.expectedFrom !== undefined) return
-  // `first` moves with each member who joins, so it may hide what the author has written to us as a founding member, or during our absence.
-  const isFounder = transaction.find('conversations', key)?.joinedEpoch === 1
-  const mayBeMoved =
-    (isFounder || hasJustReturned(deps, row)) &&
-    row.readers.some(({ name, joinedEpoch }) => name !== author.name && joinedEpoch !== undefined)
+  const isAllExpected =
+    isNewAndAllForUs(row, author) || mayFirstHideContents(deps, transaction, row, author)
   const highest = Math.max(stream.highest, number)
   putStream(deps, transaction, key, {
     ...stream,
     highest,
-    expectedFrom: stream.expectedFrom ?? (isNewAndAllForUs(row, author) || mayBeMoved ? 1 : first),
+    expectedFrom: stream.expectedFrom ?? (isAllExpected ? 1 : first),
   })
   if (isArriving && author.name === deps.name) scheduleStrandedCheck(deps, transaction, key, author)
   if (number <= stream.highest + (isArriving ? 1 : 0)) return
@@ -138,6 +135,24 @@ function isNewAndAllForUs(row: StreamsRow, author: Author): boolean {
     streamOf(row, author).highest === 0 &&
     findByDevice(row.readers, author.deviceKey)?.joinedEpoch !== undefined
   )
+}
+
+/**
+ * Whether contents below the `first` of a position may have been meant for us, as a founding member or during our absence.
+ * That number moves with each device that joins.
+ */
+function mayFirstHideContents(
+  deps: MessengerDeps,
+  reading: RowReader,
+  row: StreamsRow,
+  author: Author,
+): boolean {
+  const { kind, joinedEpoch } = reading.find('conversations', row.key) ?? {}
+  if (joinedEpoch !== 1 && !hasJustReturned(deps, row)) return false
+  // A direct conversation may have begun in a group whose Welcome has expired, and in which we have seen nobody join.
+  if (kind === 'pair' && reading.list('homeNodes').some(({ returnedAtMs }) => returnedAtMs))
+    return true
+  return row.readers.some((one) => one.name !== author.name && one.joinedEpoch !== undefined)
 }
 
 /**
