@@ -27,6 +27,7 @@ import { encryptApplicationMessage } from '../../../client/messaging/mls/message
 import { nextCommitOrder } from '../../../client/messaging/mls/order.js'
 import type { RoleClaim } from '../../../client/messaging/mls/roles.js'
 import { outgoingEnvelopeOf } from '../../../client/messaging/send/outgoing-envelopes.js'
+import { equalBytes } from '../../../proto/basics/bytes.js'
 import { portableSignatures } from '../../../proto/signatures/portable-signatures.js'
 import { Device, federationId } from './people.js'
 
@@ -148,9 +149,9 @@ export async function forgeGroup(
 }
 
 /**
- * Stops the device's own client, and makes a commit that removes the devices of `remove` and adds an unlisted device under the
+ * Stops the device's own client, and makes a commit that removes a device or a name and adds an unlisted device under the
  * name `plant`. The victims get the commit, and no Welcome is sent. With `isPosted`, the commit takes its slot and goes to
- * all mailboxes. With `isInNextSlot`, it passes over the first slot of its epoch.
+ * all mailboxes. With `isInNextSlot`, it passes over the first slot of its epoch. `copyAt` is a standby node that gets it too.
  */
 export async function forgeCommit(
   device: Device,
@@ -161,12 +162,14 @@ export async function forgeCommit(
     plant,
     isPosted,
     isInNextSlot,
+    copyAt,
     ...change
   }: Omit<MembershipChange, 'remove'> & {
-    readonly remove?: string
+    readonly remove?: string | Device
     readonly plant?: string
     readonly isPosted?: boolean
     readonly isInNextSlot?: boolean
+    readonly copyAt?: Uint8Array
   },
 ): Promise<void> {
   if (device.isAlive) await device.messenger.close()
@@ -185,7 +188,11 @@ export async function forgeCommit(
   const planted = plant && (await makeKeyPackage(await engineOf(new Device(world, plant)), options))
   const { commit, next } = await createPendingMlsCommit(engine, group, {
     add: planted ? [planted.package] : [],
-    remove: members.filter(({ name }) => name === remove).map(({ leafIndex }) => leafIndex),
+    remove: members
+      .filter(({ name, deviceKey }) =>
+        remove instanceof Device ? equalBytes(deviceKey, remove.signer.publicKey) : name === remove,
+      )
+      .map(({ leafIndex }) => leafIndex),
     claim: roles && { admins: roles.admins, rights: roles.rights, isFirst: false, requests: [] },
     ...change,
   })
@@ -208,8 +215,10 @@ export async function forgeCommit(
       receiptKey: random(32),
       envelope,
     })
-    if (name === creatorName) await mail.postInOrder(outgoing, order, sequencerNodeKey, deadline)
-    else await mail.post(outgoing, deadline).catch(ignoreRetiredName)
+    if (name !== creatorName) await mail.post(outgoing, deadline).catch(ignoreRetiredName)
+    else
+      for (const node of copyAt ? [sequencerNodeKey, copyAt] : [sequencerNodeKey])
+        await mail.postInOrder(outgoing, order, node, deadline)
   }
 }
 

@@ -2,9 +2,10 @@
 
 import type { CommitOrder } from '../../../../proto/requests/messages.js'
 import { loadMlsState } from '../../membership/group-states.js'
-import { isCommitAllowed, isConditionalCommit } from '../../membership/permissions.js'
+import { isCommitAllowed, isTakeover } from '../../membership/permissions.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import { nextCommitOrder } from '../../mls/order.js'
+import type { ReceivedCommit } from '../../mls/receive-commit.js'
 import { type MessengerDeps, rethrowIfFault } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
 import { standbyNodesOf } from '../../send/log-copies.js'
@@ -30,6 +31,18 @@ export function knownStandbyNodesOf(
   { key, creator, sequencer }: GroupRow,
 ): Uint8Array[] {
   return standbyNodesOf(mail.remembered(creator)?.addressee?.homeNodes ?? [], key, sequencer)
+}
+
+/**
+ * Whether a device could recover from following this copy, if the members have not. It cannot undo its own removal, and after a
+ * false takeover it would refuse the Welcome of the true admins.
+ */
+export function mayFollowCopy(
+  deps: MessengerDeps,
+  group: GroupRow,
+  commit: ReceivedCommit,
+): boolean {
+  return !commit.isSelfRemoved && !isTakeover(deps, group, commit.summary)
 }
 
 /**
@@ -77,9 +90,8 @@ export async function receiveCommitCopy(deps: MessengerDeps, group: GroupRow): P
       const state = await loadMlsState(deps, transaction, key)
       const message = await openWinningCommit(deps, state, creator, envelope)
       const received = message && (await decryptAndVerifyMessage(deps.engine, state, message))
-      if (!message || received?.kind !== 'commit' || received.isSelfRemoved) return false
-      // A copy has no time of arrival, so it may be a premature commit that the members have passed over.
-      if (isConditionalCommit(deps, row, received.summary)) return false
+      if (!message || received?.kind !== 'commit' || !mayFollowCopy(deps, row, received))
+        return false
       if (!isCommitAllowed(deps, transaction, row, received.summary)) return false
       transaction.put('waiting', {
         key: `${key}/commit-copy`,

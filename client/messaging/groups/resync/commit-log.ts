@@ -11,7 +11,6 @@ import {
   isAdmin,
   isCommitAllowed,
   isConditionalCommit,
-  isTakeover,
   wasCommitAllowed,
 } from '../../membership/permissions.js'
 import { removedAtMs } from '../../membership/removed-senders.js'
@@ -41,6 +40,7 @@ import { isLogLost, silenceAfter } from '../commits/sequencer-failover.js'
 import {
   firstSlotOf,
   knownStandbyNodesOf,
+  mayFollowCopy,
   offerCommitCopies,
   receiveCommitCopy,
 } from './commit-copies.js'
@@ -120,7 +120,7 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
   if (copy?.epoch === group.epoch && (await readFromCopies(deps, group, [copy.node]))) return
   let failures = 0
   let sinceMs: number | undefined
-  const outcome = await readNextCommit(deps, group).catch((error: unknown) => {
+  const verdict = await readNextCommit(deps, group).catch((error: unknown) => {
     if (!deps.signal.aborted) rethrowIfFault(error)
     const last = logReads.find(deps.transactions, key)
     const earlier = last?.epoch === group.epoch ? last : undefined
@@ -131,11 +131,9 @@ export async function runCommitLogRead(deps: MessengerDeps, key: string): Promis
       ? ('incomplete' as const)
       : ('unavailable' as const)
   })
-  if (outcome === undefined || deps.signal.aborted) return
-  const verdict = outcome === 'disputed' ? 'incomplete' : outcome
-  // The copy of a disputed slot has the same commit, and does not show that a member has passed over it.
-  const needsCopies = outcome !== 'disputed' && deps.transactions.find('resyncs', key) !== undefined
-  const standby = needsCopies ? await otherNodesToRead(deps, group, verdict, failures) : []
+  if (verdict === undefined || deps.signal.aborted) return
+  const isResyncing = deps.transactions.find('resyncs', key) !== undefined
+  const standby = isResyncing ? await otherNodesToRead(deps, group, verdict, failures) : []
   if (await readFromCopies(deps, group, standby)) return
   await deps.transactions.step(async (transaction) => {
     if (transaction.find('groups', key)?.epoch !== group.epoch) return
@@ -175,11 +173,11 @@ async function otherNodesToRead(
   return knownStandbyNodesOf(deps, group)
 }
 
-/** @returns Undefined if the group has changed, through this read or meanwhile, and `disputed` for a commit that may have been premature. */
+/** @returns Undefined if the group has changed, through this read or meanwhile. */
 async function readNextCommit(
   deps: MessengerDeps,
   group: GroupRow,
-): Promise<LogVerdict | 'disputed' | undefined> {
+): Promise<LogVerdict | undefined> {
   const first = await firstSlotOf(deps, group)
   if (first === undefined) return undefined
   for (let slot = first, count = 0; count < commitSlotsMax; slot = nextSlot(slot), count++) {
@@ -216,7 +214,7 @@ async function readNextCommit(
     // The log has no times of arrival. A conditional commit may have been premature, and then the members have used the next slot.
     if (outcome === 'conditional' && (await readSlot(deps, group, nextSlot(slot))) === 'free')
       outcome = await apply({ isLastSlot: true })
-    if (outcome === 'conditional') return 'disputed'
+    if (outcome === 'conditional') return 'incomplete'
     if (outcome !== 'forbidden') return outcome
   }
   return 'incomplete'
@@ -253,7 +251,8 @@ async function applyFromLog(
   if (message && (await resumeAbandonedCommit(deps, transaction, key, message))) return undefined
   const received = message && (await decryptAndVerifyMessage(deps.engine, state, message))
   if (received?.kind === 'own') await resyncIfRestored(deps, transaction, key, message)
-  if (received?.kind !== 'commit' || (copyAt && received.isSelfRemoved)) return 'incomplete'
+  if (received?.kind !== 'commit' || (copyAt && !mayFollowCopy(deps, row, received)))
+    return 'incomplete'
   const { summary, madeAtMs = 0 } = received
   const isAllowed =
     isCommitAllowed(deps, transaction, row, summary) ||
@@ -272,8 +271,6 @@ async function applyFromLog(
     return undefined
   // The note or registration that justified a commit may be gone, and passing over the commit would then split the group.
   if (isConditional && !(isAllowed && isLastSlot)) return 'conditional'
-  // After a false takeover, this device would refuse the Welcome of the true admins.
-  if (copyAt && isTakeover(deps, row, summary)) return 'conditional'
   // An admin's device that we cannot verify may be forged, and may then promote anybody.
   const isUnverified = ({ name, deviceKey }: Device): boolean =>
     isAdmin(row, name) && !deps.nameCache.isDeviceKnown(name, deviceKey)
