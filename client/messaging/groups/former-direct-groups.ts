@@ -7,7 +7,7 @@ import {
   isLaterGroup,
   surplusGroupsOf,
 } from '../membership/direct-group-order.js'
-import { mlsGroupRowKeysOf } from '../membership/group-states.js'
+import { activeGroupOf, mlsGroupRowKeysOf } from '../membership/group-states.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { restartDirectConversation } from '../send/resend.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
@@ -31,6 +31,15 @@ export function isWelcomeReplaced(
   conversation: string,
   welcome: DirectWelcome,
 ): boolean {
+  // A group in which the other name has no device must not displace one in which it has.
+  const active = activeGroupOf(reading, reading.find('conversations', conversation))
+  const { members, groupId } = welcome.description
+  if (
+    active &&
+    active.key !== bytesToHex(groupId) &&
+    members.every(({ name }) => name === deps.name)
+  )
+    return true
   const verdicts = otherGroupsOf(reading, conversation, welcome).map((group) =>
     isLaterGroup(deps, reading, welcome, group),
   )

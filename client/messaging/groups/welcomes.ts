@@ -92,7 +92,7 @@ export async function handleWelcome(
   const joined = await joinAndVerifyInviter(deps, transaction, welcome, own, arrivedAtMs)
   const description = typeof joined === 'string' ? undefined : describeGroup(joined.group)
   const before =
-    description && transaction.find('conversations', conversationKey(deps, description))
+    typeof joined === 'string' ? undefined : transaction.find('conversations', joined.conversation)
   if (description && !before && transaction.list('conversations').length >= conversationsMax)
     return false
   if (typeof joined !== 'string' && waitForRemoval(deps, transaction, joined, { hasWaited }))
@@ -158,11 +158,11 @@ async function acceptWelcome(
     : 'full'
   if (trust === 'none') return
   withdrawRequestsWithoutState(transaction, key)
-  const fault = findGroupFault(deps, description)
+  const fault = findGroupFault(deps, description, joined)
   if (fault !== undefined) return warnNotJoined(transaction, fault)
 
   const inviter = joined.inviter.name
-  const before = transaction.find('conversations', conversationKey(deps, description))
+  const before = transaction.find('conversations', joined.conversation)
   // Another name must neither plant the user's notes nor replace their keys.
   const isNotes = before
     ? isNotesToSelf(transaction, key, deps.name)
@@ -185,12 +185,7 @@ async function acceptWelcome(
     isUnwantedWelcome(deps, transaction, description, inviter, before)
   const createdAtMs = description.kind === 'pair' ? joined.createdAtMs : undefined
   const welcome = { description, inviter: joined.inviter, storedAtMs, createdAtMs }
-  const isSuperseded = isWelcomeReplaced(
-    deps,
-    transaction,
-    conversationKey(deps, description),
-    welcome,
-  )
+  const isSuperseded = isWelcomeReplaced(deps, transaction, joined.conversation, welcome)
   if (createdAtMs) creationTimes.put(transaction, key, { atMs: createdAtMs })
   const fresh = {
     isConfirmed: false,
@@ -201,7 +196,7 @@ async function acceptWelcome(
     ...(trust === 'full' && { inviter }),
   }
   if (before === undefined && isUnwanted) {
-    const conversation = conversationKey(deps, description)
+    const { conversation } = joined
     if (description.kind === 'pair' && known === undefined)
       await supersedeFormerGroups(deps, transaction, conversation, welcome)
     saveMlsStateAndRow(transaction, joined.group, { ...fresh, conversation })
@@ -241,6 +236,7 @@ async function acceptWelcome(
     ...conversationRowAfterJoin(
       deps,
       transaction,
+      joined.conversation,
       { ...description, creatorName: joined.founder ?? description.creatorName },
       inviter,
       isTrustedInvitation,
@@ -351,6 +347,8 @@ function hasOtherDevices({ name, engine }: MessengerDeps, { members }: GroupDesc
 }
 
 interface JoinedWith extends JoinResult {
+  /** The key of the conversation that the group belongs to. */
+  readonly conversation: string
   /**
    * The keys of devices that must be verified when they first send a message or are written to. See
    * `unchecked-members.ts`.
@@ -392,7 +390,8 @@ async function joinAndVerifyInviter(
       }
       return !nameCache.isDeviceKnown(name, deviceKey)
     }
-    return { ...joined, unchecked: members.filter(isUnchecked).map(({ deviceKey }) => deviceKey) }
+    const unchecked = members.filter(isUnchecked).map(({ deviceKey }) => deviceKey)
+    return { ...joined, conversation: conversationKey(deps, joined), unchecked }
   } catch (error) {
     if (error instanceof RefusedError) return error.message
     throw error
@@ -403,19 +402,21 @@ function warnNotJoined(transaction: Transaction, sentence: string): void {
   transaction.emitAfterCommit({ kind: 'warning', code: 'not-joined', sentence })
 }
 
-function conversationKey({ name }: MessengerDeps, description: GroupDescription): string {
-  if (description.kind === 'group') return bytesToHex(description.groupId)
-  return directConversationKey(
-    description.members.find((member) => member.name !== name)?.name ?? '',
-  )
+function conversationKey({ name }: MessengerDeps, { group, absentPeer }: JoinResult): string {
+  const { kind, groupId, members } = describeGroup(group)
+  if (kind === 'group') return bytesToHex(groupId)
+  return directConversationKey(members.find((one) => one.name !== name)?.name ?? absentPeer ?? '')
 }
 
 /** Returns the reason why the group is invalid and must not be joined, if any. */
 function findGroupFault(
   { name, engine }: MessengerDeps,
   description: GroupDescription,
+  { absentPeer }: JoinResult,
 ): string | undefined {
   const names = new Set(description.members.map((member) => member.name))
+  // A group without another name has only our own devices, so one of them has stated that name.
+  if (absentPeer !== undefined && names.size === 1 && names.has(name)) names.add(absentPeer)
   if (description.members.length > groupDevicesMax) return 'A group has too many devices.'
   if (description.kind === 'pair' && !(names.size === 2 && names.has(name))) {
     return 'A conversation of two is not of two names.'
@@ -429,12 +430,12 @@ function findGroupFault(
 function conversationRowAfterJoin(
   deps: MessengerDeps,
   transaction: Transaction,
+  key: string,
   description: GroupDescription,
   inviter: string,
   isTrustedInvitation: boolean,
 ): ConversationRow {
   const group = bytesToHex(description.groupId)
-  const key = conversationKey(deps, description)
   const before = transaction.find('conversations', key)
   // This includes the MLS groups of a direct conversation that the user has deleted.
   const others =

@@ -10,7 +10,7 @@ import { groupDevicesMax } from '../../../proto/limits.js'
 import { describeReason } from '../../../proto/reasons.js'
 import { expectAddProposalsValid } from './check-additions.js'
 import { encodeCommitData } from './commit-data.js'
-import { creationTimeExtension } from './creation-time.js'
+import { absentPeerExtension, creationTimeExtension } from './direct-group-info.js'
 import { CertificationUnknown, type DeviceMlsEngine } from './engine.js'
 import {
   decodeGroup,
@@ -55,6 +55,8 @@ export interface MembershipChange {
   readonly founder?: string
   /** When the group of a direct conversation was created. The Welcome states it. */
   readonly createdAtMs?: number | undefined
+  /** The other name of a direct conversation, if it has no device there after the commit. The Welcome states it. */
+  readonly absentPeer?: string
   /** The present time. The commit states it only if the group is movable. */
   readonly madeAtMs?: number
 }
@@ -112,6 +114,7 @@ async function createCommitFromState(
     authenticatedData: encodeCommitData(stated),
     groupInfoExtensions: [
       ...(change.createdAtMs ? [creationTimeExtension(change.createdAtMs)] : []),
+      ...(change.absentPeer ? [absentPeerExtension(change.absentPeer)] : []),
       ...(roles ? [{ extensionType: rolesType, extensionData: encodeRoles(roles) }] : []),
       ...(change.founder && hasMoved(Number(state.groupContext.epoch))
         ? [founderExtension(change.founder)]

@@ -32,7 +32,7 @@ import { decryptGroupInfo, decryptGroupSecrets } from 'ts-mls/welcome.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupIdBytes } from '../../../proto/limits.js'
-import { creationTimeIn } from './creation-time.js'
+import { absentPeerIn, creationTimeIn } from './direct-group-info.js'
 import { CertificationUnknown, type DeviceMlsEngine, isOwnLeaf, suiteName } from './engine.js'
 import { type Member, type MlsGroupHandle, memberAt } from './group.js'
 import { groupMetadataOf } from './group-metadata.js'
@@ -49,6 +49,8 @@ export interface JoinResult {
   readonly founder: string | undefined
   /** When the group of a direct conversation was created, according to the inviter. */
   readonly createdAtMs: number | undefined
+  /** The other name of a direct conversation that has none of its devices, according to the inviter. */
+  readonly absentPeer: string | undefined
 }
 
 /**
@@ -143,6 +145,7 @@ async function joinFromDecodedWelcome(
     inviter,
     founder,
     createdAtMs: creationTimeIn(groupInfo.extensions),
+    absentPeer: absentPeerIn(groupInfo.extensions),
   }
 }
 

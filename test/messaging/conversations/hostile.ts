@@ -44,7 +44,7 @@ export async function takeOver(
   conversation: string,
   { corrupts = false, isPosted = false } = {},
 ): Promise<Forger> {
-  await device.messenger.close()
+  if (device.isAlive) await device.messenger.close()
   const key = (await device.memory.get('conversations', conversation))?.groups[0] ?? ''
   const row = await device.memory.get('states', key)
   if (row === undefined) throw new Error(`${device.name} has no keys for ${conversation}.`)
@@ -238,7 +238,9 @@ function engineOf({ name, signer, world }: Device) {
 }
 
 export function closeAtEnd(t: { teardown(run: () => unknown): void }, ...devices: Device[]): void {
-  t.teardown(() => Promise.all(devices.map(({ messenger }) => messenger.close())))
+  t.teardown(() =>
+    Promise.all(devices.filter(({ isAlive }) => isAlive).map(({ messenger }) => messenger.close())),
+  )
 }
 
 /** Returns everything that the user sees of a conversation. */

@@ -109,6 +109,9 @@ export async function createPendingCommit(
     .filter((leaf) => isOnlyUnlisted(transaction, row, leaf))
     .map(({ leafIndex }) => leafIndex)
   const ended = changes.filter(({ want }) => want === 'end-membership').map(({ name }) => name)
+  const remaining = [...row.members.filter((leaf) => !remove.includes(leaf)), ...added]
+  const lacksPeer =
+    row.conversation.startsWith('@') && remaining.every(({ name }) => name === deps.name)
   const contents: MembershipChange = {
     ...(added.length > 0 && { add: added.map((one) => one.package) }),
     ...(remove.length > 0 && { remove: removed, unlisted }),
@@ -116,6 +119,7 @@ export async function createPendingCommit(
     ended,
     founder: founderOf(transaction, row),
     createdAtMs: creationTimes.find(transaction, key)?.atMs,
+    ...(lacksPeer && { absentPeer: row.conversation.slice(1) }),
   }
   const pending = await createSealedCommit(deps, transaction, row, group, contents)
   for (const { name } of added) pinOwnerKeyIfNewContact(deps, transaction, name)

@@ -1,0 +1,60 @@
+/** Tests a device that joins a direct conversation whose other name has lost all its devices in it. */
+import t, { type Test } from 'tap'
+import { countGapNotes, day, hour } from './gaps.js'
+import type { Device } from './people.js'
+import { recover } from './recover.js'
+import { createWalks } from './walks.js'
+
+/** Creates a direct conversation of Alice and Bob, who is then closed. */
+async function createChat(t: Test) {
+  const walks = await createWalks(t)
+  const { clock, alice, bob } = walks
+  await bob.messenger.send('alice', 'Hello')
+  await clock.pass(hour)
+  await alice.messenger.send('bob', 'Hello too')
+  await clock.pass(hour)
+  const groupOn = async ({ memory }: Device) =>
+    (await memory.all('groups')).find(({ conversation }) => conversation === '@alice')
+  return { ...walks, groupOn }
+}
+
+t.test('a new device joins once, and the conversation continues with both', async (t) => {
+  const { world, clock, alice, bob, addDevice, groupOn } = await createChat(t)
+  const recovered = await recover(t, world, alice)
+  await clock.pass(7 * hour)
+  const tablet = await addDevice('bob', bob)
+  await bob.messenger.checkContact('bob')
+  await clock.pass(7 * hour)
+  const { epoch, members } = await groupOn(bob)
+  t.strictSame(
+    members.map(({ name }) => name),
+    ['bob', 'bob'],
+  )
+  await clock.pass(2 * day)
+  t.equal((await groupOn(bob)).epoch, epoch, 'the tablet is not added again and again')
+  t.equal((await groupOn(tablet))?.epoch, epoch)
+  t.strictSame(tablet.warnings(), [])
+  await bob.messenger.accept('alice')
+  await tablet.messenger.send('alice', 'Back again?')
+  await clock.pass(hour)
+  await recovered.messenger.send('bob', 'Yes')
+  await clock.pass(hour)
+  for (const one of [bob, tablet]) {
+    t.strictSame((await one.texts('@alice')).slice(-2), ['Back again?', 'Yes'])
+    t.equal(await countGapNotes(one, '@alice'), 0)
+  }
+})
+
+t.test('a new device gets the messages since its listing from the other one', async (t) => {
+  const { world, clock, alice, bob, addDevice } = await createChat(t)
+  await bob.messenger.close()
+  const tablet = await addDevice('bob', bob)
+  await clock.pass(60_000)
+  await alice.messenger.send('bob', 'Last words')
+  await clock.pass(60_000)
+  await recover(t, world, alice)
+  await clock.pass(day)
+  await bob.open()
+  await clock.pass(7 * hour)
+  t.strictSame(await tablet.texts('@alice'), ['Last words'])
+})
