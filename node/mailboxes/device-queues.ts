@@ -35,6 +35,17 @@ export const fetchStatement = `SELECT place, message_id AS messageId, stored_at_
   FROM waiting CROSS JOIN messages USING (message) CROSS JOIN envelopes USING (message)
   WHERE queue = ? AND place > ? ORDER BY place LIMIT ${fetchedMessagesMax + 1}`
 
+/**
+ * Returns the calendar time at which a message was stored. Downtime only ever increases the lead, so if that was larger then
+ * than `leadMs` is now, the clock was wrong then.
+ */
+export function calendarTimeOf(
+  stored: { readonly storedAtMs: number; readonly leadMs: number },
+  leadMs: number,
+): number {
+  return stored.storedAtMs + Math.min(stored.leadMs, leadMs)
+}
+
 /** The queues of all devices. Methods that write must run inside a transaction. */
 export class DeviceQueues {
   readonly #statements: ReturnType<typeof prepareStatements>
@@ -75,9 +86,7 @@ export class DeviceQueues {
       more = messages.length === fetchedMessagesMax || (messages.length > 0 && bytes > bytesLimit)
       if (more) break
       const { place } = row
-      // Downtime only ever increases the lead. If the lead was larger when the message was stored, the clock was wrong
-      // then.
-      const storedAtMs = row.storedAtMs + Math.min(row.leadMs, leadMs)
+      const storedAtMs = calendarTimeOf(row, leadMs)
       const envelope = asPlainUint8Array(row.envelope)
       messages.push({ place, messageId: asPlainUint8Array(row.messageId), envelope, storedAtMs })
     }

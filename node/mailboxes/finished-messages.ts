@@ -182,12 +182,11 @@ export class FinishedMessages {
 
   /** Moves a commit that won a slot into the store of commit slots, so that the slot stays taken. */
   #keepCommitSlot(row: MessageRow, owner: number): void {
-    const { message, messageId, orderKey: key, orderSecret: secret, expiresAtMs } = row
+    const { message, orderKey: key, orderSecret: secret, expiresAtMs } = row
     if (key === null || secret === null) return
     const envelope = this.#statements.envelopeOf.get(message)
     if (envelope === undefined) return
-    const winner = { messageId, envelope, takenAtMs: row.storedAtMs + row.leadMs }
-    this.#deps.places.take(owner, { key, secret }, winner, expiresAtMs)
+    this.#deps.places.take(owner, { key, secret }, { ...row, envelope }, expiresAtMs)
   }
 
   /** Deletes the owner's oldest trace, and the one that is due first overall, if the respective limit is exceeded. */

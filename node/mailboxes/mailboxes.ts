@@ -167,8 +167,8 @@ export class Mailboxes {
    * Returns the envelope of the commit in a slot, or undefined if the slot is free.
    * @throws RefusedError `superseded`
    */
-  readCommit(recipient: string, order: CommitOrder): SlotCommit | undefined {
-    return readOrFault(() => this.#storage.readCommit(recipient, order))
+  readCommit(recipient: string, order: CommitOrder, leadMs = 0): SlotCommit | undefined {
+    return readOrFault(() => this.#storage.readCommit(recipient, order, leadMs))
   }
 
   /**

@@ -44,8 +44,9 @@ export function commitSlotKeysOf(recipient: string, { group, epoch }: CommitOrde
 export interface WinningCommit {
   readonly messageId: Uint8Array
   readonly envelope: Uint8Array
-  /** When the commit took its slot, in calendar time. Older versions did not keep it. */
-  readonly takenAtMs?: number
+  /** When the commit took its slot, in steady time, and the lead of calendar time then. Older versions kept neither. */
+  readonly storedAtMs?: number
+  readonly leadMs?: number
 }
 
 /** A winning commit as it is stored. The time is sealed apart, so that 0.3.0 can still read the commit. */
@@ -56,11 +57,11 @@ export interface SealedCommit {
 
 export function sealWinningCommit(
   secret: Uint8Array,
-  { messageId, envelope, takenAtMs }: WinningCommit,
+  { messageId, envelope, storedAtMs, leadMs = 0 }: WinningCommit,
 ): SealedCommit {
   return {
     sealed: seal(secret, [messageId, envelope]),
-    sealedTime: takenAtMs ? seal(secret, [uint64BigEndianBytes(takenAtMs)]) : null,
+    sealedTime: storedAtMs ? seal(secret, [storedAtMs, leadMs].map(uint64BigEndianBytes)) : null,
   }
 }
 
@@ -69,10 +70,14 @@ export function openWinningCommit(
   { sealed, sealedTime }: SealedCommit,
 ): WinningCommit {
   const opened = open(secret, sealed)
+  const time = sealedTime && open(secret, sealedTime)
   return {
     messageId: asPlainUint8Array(opened.subarray(0, messageIdBytes)),
     envelope: asPlainUint8Array(opened.subarray(messageIdBytes)),
-    ...(sealedTime && { takenAtMs: Number(open(secret, sealedTime).readBigUInt64BE()) }),
+    ...(time && {
+      storedAtMs: Number(time.readBigInt64BE(0)),
+      leadMs: Number(time.readBigInt64BE(8)),
+    }),
   }
 }
 

@@ -11,6 +11,7 @@ import type {
 } from '../../proto/requests/messages.js'
 import type { RelayedMessage } from '../../proto/requests/relay.js'
 import type { CommitSlots } from './commit-slots.js'
+import { calendarTimeOf } from './device-queues.js'
 import { isOpenToNewNames, isWithinFairShare, type SeniorityOf } from './fair-share.js'
 import { type FinishedMessages, type MessageRow, messageColumns } from './finished-messages.js'
 import type { KeptWelcomes } from './kept-welcomes.js'
@@ -128,12 +129,15 @@ export class MessageStorage {
 
   /**
    * Returns the commit in a slot, or undefined if the slot is free.
+   * @param leadMs How far calendar time is ahead of steady time now.
    * @throws RefusedError `superseded`
    */
-  readCommit(recipient: string, order: CommitOrder): SlotCommit | undefined {
+  readCommit(recipient: string, order: CommitOrder, leadMs: number): SlotCommit | undefined {
     const winner = this.#findWinner(commitSlotKeysOf(recipient, order))
     if (winner === undefined) return undefined
-    const { envelope, takenAtMs } = winner
+    const { envelope, storedAtMs } = winner
+    const takenAtMs =
+      storedAtMs && calendarTimeOf({ storedAtMs, leadMs: winner.leadMs ?? 0 }, leadMs)
     return { envelope: asPlainUint8Array(envelope), ...(takenAtMs && { takenAtMs }) }
   }
 
@@ -158,8 +162,8 @@ export class MessageStorage {
     if (!this.#makeSpace(recipient, totalsOfMessage(bytes, isByStranger), nowMs)) {
       if (keys === undefined) throw new RefusedError('mailbox-full', fullReason, mailboxFullRetryMs)
       // A full mailbox must not stop the changes of its owner's groups. The owner finds the commit in the log.
-      const takenAtMs = nowMs + (options.leadMs ?? 0)
-      this.#deps.finished.keepUndeliveredCommit({ ...message, takenAtMs }, keys, untilMs)
+      const commit = { ...message, storedAtMs: nowMs, leadMs: options.leadMs ?? 0 }
+      this.#deps.finished.keepUndeliveredCommit(commit, keys, untilMs)
       return { outcome: { outcome: 'stored', untilMs }, arrivals: [] }
     }
     this.#deps.finished.deleteTrace(recipient, message.messageId)
@@ -358,7 +362,7 @@ function prepareStatements(sql: Database.Database) {
       `UPDATE messages SET expires_at_ms = stored_at_ms + ${welcomeRetentionMs} WHERE message = ?`,
     ),
     inOrder: sql.prepare<[Uint8Array], WinningCommit>(
-      `SELECT message_id AS messageId, envelope, stored_at_ms + lead_ms AS takenAtMs
+      `SELECT message_id AS messageId, envelope, stored_at_ms AS storedAtMs, lead_ms AS leadMs
        FROM messages JOIN envelopes USING (message) WHERE order_key = ?`,
     ),
     insert: sql.prepare(

@@ -40,8 +40,8 @@ export const answerReadCommit: Handler<'read-commit'> = (
   _request,
   { recipient, order },
 ) => {
-  const { mailboxes, home } = messages
-  const commit = mailboxes.readCommit(recipient, order)
+  const { mailboxes, home, lead } = messages
+  const commit = mailboxes.readCommit(recipient, order, lead())
   if (commit === undefined && !home.isHomeOf(home.registration(recipient)))
     throw notHomeError('This node is not a home node of this name.')
   return { kind: 'read-commit', commit }

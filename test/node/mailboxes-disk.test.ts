@@ -166,7 +166,8 @@ t.test('keeps the time at which a commit took its slot, and stores it encrypted'
   const box = openTestMailboxes(t, { settings: { messagesPerName: 1 } })
   const leadMs = 3 * dayMs
   const [fetched, undelivered] = [messageTo('ada'), messageTo('ada')]
-  const read = (epoch: number) => box.mailboxes.readCommit('ada', { group: orderGroup, epoch })
+  const read = (epoch: number, presentLeadMs = 2 * leadMs) =>
+    box.mailboxes.readCommit('ada', { group: orderGroup, epoch }, presentLeadMs)
   await box.store(fetched, { order: { group: orderGroup, epoch: 1 }, leadMs })
   await box.store(undelivered, { order: { group: orderGroup, epoch: 2 }, leadMs })
   const takenAtMs = startMs + leadMs
@@ -176,7 +177,12 @@ t.test('keeps the time at which a commit took its slot, and stores it encrypted'
   await box.sweepAll()
   box.reopen()
   t.strictSame([read(1), read(2)], expected)
-  t.notOk(box.holds(uint64BigEndianBytes(takenAtMs).subarray(2)))
+  t.equal(
+    read(1, 0)?.takenAtMs,
+    startMs,
+    'the lead of a clock that has been corrected does not count',
+  )
+  t.notOk(box.holds(uint64BigEndianBytes(startMs).subarray(2)))
 })
 
 t.test('a queue reveals neither how many messages arrived nor when', async (t) => {

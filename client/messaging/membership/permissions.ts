@@ -17,7 +17,7 @@ import {
   type Roles,
 } from '../mls/roles.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { commitClockSkewMsMax, unlistedTrustMs } from '../runtime/timings.js'
+import { unlistedTrustMs } from '../runtime/timings.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
 import type { RowReader } from '../store/transactions.js'
 import {
@@ -103,8 +103,7 @@ export function isCommitAllowed(
   const conditions = conditionsOf(deps, group, commit)
   if (conditions === undefined) return false
 
-  const earliestRemovalMs = ({ name, deviceKey }: Device): number =>
-    reading.find('contacts', name)?.earliestRemovalMs?.[bytesToHex(deviceKey)] ?? 0
+  const earliestRemovalMs = (device: Device): number => earliestRemovalMsOf(reading, device)
   return conditions.every((condition) => {
     if (condition.kind === 'listed')
       return isNewDeviceOfMember(deps, reading, group, condition.device)
@@ -117,20 +116,34 @@ export function isCommitAllowed(
 }
 
 /**
- * Whether a commit that is allowed now was forbidden at a time, by a node's clock, because the events that justify it came later.
- * @throws LookupNeeded
+ * Returns the time until which registrations certainly forbade a conditional commit, because they still listed a device that it
+ * takes for lost. Departures give no such time: each member dates them by their arrival in its own mailbox.
+ * @param arrivedAtMs When we got the commit. Later departures do not count, because the commit's own branch may have caused them.
  */
-export function isPrematureAt(
+export function forbiddenUntilMs(
   deps: MessengerDeps,
   reading: RowReader,
   group: GroupRow,
   commit: CommitSummary,
-  atMs: number,
-): boolean {
-  return (
-    isCommitAllowed(deps, reading, group, commit) &&
-    !isCommitAllowed(deps, reading, group, commit, atMs + commitClockSkewMsMax)
-  )
+  arrivedAtMs = Number.POSITIVE_INFINITY,
+): number {
+  const { members, olderDevices = [], roles: { seniority = [] } = {} } = group
+  const seniors = seniority.slice(0, Math.max(0, seniority.indexOf(commit.sender)))
+  const goesFirst = ({ name, deviceKey }: Device): boolean =>
+    isAdmin(group, name) || (seniors.includes(name) && !hasKey(olderDevices, deviceKey))
+  const hadLeft = (leaf: LeafRow): boolean =>
+    (removedAtMs(reading, group, leaf) ?? arrivedAtMs) < arrivedAtMs
+  const lost = (conditionsOf(deps, group, commit) ?? []).flatMap((condition): Device[] => {
+    if (condition.kind === 'successor')
+      return members.filter((leaf) => goesFirst(leaf) && !hadLeft(leaf))
+    return condition.kind === 'dropped' ? [condition.device] : []
+  })
+  return Math.max(0, ...lost.map((device) => earliestRemovalMsOf(reading, device)))
+}
+
+/** Returns the earliest time at which a name can have unlisted a device, or 0 if that is unknown. */
+function earliestRemovalMsOf(reading: RowReader, { name, deviceKey }: Device): number {
+  return reading.find('contacts', name)?.earliestRemovalMs?.[bytesToHex(deviceKey)] ?? 0
 }
 
 /**

@@ -150,8 +150,8 @@ function mayFirstHideContents(
   const { kind, joinedEpoch } = reading.find('conversations', row.key) ?? {}
   if (joinedEpoch !== 1 && !hasJustReturned(deps, row)) return false
   // A direct conversation may have begun in a group whose Welcome has expired, and in which we have seen nobody join.
-  if (kind === 'pair' && reading.list('homeNodes').some(({ returnedAtMs }) => returnedAtMs))
-    return true
+  const wasAbsent = reading.list('homeNodes').some(({ returnedAtMs }) => returnedAtMs)
+  if (kind === 'pair' && joinedEpoch === 1 && wasAbsent) return true
   return row.readers.some((one) => one.name !== author.name && one.joinedEpoch !== undefined)
 }
 

@@ -3,8 +3,8 @@ import t from 'tap'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { createClub } from './club.js'
 import { day, hour, minute } from './gaps.js'
-import { forgeCommit, pretendAdmin } from './hostile.js'
-import { type Device, openedWith } from './people.js'
+import { forgeCommit, pretendAdmin, takeOver } from './hostile.js'
+import { Device, openedWith, register } from './people.js'
 import { addStandbyNode, standby } from './standby-node.js'
 import { closeAll, queueChange } from './three-members.js'
 
@@ -69,10 +69,11 @@ t.test('a member who has missed a true takeover rejoins while the sequencer is o
   t.ok(await reads(dave, carol))
 })
 
-for (const { what, awayMs = 7 * hour, isNew = false } of [
+for (const { what, awayMs = 7 * hour, isNew = false, leaves = false } of [
   { what: 'sent hours later' },
   { what: 'sent weeks later', awayMs: 20 * day },
   { what: 'made again', isNew: true },
+  { what: "made again, and followed by its author's leave note", isNew: true, leaves: true },
 ]) {
   t.test(`a member does not follow a premature takeover that is ${what}`, async (t) => {
     const { clock, office, alice, bob, carol, dave, key, replaceDevice, reads } =
@@ -105,9 +106,15 @@ for (const { what, awayMs = 7 * hour, isNew = false } of [
       await dave.messenger.checkContact('alice')
       await bob.memory.commit([{ table: 'states', put: stateBefore }])
       const { rights } = (await dave.memory.get('groups', key)).roles
+      if (leaves) office.silent.add('alice')
       await forgeCommit(bob, key, [dave], {
         claim: { admins: ['bob'], rights, isFirst: false, requests: [] },
       })
+    }
+    if (leaves) {
+      await clock.pass(minute)
+      await (await takeOver(bob, key))(dave, { kind: 'group-note', note: 'left', text: '' })
+      office.silent.clear()
     }
     await clock.pass(hour)
     t.strictSame(adminsOn(dave, key), ['alice', 'carol'])
@@ -121,18 +128,30 @@ for (const { what, awayMs = 7 * hour, isNew = false } of [
   })
 }
 
-t.test('a member cannot undo a true takeover by filling the next slot', async (t) => {
-  const { clock, office, alice, bob, carol, dave, key, reads } = await createClub(t)
-  await closeAll([carol, dave])
-  await alice.messenger.leave(key)
-  await clock.pass(2 * hour)
-  t.strictSame(adminsOn(bob, key), ['bob'])
-  await forgeCommit(carol, key, [], { isPosted: true, isInNextSlot: true })
-  const readsBefore = office.slotReads
-  await dave.open()
-  await clock.pass(hour)
-  t.ok(office.slotReads >= readsBefore + 2, 'he has found the next slot taken')
-  t.strictSame(adminsOn(dave, key), ['bob'])
-  t.strictSame(dave.warnings(), [])
-  t.ok(await reads(dave, bob))
-})
+for (const end of ['has left', 'has left while his mailbox was full', 'has lost her device']) {
+  t.test(
+    `a member follows a true takeover although the next slot is taken, if the admin ${end}`,
+    async (t) => {
+      const { world, clock, office, alice, bob, carol, dave, key, reads } = await createClub(t)
+      await closeAll([carol, dave])
+      if (end.endsWith('full')) office.full.add('dave')
+      if (end.startsWith('has left')) await alice.messenger.leave(key)
+      else {
+        await closeAll([alice])
+        const { sequence } = office.registered('alice')
+        register(world, 'alice', [new Device(world, 'alice')], sequence + 1)
+        await bob.messenger.checkContact('alice')
+      }
+      await clock.pass(2 * hour)
+      t.strictSame(adminsOn(bob, key), ['bob'])
+      office.full.clear()
+      await clock.pass(7 * hour)
+      await forgeCommit(carol, key, [], { isPosted: true, isInNextSlot: true })
+      await dave.open()
+      await clock.pass(hour)
+      t.strictSame(adminsOn(dave, key), ['bob'])
+      t.notOk(dave.events.some(({ code }) => code === 'change-undone'))
+      t.ok(await reads(dave, bob))
+    },
+  )
+}

@@ -12,7 +12,7 @@ import { openEnvelope } from '../../envelope/envelope.js'
 import { dropUnsettledCommitRows, saveMlsStateAndRow } from '../../membership/group-states.js'
 import { possibleMembersWithoutDevice } from '../../membership/membership.js'
 import { dropPendingChanges } from '../../membership/pending-changes.js'
-import { isConditionalCommit } from '../../membership/permissions.js'
+import { forbiddenUntilMs } from '../../membership/permissions.js'
 import { createPendingMlsCommit, type MembershipChange } from '../../mls/committing.js'
 import { deriveEpochKeyPair } from '../../mls/epoch-key.js'
 import { decodeGroup, encodeGroup, type MlsGroupHandle } from '../../mls/group.js'
@@ -132,6 +132,7 @@ export async function unconfirmedCommitOf(
     decodeGroup(deps.engine, before),
     message,
   )
+  const untilMs = forbiddenUntilMs(deps, transaction, row, summary)
   const nowMs = deps.clock.nowMs()
   return {
     key,
@@ -141,7 +142,7 @@ export async function unconfirmedCommitOf(
     before,
     isHeld,
     ...(isSelfRenewed && { isRenewal: true }),
-    ...(isConditionalCommit(deps, row, summary) && { isConditional: true }),
+    ...(untilMs > 0 && { forbiddenUntilMs: untilMs }),
     isOwn: false,
     isLeafUpdate: summary.added.length + summary.removed.length === 0,
     ...(summary.isMove && { movedFrom: { creator: row.creator, sequencer: row.sequencer } }),

@@ -9,18 +9,17 @@ import { ClientError } from '../../../core/errors.js'
 import type { OrderedPostResult, SlotContent } from '../../mail/mail.js'
 import { rowForState } from '../../membership/group-states.js'
 import {
+  forbiddenUntilMs,
   isCommitAllowed,
   isConditionalCommit,
-  isPrematureAt,
 } from '../../membership/permissions.js'
 import { decodeGroup } from '../../mls/group.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
-import type { CommitSummary } from '../../mls/roles.js'
 import { commitSlotsMax } from '../../runtime/limits.js'
 import { type MessengerDeps, newRequestDeadline } from '../../runtime/messenger-deps.js'
 import { stepWithLookups } from '../../runtime/step-with-lookups.js'
+import { commitClockSkewMsMax } from '../../runtime/timings.js'
 import type { GroupRow, PendingCommitRow, UnprovenCommitRow } from '../../store/rows/group-rows.js'
-import type { Transaction } from '../../store/transactions.js'
 import { isMissingCommits } from '../resync/missed-commits.js'
 import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { askSequencer, postToSequencer } from './ask-sequencer.js'
@@ -93,6 +92,8 @@ export function readSlot(
   )
 }
 
+type Verdict = 'counts' | 'forbidden' | 'disputed'
+
 /** Decides whether the commit that has won a slot against ours counts under the group's roles. */
 async function judgeSlot(
   deps: MessengerDeps,
@@ -100,67 +101,50 @@ async function judgeSlot(
   commit: PendingCommitRow | UnprovenCommitRow,
   slot: CommitOrder,
   envelope: Uint8Array,
-): Promise<'counts' | 'forbidden' | 'disputed'> {
-  const isApplied = 'before' in commit
-  const verdict = await stepWithLookups(deps, async (transaction) => {
-    const winner = await openWinner(deps, transaction, group, commit, envelope)
-    if (winner === undefined) return 'counts'
-    const { before, summary, isOffered } = winner
-    if (isOffered) return 'conditional'
-    // The author of the commit that we offer has passed over this slot, so the facts of that time count.
-    const atMs = isApplied ? commit.arrivedAtMs : undefined
-    const isAllowed = isCommitAllowed(deps, transaction, before, summary, atMs)
-    if (!isConditionalCommit(deps, before, summary)) return isAllowed ? 'counts' : 'forbidden'
-    if (isAllowed) return 'conditional'
-    const isUnsure =
-      isUnconfirmedAfterAbsence(transaction, group.key) ||
-      isMissingCommits(deps, transaction, group.key)
-    return isUnsure && !isApplied ? 'disputed' : 'forbidden'
-  })
-  if (verdict !== 'conditional') return verdict
+): Promise<Verdict> {
+  const verdict = await judgeWinner(deps, group, commit, envelope)
+  if (typeof verdict === 'string') return verdict
   if (typeof (await readSlot(deps, group, nextSlot(slot))) === 'string') return 'counts'
   // Any member can fill the next slot, so only the sequencer's time shows that the members were right to pass over this one.
   const content = await readSlot(deps, group, slot)
-  const takenAtMs = typeof content === 'string' ? undefined : content.takenAtMs
-  const wasPremature =
-    takenAtMs !== undefined &&
-    (await stepWithLookups(deps, async (transaction) => {
-      const winner = await openWinner(deps, transaction, group, commit, envelope)
-      return winner && isPrematureAt(deps, transaction, winner.before, winner.summary, takenAtMs)
-    }))
-  if (wasPremature) return 'forbidden'
-  return isApplied ? 'counts' : 'disputed'
-}
-
-interface Winner {
-  /** The group in the epoch of the slot. */
-  readonly before: GroupRow
-  readonly summary: CommitSummary
-  /** Whether it is the commit that we offer, from another member's claim. */
-  readonly isOffered: boolean
+  const { takenAtMs = Infinity } = typeof content === 'string' ? {} : content
+  if (takenAtMs + commitClockSkewMsMax < verdict.forbiddenUntilMs) return 'forbidden'
+  return 'before' in commit ? 'counts' : 'disputed'
 }
 
 /**
- * Opens the commit in a slot, on a copy of the state that our commit was made for.
- * @returns Undefined if the roles have nothing to decide about it.
+ * Judges the commit in a slot on a copy of the state that our commit was made for.
+ * @returns No verdict for a conditional commit that is allowed now, because it may have been premature when it took the slot.
  */
-async function openWinner(
+function judgeWinner(
   deps: MessengerDeps,
-  transaction: Transaction,
   group: GroupRow,
   commit: PendingCommitRow | UnprovenCommitRow,
   envelope: Uint8Array,
-): Promise<Winner | undefined> {
-  const bytes =
-    'before' in commit ? commit.before : (await transaction.get('states', group.key))?.state
-  if (bytes === undefined) return undefined
-  const state = decodeGroup(deps.engine, bytes)
-  const before = rowForState(group, state)
-  const message = await openWinningCommit(deps, state, group.creator, envelope)
-  if (before.roles === undefined || message === undefined) return undefined
-  const isOffered = equalBytes(message, commit.commit)
-  // That commit was judged when it arrived. Only the time of a conditional one is still open.
-  if (isOffered && !('before' in commit && commit.isConditional)) return undefined
-  const received = await decryptAndVerifyMessage(deps.engine, state, message)
-  return received.kind === 'commit' ? { before, summary: received.summary, isOffered } : undefined
+): Promise<Verdict | { readonly forbiddenUntilMs: number }> {
+  return stepWithLookups(deps, async (transaction) => {
+    const applied = 'before' in commit ? commit : undefined
+    const bytes = applied?.before ?? (await transaction.get('states', group.key))?.state
+    if (bytes === undefined) return 'counts'
+    const state = decodeGroup(deps.engine, bytes)
+    const before = rowForState(group, state)
+    const winner = await openWinningCommit(deps, state, group.creator, envelope)
+    if (before.roles === undefined || winner === undefined) return 'counts'
+    // Another member may have offered the same commit, and it has been judged already.
+    if (equalBytes(winner, commit.commit))
+      return applied?.forbiddenUntilMs ? { forbiddenUntilMs: applied.forbiddenUntilMs } : 'counts'
+    const received = await decryptAndVerifyMessage(deps.engine, state, winner)
+    if (received.kind !== 'commit') return 'counts'
+    const { summary } = received
+    // The author of the commit that we offer has passed over this slot, so the facts of that time count.
+    const atMs = applied?.arrivedAtMs
+    const isAllowed = isCommitAllowed(deps, transaction, before, summary, atMs)
+    if (!isConditionalCommit(deps, before, summary)) return isAllowed ? 'counts' : 'forbidden'
+    if (isAllowed)
+      return { forbiddenUntilMs: forbiddenUntilMs(deps, transaction, before, summary, atMs) }
+    const isUnsure =
+      isUnconfirmedAfterAbsence(transaction, group.key) ||
+      isMissingCommits(deps, transaction, group.key)
+    return isUnsure && !applied ? 'disputed' : 'forbidden'
+  })
 }

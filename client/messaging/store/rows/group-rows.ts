@@ -118,8 +118,8 @@ export interface UnprovenCommitRow extends Row, StoredCommitEnvelope {
   readonly isHeld: boolean
   /** True if the held commit also adds this device again. */
   readonly isRenewal?: boolean
-  /** True if only a departure or a registration justifies the commit, so that it may have taken its slot too early. */
-  readonly isConditional?: boolean
+  /** When the last device was unlisted whose loss justifies the commit. The commit must not have taken its slot before. */
+  readonly forbiddenUntilMs?: number
   /** Whether the commit is ours and has got its slot, so that the sequencer's answer is only checked again. */
   readonly isOwn: boolean
   /** The devices that the commit adds, if it is ours and was applied without a slot. */
