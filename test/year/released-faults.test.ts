@@ -6,6 +6,7 @@ import {
   hasExpiredBeforeJoining,
   isBeingSupplied,
   isLostInFullMailbox,
+  isOvertakenByCommits,
   isResentInOldEpoch,
   lacksCommitOfReleased,
   lacksExpiredWelcome,
@@ -85,6 +86,30 @@ t.test('a renewal by 0.3.0 excuses an envelope only after its Welcome has expire
   t.notOk(isExcused(7, 16), 'the reader has joined again since')
   t.notOk(isExcused(3, 16, '02'), 'another device was renewed')
 })
+
+t.test(
+  'commits excuse a reader on 0.3.0 only if six have overtaken a waiting envelope',
+  async (t) => {
+    const view = new DeviceView(0)
+    for (const epoch of [15, 20, 21])
+      view.apply([{ table: 'groups', put: { key: 'ab', epoch } }], epoch * dayMs)
+    const overtaken = { group: 'ab', epoch: 15, atMs: 16 * dayMs, removedAtMs: 21 * dayMs }
+    const isExcused = (changes = {}, reader = released) =>
+      isOvertakenByCommits(reader, view, { ...overtaken, ...changes })
+    t.ok(isExcused())
+    t.notOk(isExcused({}, current), 'a current client keeps the keys')
+    t.notOk(isExcused({ epoch: 16 }), 'five commits leave the keys')
+    t.notOk(
+      isExcused({ removedAtMs: 20 * dayMs }),
+      'the envelope was fetched before the sixth commit',
+    )
+    t.notOk(isExcused({ removedAtMs: undefined }), 'the envelope has not been fetched')
+    t.notOk(
+      isExcused({ atMs: 22 * dayMs, removedAtMs: 22 * dayMs }),
+      'the writer has used an outdated epoch',
+    )
+  },
+)
 
 t.test('a full mailbox excuses a reader on 0.3.0 only for what it has dropped', async (t) => {
   const view = new DeviceView(0)

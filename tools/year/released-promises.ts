@@ -231,7 +231,12 @@ interface AllowanceContext {
     readonly rights: RightsLedger
     isGone(conversation: string, name: string): boolean
   }
-  readonly judge: { isLostInFullMailbox(text: string, reader: Device): boolean } | undefined
+  readonly judge:
+    | Record<
+        'isLostInFullMailbox' | 'isOvertakenByCommits',
+        (text: string, reader: Device) => boolean
+      >
+    | undefined
   readonly decisions: { acceptedDurationMs(message: TrackedMessage, name: string): number }
 }
 
@@ -353,6 +358,7 @@ export class ReleasedAllowances {
       .filter(({ openedAtMs = nowMs }) => nowMs - openedAtMs > deliveryDeadlineMs)
       .filter((device) => !this.#skippedKeys.mayBeDeleted(tracked, device))
       .filter((device) => !this.simulation.judge?.isLostInFullMailbox(tracked.text, device))
+      .filter((device) => !this.simulation.judge?.isOvertakenByCommits(tracked.text, device))
       .map(({ id }) => id)
   }
 

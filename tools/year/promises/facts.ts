@@ -37,6 +37,8 @@ export interface Arrival {
   /** The time at which the node dropped the envelope, although the device had not fetched it. */
   droppedAtMs: number
   isWaiting: boolean
+  /** The time at which the envelope left the device's queue, for whatever reason. */
+  removedAtMs?: number
   /** True if a full mailbox has dropped the envelope, because another device of the name had fetched it. */
   isEvicted?: boolean
   /** Why the device could not use the envelope in time. */
@@ -412,6 +414,7 @@ export class Facts {
     const arrival = arrivals.find((one) => one.node === node && one.isWaiting)
     if (arrival === undefined) return
     arrival.isWaiting = false
+    arrival.removedAtMs = this.nowMs
     arrival.isEvicted = change === 'evicted'
     // A device sends its last acknowledgements while it closes.
     const id = this.devices.find((device) => keyOf(device) === deviceKey)?.id ?? ''

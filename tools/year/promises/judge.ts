@@ -12,7 +12,7 @@ import { HistoryChecks } from './history-checks.js'
 import type { MailboxWatch } from './mailbox-watch.js'
 import { countedLeapMs } from './online-times.js'
 import { ReceiptChecks } from './receipt-checks.js'
-import { isBeingSupplied, isLostInFullMailbox } from './released-faults.js'
+import { isBeingSupplied, isLostInFullMailbox, isOvertakenByCommits } from './released-faults.js'
 import { ownCopyMs, showMs } from './rules.js'
 import { type Expectation, Verdicts } from './verdicts.js'
 
@@ -65,6 +65,13 @@ export class Judge {
           isLostInFullMailbox(reader, facts.viewOf(reader), arrival, evictedAtMs) ||
           isBeingSupplied(facts.online, reader.id, arrival, facts.nowMs),
       )
+  }
+
+  /** Whether commits have overtaken every envelope of the message with that first line, for a reader on 0.3.0. */
+  isOvertakenByCommits(text: string, reader: Device): boolean {
+    const arrivals = this.facts.arrivalsOf(text, reader)
+    const view = this.facts.viewOf(reader)
+    return arrivals.length > 0 && arrivals.every((one) => isOvertakenByCommits(reader, view, one))
   }
 
   recordWritten(tracked: TrackedMessage, writer: Device, characters: number): void {

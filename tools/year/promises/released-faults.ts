@@ -104,6 +104,19 @@ export function isLostInFullMailbox(
   return isReleased && (isEvicted || lacksCommit)
 }
 
+/** The number of past epochs whose keys 0.3.0 keeps. Its protocol, "Groups": "Clients keep the keys of the last five epochs." */
+const releasedPastEpochs = 5
+
+/** Whether a reader on 0.3.0 has deleted the keys of an envelope that was waiting, because it read later commits at another node first. */
+export function isOvertakenByCommits(
+  { isReleased }: Pick<Device, 'isReleased'>,
+  view: DeviceView,
+  { group, epoch, atMs, removedAtMs = Number.NEGATIVE_INFINITY }: Arrival,
+): boolean {
+  const deletedAtMs = view.epochEndedAtMs(group, epoch + releasedPastEpochs)
+  return isReleased && atMs < deletedAtMs && deletedAtMs <= removedAtMs
+}
+
 /**
  * Whether the user's other device may still be supplying an envelope that a full mailbox has dropped. A client of 0.3.0 numbers
  * nothing, so that device supplies all of its messages. The deadline of 0.3.0 also counts the time that the simulation skips.
