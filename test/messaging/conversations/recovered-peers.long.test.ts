@@ -1,8 +1,10 @@
 /** Tests a device that joins a direct conversation whose other name has lost all its devices in it. */
 import t, { type Test } from 'tap'
 import { countGapNotes, day, hour } from './gaps.js'
-import type { Device } from './people.js'
+import { closeAtEnd } from './hostile.js'
+import { Device, register } from './people.js'
 import { recover } from './recover.js'
+import { loadReleasedMessenger } from './released-messenger.js'
 import { createWalks } from './walks.js'
 
 /** Creates a direct conversation of Alice and Bob, who is then closed. */
@@ -58,3 +60,29 @@ t.test('a new device gets the messages since its listing from the other one', as
   await clock.pass(7 * hour)
   t.strictSame(await tablet.texts('@alice'), ['Last words'])
 })
+
+t.test(
+  'a new device on 0.3.0, which refuses that Welcome, is not added again and again',
+  async (t) => {
+    const { world, clock, office, alice, bob, groupOn } = await createChat(t)
+    const recovered = await recover(t, world, alice)
+    await clock.pass(7 * hour)
+    const tablet = new Device(world, 'bob')
+    tablet.program = await loadReleasedMessenger('cc07c4f')
+    const { sequence, ownerKey } = office.registered('bob')
+    register(world, 'bob', [bob, tablet], sequence + 1, ownerKey)
+    await tablet.open()
+    closeAtEnd(t, tablet)
+    await bob.messenger.checkContact('bob')
+    await clock.pass(7 * hour)
+    const { epoch } = await groupOn(bob)
+    await clock.pass(2 * day)
+    t.equal((await groupOn(bob)).epoch, epoch)
+    await bob.messenger.accept('alice')
+    await bob.messenger.send('alice', 'Back again?')
+    await clock.pass(hour)
+    await recovered.messenger.send('bob', 'Yes')
+    await clock.pass(hour)
+    t.strictSame(await tablet.texts('@alice'), ['Back again?', 'Yes'])
+  },
+)
