@@ -5,11 +5,12 @@ import { dayMs, hourMs } from '../../tools/year/simulated-time.js'
 
 function createDevice() {
   const contact = { name: 'dave', isBlocked: false }
+  const conversations = []
   const library = {
-    conversations: async () => [],
+    conversations: async () => conversations,
     contacts: { list: async () => [contact], block: async () => (contact.isBlocked = true) },
   }
-  return { contact, runInSimulatedTime: (work) => work(library) }
+  return { contact, conversations, openedAtMs: 0, runInSimulatedTime: (work) => work(library) }
 }
 
 /** Returns whether a block is back on a restored laptop, if the phone is lost `afterMs` later and has supplied nothing. */
@@ -28,6 +29,35 @@ async function isBlockRepeated(afterMs: number): Promise<boolean> {
   await decisions.repeatAfterLoss(grace, phone)
   return laptop.contact.isBlocked
 }
+
+/** Returns the faults if a chat that the phone has begun is a request on the laptop, and the phone was lost `afterMs` later. */
+async function faultsForRequest(afterMs: number): Promise<string[]> {
+  const time = { elapsedMs: dayMs }
+  const [laptop, phone] = [createDevice(), createDevice()]
+  const owned = [laptop, phone].map((device) => ({ device, joinedAtMs: 0 }))
+  const grace = { name: 'grace', open: [laptop], owned }
+  const faults = []
+  const decisions = new ContactDecisions({
+    town: { time },
+    here: [grace],
+    people: [],
+    chance: { oneIn: () => true },
+    reportFault: ({ kind }) => faults.push(kind),
+    runAndReportErrorAsFault: async () => {},
+  })
+  decisions.recordSend(grace, '@dave', phone)
+  time.elapsedMs += afterMs
+  await decisions.repeatAfterLoss(grace, phone)
+  laptop.conversations.push({ key: '@dave', standing: 'request', creator: 'grace' })
+  time.elapsedMs += 2 * dayMs
+  await decisions.checkSyncAndAcceptRequests()
+  return faults
+}
+
+t.test('a chat may be a request only if its first device was lost within an hour', async (t) => {
+  t.strictSame(await faultsForRequest(hourMs), [])
+  t.strictSame(await faultsForRequest(hourMs + 1), ['on one device'])
+})
 
 t.test('a user repeats a block only if the other device had no time to supply it', async (t) => {
   t.equal(await isBlockRepeated(hourMs), true)

@@ -152,8 +152,11 @@ export class ContactDecisions {
       if (first !== lost || this.#simulation.town.time.elapsedMs - atMs > unsentMs) continue
       const conversation = key.slice(person.name.length + 1)
       for (const device of person.open.filter((one) => open.has(one))) {
-        if ((await hasAppliedDecision(device, conversation, answer)) === false)
+        const isApplied = await hasAppliedDecision(device, conversation, answer)
+        if (isApplied === false)
           await this.applyAndRecordDecision(person, conversation, answer, device)
+        // The lost device's Welcome is refused. The chat then comes from its other name, as a request that the user accepts.
+        else if (isApplied === undefined && answer === 'accept') open.delete(device)
       }
     }
   }
