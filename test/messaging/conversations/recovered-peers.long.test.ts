@@ -1,13 +1,14 @@
-/** Tests a device that joins a direct conversation whose other name has lost all its devices in it. */
+/** Tests the repair of a direct conversation whose other name has replaced its key or all its devices. */
 import t, { type Test } from 'tap'
-import { countGapNotes, day, hour } from './gaps.js'
+import { backUpWithPositions, countGapNotes, day, hour, minute } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
 import { Device, register } from './people.js'
 import { recover } from './recover.js'
 import { loadReleasedMessenger } from './released-messenger.js'
+import { queueChange } from './three-members.js'
 import { createWalks } from './walks.js'
 
-/** Creates a direct conversation of Alice and Bob, who is then closed. */
+/** Creates a direct conversation of Alice and Bob. */
 async function createChat(t: Test) {
   const walks = await createWalks(t)
   const { clock, alice, bob } = walks
@@ -51,9 +52,9 @@ t.test('a new device gets the messages since its listing from the other one', as
   const { world, clock, alice, bob, addDevice } = await createChat(t)
   await bob.messenger.close()
   const tablet = await addDevice('bob', bob)
-  await clock.pass(60_000)
+  await clock.pass(minute)
   await alice.messenger.send('bob', 'Last words')
-  await clock.pass(60_000)
+  await clock.pass(minute)
   await recover(t, world, alice)
   await clock.pass(day)
   await bob.open()
@@ -84,5 +85,28 @@ t.test(
     await recovered.messenger.send('bob', 'Yes')
     await clock.pass(hour)
     t.strictSame(await tablet.texts('@alice'), ['Back again?', 'Yes'])
+  },
+)
+
+t.test(
+  'a restored device reads on while the changed key of the other name is not accepted',
+  async (t) => {
+    const { world, clock, office, alice, bob, groupOn } = await createChat(t)
+    const newKey = new Device(world, 'alice').signer.publicKey
+    register(world, 'alice', [alice], office.registered('alice').sequence + 1, newKey)
+    await bob.messenger.checkContact('alice')
+    const restore = await backUpWithPositions(bob)
+    await bob.messenger.accept('alice')
+    await bob.messenger.close()
+    await queueChange(bob, (await groupOn(bob)).key, { want: 'refresh', name: 'bob' })
+    await bob.open()
+    await clock.pass(hour)
+    await bob.messenger.close()
+    await alice.messenger.send('bob', 'With a new key')
+    await clock.pass(minute)
+    await restore()
+    await clock.pass(5 * minute)
+    t.equal((await bob.texts('@alice')).at(-1), 'With a new key')
+    t.equal(bob.messenger.contacts().find(({ name }) => name === 'alice')?.state, 'changed')
   },
 )

@@ -5,6 +5,7 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { hasKeyChanged } from '../../contacts/contacts.js'
 import { isNotesToSelf } from '../../conversations/conversation-view.js'
 import { hasReceipt } from '../../conversations/delivery-states.js'
 import { noteUnreadableMessage } from '../../conversations/gap-notes.js'
@@ -310,9 +311,10 @@ async function advanceResync(
         isPair &&
         awaitsLeafUpdates(deps, transaction, group, next) &&
         (await leavesSupportingRejoin(deps, transaction, group)).length > 0
-      // No new group can include a retired name, so one of our devices has to add this one again.
-      const isRetired = transaction.find('contacts', group.conversation.slice(1))?.retiredAtMs
-      if (isPair && !mayGetUpdates && !isRetired) return group.conversation
+      // No new group can include a retired name, or one whose new key is not accepted. This device then has to be added again.
+      const peer = transaction.find('contacts', group.conversation.slice(1))
+      const canRecreate = isPair && !(peer && (peer.retiredAtMs || hasKeyChanged(peer)))
+      if (canRecreate && !mayGetUpdates) return group.conversation
       if (timeMs() - sinceMs > timings.doubtMs && isLaterStateLost(transaction, group)) {
         await applyReportedDepartures(deps, transaction, group)
         await dropWaitingMessages(deps, transaction, key, group.conversation)
