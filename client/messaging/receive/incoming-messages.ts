@@ -35,6 +35,7 @@ import { noteIfNumberWasReused, reviewGaps } from '../conversations/gap-notes.js
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { retryWaitingMessages } from '../groups/commits/after-commit.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
+import { overrideCrossedSetting } from '../groups/crossed-settings.js'
 import { handleUnprovenLeaveNote } from '../groups/departures.js'
 import { addAdmissionRuleToNote } from '../groups/join-links/admissions.js'
 import { handleLinkChange } from '../groups/join-links/group-link.js'
@@ -146,6 +147,11 @@ export async function handleApplicationMessage(
   // A setting may have reached other members before its sender's removal, and then counts for all.
   if (outcome !== 'accepted' && isSettingChange(content))
     probeAfterSignOfLoss(deps, transaction, key)
+  if (
+    isSettingChange(content) &&
+    checkSenderOfUnreadable(deps, transaction, context) === 'accepted'
+  )
+    await overrideCrossedSetting(deps, transaction, context, received.epoch, content)
   const { position, report } = content
   if (!position && outcome === 'accepted' && wasShown(deps, transaction, key, sender, content))
     recordUnnumberedContent(deps, transaction, context, content)

@@ -210,6 +210,9 @@ export const snapshotDeletedGroupsMax = 32
 /** The number of members whom a device asks for the settings of a group that it has joined. Some may be away. */
 export const snapshotSourcesMax = 3
 
+/** How often in a day an admin states a setting again, because a member has changed it just as that right ended. */
+export const restatementsPerDayMax = 8
+
 /** The second copies of the Welcomes to a large group are sent a few at a time, so that they do not hold up its messages. */
 export const largeSpare = { bytesMin: 10_000, atOnce: 2 }
 

@@ -208,6 +208,9 @@ export const logCopyReads: GroupRecords<{ readonly epoch: number; readonly node:
 /** When an undecryptable message last started a resync. */
 export const forkChecks: GroupRecords = recordsOfKind('fork-check')
 
+/** How often an admin has overridden a member's changes since `atMs`. The id is the member's name. */
+export const restatements: GroupRecords<{ readonly count: number }> = recordsOfKind('restatements')
+
 /** When a read of the log reached the commits that the mailbox has too. */
 export const reachedMailboxes: GroupRecords = recordsOfKind('reached-mailbox')
 

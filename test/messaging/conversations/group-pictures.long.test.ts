@@ -2,7 +2,7 @@
 import t from 'tap'
 import { signIfAdminSetting } from '../../../client/messaging/membership/relayed-settings.js'
 import { smallJpeg } from '../../support/small-jpeg.js'
-import { countGapNotes, day, hour, whileLosing } from './gaps.js'
+import { countGapNotes, day, hour, minute, openBeforeFetching, whileLosing } from './gaps.js'
 import { closeAtEnd, takeOver } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
 import { type Device, federationId, openUser } from './people.js'
@@ -99,3 +99,19 @@ t.test('a released client is sent no picture, and a successor keeps it', async (
   t.strictSame(picturesOf(current(bob), bob, carol), [light, light])
   t.strictSame(alice.warnings(), [])
 })
+
+t.test(
+  'a picture that has crossed the restriction of that right is undone for its author',
+  async (t) => {
+    const { clock, alice, bob, phone, key, restrict } = await createWalks(t)
+    await bob.messenger.close()
+    const release = await openBeforeFetching(bob)
+    await restrict()
+    await bob.messenger.setGroupPicture(key, dark)
+    await clock.pass(minute)
+    t.strictSame(picturesOf(key, bob), [dark])
+    release()
+    await clock.pass(hour)
+    t.strictSame(picturesOf(key, alice, bob, phone), [undefined, undefined, undefined])
+  },
+)
