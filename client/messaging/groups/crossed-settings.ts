@@ -1,6 +1,6 @@
 /**
  * A member can change a setting while the commit that ends its right is on its way. The change then counts on its own device, and
- * wherever it arrives before that commit. So an admin who refuses it states the setting again with a later time.
+ * wherever it arrives before that commit. So an admin who refuses it states the setting again, dated just after it.
  */
 
 import { dayMs } from '../../../proto/basics/days.js'
@@ -12,10 +12,11 @@ import { isAdmin } from '../membership/permissions.js'
 import { statementOf } from '../membership/relayed-settings.js'
 import { senderRightsOf } from '../membership/sender-rights.js'
 import { restatementsPerDayMax } from '../runtime/limits.js'
-import { type MessengerDeps, nextSettingTimeMs } from '../runtime/messenger-deps.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { commitClockSkewMsMax } from '../runtime/timings.js'
 import { groupPictures, restatements } from '../store/group-records.js'
 import type { Transaction } from '../store/transactions.js'
+import { streamsRowOf } from '../streams/streams.js'
 import { sendSharedSettings } from './shared-settings.js'
 
 /** Overrides a change on all devices if we are an admin, and its sender has lost the right to it between its epoch and its arrival. */
@@ -32,34 +33,42 @@ export async function overrideCrossedSetting(
   if (!senderRightsOf(transaction, group, sender.name, { epoch, arrivedAtMs: 0 }).includes(right))
     return
   const row = transaction.find('conversations', group.conversation)
-  // An admin who may have missed a change must not undo it.
-  const mayBeOutdated =
-    isBackAfterAbsence(deps, transaction) ||
-    transaction.find('resyncs', key) !== undefined ||
-    (right === 'timer'
-      ? row?.isLifetimeUnconfirmed || row?.lifetime?.isUnverified
-      : row?.isTitleUnverified)
-  if (
-    row?.standing !== 'open' ||
-    mayBeOutdated ||
-    !countRestatement(deps, transaction, key, sender.name)
-  )
+  // An admin who has missed commits may have missed changes too.
+  const isBehind = isBackAfterAbsence(deps, transaction) || transaction.find('resyncs', key)
+  if (row?.standing !== 'open' || isBehind) return
+  const { setting = 'rename', setAtMs: statedAtMs = arrivedAtMs } = statementOf(content) ?? {}
+  const { picture = new Uint8Array(), atMs: pictureAtMs } =
+    groupPictures.find(transaction, key) ?? {}
+  const { knownMs = 0, isUnverified } = {
+    timer: {
+      knownMs: row.lifetime?.setAtMs,
+      isUnverified: row.isLifetimeUnconfirmed || row.lifetime?.isUnverified,
+    },
+    picture: { knownMs: pictureAtMs, isUnverified: pictureAtMs === 1 },
+    rename: { knownMs: row.titleSetAtMs, isUnverified: row.isTitleUnverified },
+  }[setting]
+  // The present time would also override the later changes of other admins that we have yet to read.
+  const setAtMs = Math.floor(Math.min(statedAtMs, arrivedAtMs + commitClockSkewMsMax)) + 1
+  if (isUnverified || knownMs >= setAtMs || !countRestatement(deps, transaction, key, sender.name))
     return
-  const { setAtMs = arrivedAtMs } = statementOf(content) ?? {}
-  const refusedAtMs = Math.floor(Math.min(setAtMs, arrivedAtMs + commitClockSkewMsMax))
-  const after = (knownMs = 0): number => nextSettingTimeMs(deps, Math.max(knownMs, refusedAtMs))
-  if (content.kind === 'lifetime') {
-    const lifetime = { seconds: row.lifetime?.seconds ?? 0, setAtMs: after(row.lifetime?.setAtMs) }
-    transaction.put('conversations', { ...row, lifetime })
-  } else if (content.kind === 'group-picture') {
-    const { picture = new Uint8Array(), atMs } = groupPictures.find(transaction, key) ?? {}
+  if (setting === 'timer') {
+    const { lifetimeBy: _, ...others } = row
+    transaction.put('conversations', {
+      ...others,
+      lifetime: { seconds: row.lifetime?.seconds ?? 0, setAtMs },
+    })
+  } else if (setting === 'picture')
     groupPictures.put(transaction, key, {
-      atMs: after(atMs),
+      atMs: setAtMs,
       digest: pictureDigestOf(picture),
       picture,
     })
-  } else transaction.put('conversations', { ...row, titleSetAtMs: after(row.titleSetAtMs) })
-  await sendSharedSettings(deps, transaction, key, group.members, (setting) => setting === right)
+  else transaction.put('conversations', { ...row, titleSetAtMs: setAtMs })
+  // An older client takes the title that arrives last, whatever its time.
+  const devices = streamsRowOf(transaction, row.key)
+    .readers.filter(({ isSupported }) => isSupported)
+    .map(({ device }) => ({ deviceKey: device }))
+  await sendSharedSettings(deps, transaction, key, devices, (one) => one === right)
 }
 
 /** Returns false if a member has caused too many today. It can keep the keys of its epoch, and each one goes to all members. */

@@ -44,11 +44,14 @@ function recordAndCheckIsEarlier(
   transaction: Transaction,
   { group, sender, arrivedAtMs }: MessageContext,
   { sentAtMs }: Dated,
-  { setAtMs }: MessageLifetime,
+  { setAtMs, seconds }: MessageLifetime,
 ): boolean {
   let first = firstMessagesUnderLifetime.find(transaction, group.key, sender.name)
-  if (first?.setAtMs !== setAtMs) {
-    first = { atMs: arrivedAtMs, setAtMs }
+  // A member can make an admin state the same lifetime again, which must not renew the limit.
+  const isRestated =
+    first?.seconds === seconds && !transaction.find('conversations', group.conversation)?.lifetimeBy
+  if (first === undefined || (first.setAtMs !== setAtMs && !isRestated)) {
+    first = { atMs: arrivedAtMs, setAtMs, seconds }
     firstMessagesUnderLifetime.put(transaction, group.key, first, sender.name)
   }
   return sentAtMs < setAtMs && arrivedAtMs < first.atMs + timings.outboxMs

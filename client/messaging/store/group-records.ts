@@ -224,5 +224,7 @@ export const groupPictures: GroupRecords<{
 }> = recordsOfKind('picture')
 
 /** When a member's first message arrived after an admin had set the lifetime at `setAtMs`. The id is the member's name. */
-export const firstMessagesUnderLifetime: GroupRecords<{ readonly setAtMs: number }> =
-  recordsOfKind('first-under-lifetime')
+export const firstMessagesUnderLifetime: GroupRecords<{
+  readonly setAtMs: number
+  readonly seconds?: number
+}> = recordsOfKind('first-under-lifetime')

@@ -65,3 +65,51 @@ t.test('a member who keeps the keys of his epoch causes few messages of the admi
   t.equal(times.size, restatementsPerDayMax)
   t.strictSame(settingsOn(phone, key), first)
 })
+
+t.test('an admin who reads such a change late does not undo a later one', async (t) => {
+  const { clock, alice, bob, phone, laptop, key, restrict, changeSettings } = await createWalks(t)
+  await alice.messenger.changeRoles(key, { promote: ['carol'] })
+  await clock.pass(hour)
+  await bob.messenger.close()
+  const release = await openBeforeFetching(bob)
+  await restrict()
+  await laptop.messenger.close()
+  await bob.messenger.rename(key, 'Too late')
+  await bob.messenger.setLifetime(key, day)
+  await clock.pass(minute)
+  release()
+  await clock.pass(day)
+  await changeSettings(phone)
+  await clock.pass(day)
+  await laptop.open()
+  await clock.pass(hour)
+  for (const one of [alice, bob, phone, laptop])
+    t.strictSame(settingsOn(one, key), settings, one.name)
+})
+
+t.test(
+  'such a change does not renew the time in which a member can backdate messages',
+  async (t) => {
+    const { world, clock, alice, bob, key, restrict, changeSettings } = await createWalks(t)
+    const forge = await takeOver(bob, key)
+    const sentAtMs = clock.nowMs()
+    await restrict()
+    await changeSettings(alice)
+    const lifetimeOfBackdated = async (text: string) => {
+      await forge(alice, {
+        kind: 'text',
+        id: world.random(16),
+        text,
+        sentAtMs,
+        lifetime: { seconds: 86_400, setAtMs: 1 },
+      })
+      return (await alice.memory.all('history')).find((row) => row.text === text).lifetime?.seconds
+    }
+    t.equal(await lifetimeOfBackdated('Early'), 86_400)
+    await clock.pass(15 * day)
+    const lifetime = { seconds: 0, setAtMs: clock.nowMs() }
+    await forge(alice, { kind: 'lifetime', id: world.random(16), lifetime, isKnown: false })
+    t.equal((await alice.memory.get('conversations', key)).lifetime.setAtMs, lifetime.setAtMs + 1)
+    t.equal(await lifetimeOfBackdated('Late'), settings.lifetimeMs / 1000)
+  },
+)
