@@ -3,7 +3,6 @@
  * delays, duplicates and reorders. It implements the interface in `mail.ts` as documented there.
  */
 import { ClientError } from '../../../client/core/errors.js'
-import { isRefusedFor } from '../../../client/core/requests/failures.js'
 import type {
   EnvelopeHandler,
   HomeState,
@@ -13,7 +12,6 @@ import type {
   OutgoingEnvelope,
   ReceivedEnvelope,
   RecipientInfo,
-  SlotContent,
 } from '../../../client/messaging/mail/mail.js'
 import { PublishedContactTokens } from '../../../client/messaging/mail/published-contact-tokens.js'
 import { LookupCache } from '../../../client/messaging/mail/recipient-directory.js'
@@ -26,7 +24,7 @@ import {
   selectValidTokens,
 } from '../../../proto/requests/contact-tokens.js'
 import { welcomeRetentionMs } from '../../../proto/requests/kept-welcomes.js'
-import type { CommitOrder } from '../../../proto/requests/messages.js'
+import { FakeCommitSlots } from './fake-commit-slots.js'
 import { FakeKeyPackages } from './fake-key-packages.js'
 import { dayMs, OfficeSettings, retentionMs } from './office-settings.js'
 import type { VirtualClock } from './virtual-clock.js'
@@ -71,7 +69,13 @@ export class PostOffice extends OfficeSettings {
   readonly #packages = new FakeKeyPackages(this)
   readonly #stored = new Map<string, Stored>()
   readonly #queues = new Map<string, string[]>()
-  readonly #places = new Map<string, string>()
+  readonly #slots = new FakeCommitSlots(this, {
+    keyOf: letterKey,
+    find: (key) => this.#stored.get(key),
+    isKnown: (key) => this.#known(key) !== undefined,
+    // A node keeps a commit for a full mailbox only in its log.
+    store: (letter) => this.#store(letter, this.full.has(letter.recipient)),
+  })
   readonly #relays = new Map<string, OutgoingEnvelope>()
   readonly #lines = new Map<string, Line>()
   readonly #random: () => number
@@ -178,12 +182,8 @@ export class PostOffice extends OfficeSettings {
       remembered: (name) => remembered.get(name),
       post: (letter) => asked(() => this.#post(letter)),
       postInOrder: (letter, order, sequencer) =>
-        asked(() => {
-          if (this.silent.has(letter.recipient) || this.silentNodes.has(bytesToHex(sequencer)))
-            throw new ClientError('timeout', 'No answer came.', { node: 'silent' })
-          return this.#postInOrder(letter, order, sequencer)
-        }),
-      readCommit: (creator, order, node) => asked(() => this.#readCommit(creator, order, node)),
+        asked(() => this.#slots.claim(letter, order, sequencer)),
+      readCommit: (creator, order, node) => asked(() => this.#slots.read(creator, order, node)),
       stateOf: ({ recipient, messageId }) =>
         asked(() => {
           if (this.silent.has(recipient))
@@ -317,10 +317,7 @@ export class PostOffice extends OfficeSettings {
 
   /** Copies the commit slots, and returns a function that puts the copy back. */
   backUpSlots(): () => void {
-    const copy = new Set(this.#places.keys())
-    return () => {
-      for (const place of this.#places.keys()) if (!copy.has(place)) this.#places.delete(place)
-    }
+    return this.#slots.backUp()
   }
 
   loseRelays(): void {
@@ -389,70 +386,6 @@ export class PostOffice extends OfficeSettings {
       keys.splice(at, 0, key)
       this.#lines.get(queue)?.wake()
     }
-  }
-
-  #expectHome(name: string, node: Uint8Array): void {
-    if (this.registered(name).homeNodes.some((one) => equalBytes(one, node))) return
-    const sentence = 'Only a home node of the name accepts ordered messages.'
-    const refusal = { code: 'not-home', sentence, retry: false, retryAfterMs: 0 } as const
-    throw new ClientError('refused', sentence, { refusal })
-  }
-
-  /**
-   * Claims a commit slot. Each node remembers the slots that it has assigned, even when it is no longer a home node of
-   * the name.
-   */
-  #postInOrder(letter: OutgoingEnvelope, { group, epoch }: CommitOrder, node: Uint8Array) {
-    const place = `${bytesToHex(node)}/${bytesToHex(group)}/${epoch}`
-    const winner = this.#winnerOf(place)
-    const key = letterKey(letter)
-    if (winner === undefined || this.areMovesForgotten) this.#expectHome(letter.recipient, node)
-    if (winner !== undefined && letterKey(winner) !== key) {
-      const { messageId, envelope } = winner
-      return { outcome: 'conflict', messageId, envelope } as const
-    }
-    this.#places.set(place, key)
-    // A node keeps a commit for a full mailbox only in its log.
-    this.#store(letter, this.full.has(letter.recipient))
-    return { outcome: 'stored' } as const
-  }
-
-  #readCommit(creator: string, { group, epoch }: CommitOrder, node: Uint8Array): SlotContent {
-    if (this.silent.has(creator) || this.silentNodes.has(bytesToHex(node)))
-      throw new ClientError('timeout', 'No answer came.', { node: 'silent' })
-    if (!this.servesCommitLog || this.areMovesForgotten) return 'unsupported'
-    this.slotReads++
-    try {
-      const winner = this.#winnerOf(`${bytesToHex(node)}/${bytesToHex(group)}/${epoch}`)
-      if (winner)
-        return {
-          envelope: winner.envelope,
-          takenAtMs: this.#stored.get(letterKey(winner))?.storedAtMs,
-        }
-      this.#expectHome(creator, node)
-      return 'free'
-    } catch (error) {
-      if (isRefusedFor(error, 'superseded')) return 'evicted'
-      throw error
-    }
-  }
-
-  /**
-   * Returns the envelope that won a commit slot, as long as the slot is remembered.
-   * @throws ClientError `refused` if the slot is taken but its envelope is gone.
-   */
-  #winnerOf(place: string): OutgoingEnvelope | undefined {
-    const key = this.#places.get(place)
-    const stored = key === undefined ? undefined : this.#stored.get(key)
-    if (key === undefined || stored === undefined) return undefined
-    const ageMs = this.nowMs - stored.storedAtMs
-    const isTaken = stored.waitingFor.size === 0
-    if (ageMs <= (isTaken || this.keepsUnfetchedCommits ? this.placesKnownMs : retentionMs))
-      return stored.letter
-    if (this.#known(key) === undefined && ageMs > this.placesKnownMs) return undefined
-    const sentence = 'Another change of this group came first, and is no longer available.'
-    const refusal = { code: 'superseded', sentence, retry: false, retryAfterMs: 0 } as const
-    throw new ClientError('refused', sentence, { refusal })
   }
 
   /**
