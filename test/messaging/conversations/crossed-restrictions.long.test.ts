@@ -1,8 +1,11 @@
 /** Tests a member who changes a setting while an admin's restriction of that right is on its way to him. */
 import t from 'tap'
+import { pictureDigestOf } from '../../../client/messaging/content/group-picture.js'
 import { restatementsPerDayMax } from '../../../client/messaging/runtime/limits.js'
-import { day, hour, minute, openBeforeFetching } from './gaps.js'
+import { smallJpeg } from '../../support/small-jpeg.js'
+import { day, hour, minute, openBeforeFetching, whileLosing } from './gaps.js'
 import { takeOver } from './hostile.js'
+import { createMixedGroup } from './mixed-group.js'
 import type { Device } from './people.js'
 import { createWalks, settings } from './walks.js'
 
@@ -113,3 +116,39 @@ t.test(
     t.equal(await lifetimeOfBackdated('Late'), settings.lifetimeMs / 1000)
   },
 )
+
+t.test('an admin does not state a picture that it has only from its inviter', async (t) => {
+  const { clock, alice, bob, phone, key, restrict } = await createWalks(t)
+  const forge = await takeOver(bob, key)
+  await restrict()
+  await alice.messenger.close()
+  const picture = smallJpeg(0x40)
+  const unverified = { atMs: 1, picture, digest: pictureDigestOf(picture) }
+  const put = { ...unverified, key: `${key}/picture`, shelf: key }
+  await alice.memory.commit([{ table: 'returns', put }])
+  await alice.open()
+  t.strictSame(alice.messenger.groupPicture(key), picture)
+  const change = { picture: smallJpeg(0xc0), setAtMs: clock.nowMs(), isReported: false }
+  await forge(alice, { kind: 'group-picture', ...change })
+  await clock.pass(minute)
+  t.equal((await alice.memory.get('returns', put.key)).atMs, 1)
+  t.equal(phone.messenger.groupPicture(key), undefined)
+})
+
+t.test('a released client, which takes the last title that arrives, is sent none', async (t) => {
+  const { clock, alice, bob, carol, key } = await createMixedGroup(t, 6622)
+  await alice.messenger.changeRoles(key, { promote: ['bob'] })
+  await clock.pass(hour)
+  await bob.messenger.rename(key, 'Hikes')
+  await clock.pass(hour)
+  const forge = await takeOver(carol, key)
+  await bob.messenger.changeRoles(key, { restrict: ['rename'] })
+  await clock.pass(hour)
+  // The new title is still on its way to bob when he states the old one again.
+  await whileLosing(bob, () => alice.messenger.rename(key, 'Climbs'))
+  const titleVersion = { setAtMs: clock.nowMs(), isReported: false }
+  await forge(bob, { kind: 'group-note', note: 'renamed', text: 'Too late', titleVersion })
+  await clock.pass(minute)
+  t.match(await bob.memory.get('conversations', key), { titleSetAtMs: titleVersion.setAtMs + 1 })
+  t.equal(settingsOn(alice, key).title, 'Climbs')
+})
