@@ -9,7 +9,7 @@ import type { Content } from '../content/content.js'
 import { pictureDigestOf } from '../content/group-picture.js'
 import { isBackAfterAbsence } from '../membership/own-absence.js'
 import { isAdmin } from '../membership/permissions.js'
-import { statementOf } from '../membership/relayed-settings.js'
+import { settingInForce, statementOf } from '../membership/relayed-settings.js'
 import { senderRightsOf } from '../membership/sender-rights.js'
 import { restatementsPerDayMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -37,16 +37,7 @@ export async function overrideCrossedSetting(
   const isBehind = isBackAfterAbsence(deps, transaction) || transaction.find('resyncs', key)
   if (row?.standing !== 'open' || isBehind) return
   const { setting = 'rename', setAtMs: statedAtMs = arrivedAtMs } = statementOf(content) ?? {}
-  const { picture = new Uint8Array(), atMs: pictureAtMs } =
-    groupPictures.find(transaction, key) ?? {}
-  const { knownMs = 0, isUnverified } = {
-    timer: {
-      knownMs: row.lifetime?.setAtMs,
-      isUnverified: row.isLifetimeUnconfirmed || row.lifetime?.isUnverified,
-    },
-    picture: { knownMs: pictureAtMs, isUnverified: pictureAtMs === 1 },
-    rename: { knownMs: row.titleSetAtMs, isUnverified: row.isTitleUnverified },
-  }[setting]
+  const { setAtMs: knownMs, isUnverified } = settingInForce(transaction, group, setting)
   // The present time would also override the later changes of other admins that we have yet to read.
   const setAtMs = Math.floor(Math.min(statedAtMs, arrivedAtMs + commitClockSkewMsMax)) + 1
   if (isUnverified || knownMs >= setAtMs || !countRestatement(deps, transaction, key, sender.name))
@@ -57,13 +48,14 @@ export async function overrideCrossedSetting(
       ...others,
       lifetime: { seconds: row.lifetime?.seconds ?? 0, setAtMs },
     })
-  } else if (setting === 'picture')
+  } else if (setting === 'picture') {
+    const { picture = new Uint8Array() } = groupPictures.find(transaction, key) ?? {}
     groupPictures.put(transaction, key, {
       atMs: setAtMs,
       digest: pictureDigestOf(picture),
       picture,
     })
-  else transaction.put('conversations', { ...row, titleSetAtMs: setAtMs })
+  } else transaction.put('conversations', { ...row, titleSetAtMs: setAtMs })
   // An older client takes the title that arrives last, whatever its time.
   const devices = streamsRowOf(transaction, row.key)
     .readers.filter(({ isSupported }) => isSupported)

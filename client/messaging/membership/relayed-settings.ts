@@ -117,16 +117,31 @@ function signerOf(
   return deps.engine.signatures.verifyP256(device, bytes, signature) ? leaf : undefined
 }
 
-function settingInForce(
+/** Returns this device's version of a setting. A setting that was never changed has the time 0. */
+export function settingInForce(
   reading: RowReader,
   { key, conversation }: GroupRow,
   setting: Statement['setting'],
-): { readonly value: string | undefined; readonly setAtMs: number } {
-  const { title, titleSetAtMs = 0, lifetime } = reading.find('conversations', conversation) ?? {}
-  if (setting === 'rename') return { value: title, setAtMs: titleSetAtMs }
-  if (setting === 'timer') return { value: `${lifetime?.seconds}`, setAtMs: lifetime?.setAtMs ?? 0 }
+): {
+  readonly value: string | undefined
+  readonly setAtMs: number
+  readonly isUnverified: boolean | undefined
+} {
+  const row = reading.find('conversations', conversation)
+  if (setting === 'rename') {
+    const { title, titleSetAtMs = 0, isTitleUnverified } = row ?? {}
+    return { value: title, setAtMs: titleSetAtMs, isUnverified: isTitleUnverified }
+  }
+  if (setting === 'timer') {
+    const { seconds, setAtMs = 0, isUnverified } = row?.lifetime ?? {}
+    return {
+      value: `${seconds}`,
+      setAtMs,
+      isUnverified: row?.isLifetimeUnconfirmed || isUnverified,
+    }
+  }
   const { digest, atMs = 0 } = groupPictures.find(reading, key) ?? {}
-  return { value: digest, setAtMs: atMs }
+  return { value: digest, setAtMs: atMs, isUnverified: atMs === unverified.setAtMs }
 }
 
 /** Stores the signature of a setting that has just been handled, if its value is the one in force. */

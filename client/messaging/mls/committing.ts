@@ -10,7 +10,6 @@ import { groupDevicesMax } from '../../../proto/limits.js'
 import { describeReason } from '../../../proto/reasons.js'
 import { expectAddProposalsValid } from './check-additions.js'
 import { encodeCommitData } from './commit-data.js'
-import { absentPeerExtension, creationTimeExtension } from './direct-group-info.js'
 import { CertificationUnknown, type DeviceMlsEngine } from './engine.js'
 import {
   decodeGroup,
@@ -22,16 +21,17 @@ import {
   requireUnspentState,
   runAndMarkGroupSpent,
 } from './group.js'
+import { type InviterStatements, statementExtensionsOf } from './group-info.js'
 import { capabilities, decodeKeyPackage } from './key-packages.js'
 import { rolesAfterCommit } from './role-transition.js'
 import { type CommitSummary, encodeRoles, type RoleClaim, rolesType } from './roles.js'
-import { founderExtension, hasMoved, isMovable, withMovedSequencer } from './sequencer-move.js'
+import { isMovable, withMovedSequencer } from './sequencer-move.js'
 import { countLeaves, expectStillSound, expectUniqueKeys } from './tree-checks.js'
 
 const beyond64Bits = 1n << 64n
 
 /** The change that a commit makes. If it adds and removes no one, the commit only renews this device's keys. */
-export interface MembershipChange {
+export interface MembershipChange extends InviterStatements {
   /** The key packages of the devices to add, already verified by `openKeyPackage`. */
   readonly add?: readonly Uint8Array[]
   /**
@@ -51,12 +51,6 @@ export interface MembershipChange {
   readonly ended?: readonly string[]
   /** Our home node that orders the commits from now on. The group must be movable, and the commit otherwise empty. */
   readonly sequencer?: Uint8Array
-  /** The name that has created the group. The Welcome states it if the group has moved. */
-  readonly founder?: string
-  /** When the group of a direct conversation was created. The Welcome states it. */
-  readonly createdAtMs?: number | undefined
-  /** The other name of a direct conversation, if it has no device there after the commit. The Welcome states it. */
-  readonly absentPeer?: string
   /** The present time. The commit states it only if the group is movable. */
   readonly madeAtMs?: number
 }
@@ -113,12 +107,8 @@ async function createCommitFromState(
     ratchetTreeExtension: true,
     authenticatedData: encodeCommitData(stated),
     groupInfoExtensions: [
-      ...(change.createdAtMs ? [creationTimeExtension(change.createdAtMs)] : []),
-      ...(change.absentPeer ? [absentPeerExtension(change.absentPeer)] : []),
       ...(roles ? [{ extensionType: rolesType, extensionData: encodeRoles(roles) }] : []),
-      ...(change.founder && hasMoved(Number(state.groupContext.epoch))
-        ? [founderExtension(change.founder)]
-        : []),
+      ...statementExtensionsOf(change, Number(state.groupContext.epoch)),
     ],
   }
   let result: CreateCommitResult

@@ -32,25 +32,18 @@ import { decryptGroupInfo, decryptGroupSecrets } from 'ts-mls/welcome.js'
 import { equalBytes } from '../../../proto/basics/bytes.js'
 import { RefusedError } from '../../../proto/errors.js'
 import { groupIdBytes } from '../../../proto/limits.js'
-import { absentPeerIn, creationTimeIn } from './direct-group-info.js'
 import { CertificationUnknown, type DeviceMlsEngine, isOwnLeaf, suiteName } from './engine.js'
 import { type Member, type MlsGroupHandle, memberAt } from './group.js'
+import { type InviterStatements, statementsIn } from './group-info.js'
 import { groupMetadataOf } from './group-metadata.js'
 import { decodeKeyPackage, decodePrivateKeyPackage, type OwnKeyPackage } from './key-packages.js'
 import { rolesIn } from './roles.js'
-import { founderIn, hasMoved } from './sequencer-move.js'
 import { expectValidTree, type IsCheckDeferred } from './tree-checks.js'
 
-export interface JoinResult {
+export interface JoinResult extends InviterStatements {
   readonly group: MlsGroupHandle
   /** The member who added this device, and signed the Welcome. */
   readonly inviter: Member
-  /** The name that has created the group, according to the inviter. Undefined unless the group has moved. */
-  readonly founder: string | undefined
-  /** When the group of a direct conversation was created, according to the inviter. */
-  readonly createdAtMs: number | undefined
-  /** The other name of a direct conversation that has none of its devices, according to the inviter. */
-  readonly absentPeer: string | undefined
 }
 
 /**
@@ -138,14 +131,11 @@ async function joinFromDecodedWelcome(
     groupActiveState: { kind: 'active' },
     clientConfig: config,
   }
-  const founder = hasMoved(Number(groupContext.epoch)) ? founderIn(groupInfo.extensions) : undefined
   const roles = rolesIn(groupInfo.extensions)
   return {
     group: { mls: roles ? { ...mls, roles } : mls },
     inviter,
-    founder,
-    createdAtMs: creationTimeIn(groupInfo.extensions),
-    absentPeer: absentPeerIn(groupInfo.extensions),
+    ...statementsIn(groupInfo.extensions, Number(groupContext.epoch)),
   }
 }
 

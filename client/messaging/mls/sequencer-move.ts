@@ -5,11 +5,9 @@
  *
  * An epoch number consists of the count of moves, the rank of the last move (24 bits), and the commits since (16 bits).
  */
-import type { ClientState, Extension } from 'ts-mls'
-import { expectNormalName } from '../../../proto/names/names.js'
+import type { ClientState } from 'ts-mls'
 import { memberAt, upkeepOf } from './group.js'
 import { encodeGroupMetadata, groupMetadataOf, groupMetadataType } from './group-metadata.js'
-import { upkeepType } from './key-packages.js'
 
 const epochsPerBranch = 2 ** 16
 const leafIndices = 2 ** 8
@@ -60,15 +58,4 @@ export function withMovedSequencer(
     extensions: [{ extensionType: groupMetadataType, extensionData }],
   }
   return { ...state, groupContext }
-}
-
-/** Returns the GroupInfo extension that names the creator of a group, whom its metadata no longer names after a move. */
-export function founderExtension(name: string): Extension {
-  return { extensionType: upkeepType, extensionData: new TextEncoder().encode(name) }
-}
-
-/** @throws RefusedError if the name is invalid */
-export function founderIn(extensions: readonly Extension[]): string | undefined {
-  const found = extensions.find(({ extensionType }) => extensionType === upkeepType)
-  return found && expectNormalName(new TextDecoder().decode(found.extensionData))
 }

@@ -95,13 +95,13 @@ export function recordHead(
   const row = streamsRowOf(transaction, key)
   const stream = streamOf(row, author)
   if (number <= stream.highest && stream.expectedFrom !== undefined) return
-  const isAllExpected =
+  const isAllExpected = (): boolean =>
     isNewAndAllForUs(row, author) || mayFirstHideContents(deps, transaction, row, author)
   const highest = Math.max(stream.highest, number)
   putStream(deps, transaction, key, {
     ...stream,
     highest,
-    expectedFrom: stream.expectedFrom ?? (isAllExpected ? 1 : first),
+    expectedFrom: stream.expectedFrom ?? (isAllExpected() ? 1 : first),
   })
   if (isArriving && author.name === deps.name) scheduleStrandedCheck(deps, transaction, key, author)
   if (number <= stream.highest + (isArriving ? 1 : 0)) return
