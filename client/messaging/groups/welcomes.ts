@@ -68,6 +68,14 @@ import {
 } from './unwanted-invitations.js'
 import { isInviterVerified, trustInWelcome } from './welcome-trust.js'
 
+export interface WelcomeAttempt {
+  readonly arrivedAtMs: number
+  /** True if the Welcome has been deferred for the full time, or until the event that it waited for. */
+  readonly hasWaited?: boolean
+  /** True if it has been deferred, but not yet for that long. */
+  readonly isRecent?: boolean
+}
+
 /**
  * Handles a Welcome. The secrets of its key package are deleted in the same transaction, unless it is a last-resort
  * package.
@@ -79,11 +87,9 @@ export async function handleWelcome(
   transaction: Transaction,
   welcome: Uint8Array,
   keyPackageRefs: readonly Uint8Array[],
-  {
-    arrivedAtMs,
-    hasWaited = false,
-  }: { readonly arrivedAtMs: number; readonly hasWaited?: boolean },
+  attempt: WelcomeAttempt,
 ): Promise<boolean> {
+  const { arrivedAtMs, hasWaited = false } = attempt
   const own = keyPackageRefs
     .map((ref) => transaction.find('packages', bytesToHex(ref)))
     .find((row) => row !== undefined)
@@ -95,8 +101,7 @@ export async function handleWelcome(
     typeof joined === 'string' ? undefined : transaction.find('conversations', joined.conversation)
   if (description && !before && transaction.list('conversations').length >= conversationsMax)
     return false
-  if (typeof joined !== 'string' && waitForRemoval(deps, transaction, joined, { hasWaited }))
-    return false
+  if (typeof joined !== 'string' && waitForRemoval(deps, transaction, joined, attempt)) return false
   const inviter = typeof joined === 'string' ? '' : joined.inviter.name
   const response =
     description &&
@@ -124,19 +129,21 @@ function waitForRemoval(
   deps: MessengerDeps,
   transaction: Transaction,
   { group, inviter }: JoinResult,
-  { hasWaited }: { readonly hasWaited: boolean },
+  { hasWaited, isRecent }: WelcomeAttempt,
 ): boolean {
   const description = describeGroup(group)
   const key = bytesToHex(description.groupId)
   const known = transaction.find('groups', key)
   if (known === undefined || description.epoch <= known.epoch) return false
+  // The log contradicts the Welcome, which may be forged or from another branch. The members get time to answer.
+  if (isRecent && resyncStateOf(transaction, key) === 'confirmed') return true
   if (trustInWelcome(deps, transaction, known, description, inviter.name) !== 'none')
     return (
       isReadingLogAfterAbsence(transaction, key) ||
       (!hasWaited && hasMessagesAboutToBeRead(transaction, key))
     )
   if (hasHeldCommit(transaction, key)) return true
-  if (!hasWaited && !transaction.find('resyncs', key))
+  if (!hasWaited && !isRecent && !transaction.find('resyncs', key))
     startResync(deps, transaction, key, deps.timeMs())
   return !hasWaited || resyncStateOf(transaction, key) === 'reading-log'
 }

@@ -70,6 +70,7 @@ import { handleApplicationMessage } from './incoming-messages.js'
 import {
   deferMessage,
   giveUpWaiting,
+  isRecentWelcome,
   type OpenedMessage,
   postponeWaiting,
 } from './waiting-messages.js'
@@ -390,14 +391,18 @@ async function retryWaitingMessage(
   const facts = readMessageHeader(message)
   transaction.remove('waiting', key)
   if (facts === undefined) return
+  const isRecent = row.dueAtMs > 0 && isRecentWelcome(deps, row)
   await handleMlsMessage(deps, transaction, {
     key,
     message,
     facts,
     arrivedAtMs,
-    hasWaited: row.why === 'no-room',
+    hasWaited: row.why === 'no-room' && !isRecent,
+    isRecent,
   })
   // If the message still cannot be decrypted, it keeps its position and its deadline.
   const again = transaction.find('waiting', key)
-  if (again !== undefined) await postponeWaiting(deps, transaction, { ...row, why: again.why })
+  // The wait of a Welcome begins after its lookups.
+  if (again === undefined || (again.why === 'no-room' && row.why !== 'no-room')) return
+  await postponeWaiting(deps, transaction, { ...row, why: again.why })
 }

@@ -1,6 +1,7 @@
 /** Stores the messages that cannot be decrypted yet, and limits their space. `inbox.ts` retries them. */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { noteUnreadableMessage } from '../conversations/gap-notes.js'
+import type { WelcomeAttempt } from '../groups/welcomes.js'
 import type { MlsMessageHeader } from '../mls/messages.js'
 import {
   foreignWaitingBytesMax,
@@ -9,19 +10,16 @@ import {
   waitingTriesMin,
 } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { overtakingMs } from '../runtime/timings.js'
+import { overtakingMs, welcomeRetryMs } from '../runtime/timings.js'
 import type { WaitingRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 
 /** An MLS message from an opened envelope. */
-export interface OpenedMessage {
+export interface OpenedMessage extends WelcomeAttempt {
   /** The key of its envelope, by which duplicates are detected. */
   readonly key: string
   readonly message: Uint8Array
   readonly facts: MlsMessageHeader
-  readonly arrivedAtMs: number
-  /** True for a Welcome that has been deferred before. */
-  readonly hasWaited?: boolean
 }
 
 export async function deferMessage(
@@ -39,7 +37,7 @@ export async function deferMessage(
     'unknown-group':
       nowMs + Math.max(timings.repeatFromMs, overtakingMs - Math.abs(deps.timeMs() - arrivedAtMs)),
     'future-epoch': laterAtMs,
-    'no-room': laterAtMs,
+    'no-room': nowMs + welcomeRetryMs,
     'unread-log': laterAtMs,
     uncertified: nowMs,
     unproven: laterAtMs,
@@ -103,6 +101,12 @@ function bytesOf(rows: readonly WaitingRow[]): number {
   )
 }
 
+/** Whether a row is a Welcome that is still tried at short intervals. */
+export function isRecentWelcome({ clock, timings }: MessengerDeps, row: WaitingRow): boolean {
+  const deferredAtMs = row.untilMs - timings.waitingMs
+  return row.why === 'no-room' && Math.abs(clock.nowMs() - deferredAtMs) < timings.catchUpMs
+}
+
 /**
  * Schedules the next attempt for a message, less and less often, or gives it up. Age alone never expires a message of
  * one of our groups: the device may have been closed before it could get the commits.
@@ -112,6 +116,8 @@ export async function postponeWaiting(
   transaction: Transaction,
   row: WaitingRow,
 ): Promise<void> {
+  if (isRecentWelcome(deps, row))
+    return transaction.put('waiting', { ...row, dueAtMs: deps.clock.nowMs() + welcomeRetryMs })
   const attempts = row.attempts + 1
   const hasHadChance = attempts > waitingTriesMin || !transaction.find('groups', row.group)
   if (hasHadChance && row.untilMs <= deps.clock.nowMs())

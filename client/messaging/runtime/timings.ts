@@ -323,6 +323,12 @@ export const removalRecordLifetimeMs = 30 * 86_400_000
  */
 export const successionDelayMs = 20 * 60_000
 
+/**
+ * The interval at which an early Welcome is tried during `catchUpMs`. It leaves time for two reads of the log, and for a member's
+ * answer, and still shows the messages behind the Welcome within five minutes.
+ */
+export const welcomeRetryMs = 3 * minute
+
 /** How long a new member may take to confirm a fetched message before it is invited again. Receipts take ten minutes on average. */
 export const firstReceiptTimeoutMs = 3_600_000
 

@@ -84,7 +84,7 @@ export interface WaitingRow extends Row {
    * Why the message waits. The less obvious values are:
    * - `unproven`: the group's last commit may not hold its slot.
    * - `in-order`: earlier messages have just become readable, and go first.
-   * - `no-room`: there are too many conversations.
+   * - `no-room`: it is a Welcome that is early, or there are too many conversations.
    * - `unread-log`: it or an earlier message changes the group, and the log may show that its sender was removed.
    */
   readonly why:
