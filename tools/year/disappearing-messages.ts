@@ -308,7 +308,7 @@ export class LifetimeChecker {
     const sent = this.#lifetimes.get(one.head)
     const { ms = 0, writtenAtMs = 0, isUncertain = false, forgedTimerAtMs } = sent ?? {}
     if (isUncertain) return 0
-    // docs/protocol/messages.md, on a lifetime: "It affects only messages that arrived after it."
+    // docs/protocol/messages.md, on a lifetime: "It affects only messages that arrived after it, or that state it."
     if (forgedTimerAtMs !== undefined && one.arrivedAtMs >= forgedTimerAtMs) return 0
     const shortestMs = this.#shortestLifetimes.get(sent?.conversation ?? '')
     const keptMs = one.isDoubtful || one.hasOutdatedTimer ? shortestMs : one.overtakingMs

@@ -96,6 +96,7 @@ export interface NewMessage extends Presentation {
   /** Set if the message first arrives in an edit. */
   readonly versions?: readonly MessageVersion[]
   readonly lifetime?: MessageLifetime | undefined
+  readonly unconfirmedLifetime?: MessageLifetime | undefined
   /** True if the user has just written the message on this device. */
   readonly isWrittenHere?: boolean
 }
@@ -115,6 +116,7 @@ export async function addMessageToHistory(
     deliveries,
     isDoubtful,
     lifetime,
+    unconfirmedLifetime,
     isWrittenHere,
     ...others
   } = input
@@ -140,6 +142,7 @@ export async function addMessageToHistory(
     ...(reactions && { reactions }),
     ...(lostEditAtMs && { lostEditAtMs }),
     ...(lifetime && { lifetime }),
+    ...(unconfirmedLifetime && { unconfirmedLifetime }),
   }
   putNewRowAndEmit(transaction, row)
   // The timer of our own message starts only when it has been sent, unless it has no recipients.

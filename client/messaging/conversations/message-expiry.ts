@@ -17,6 +17,7 @@ import {
   expiryUnreadMsMax,
 } from '../runtime/timings.js'
 import type { WorkQueue } from '../runtime/work-queues.js'
+import { unconfirmedLifetimes } from '../store/group-records.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { DeliveryState, ExpiryRow, HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -100,7 +101,8 @@ export function applicableLifetime(
 
 /**
  * Applies a lifetime to messages that were read or written while its announcement waited in our mailbox. Earlier messages
- * stay, whatever time the announcement claims: its sender could backdate it.
+ * stay, whatever time the announcement claims: its sender could backdate it. The exception is a message that has stated
+ * exactly this setting itself.
  */
 export async function applyLifetimeSince(
   deps: MessengerDeps,
@@ -109,21 +111,29 @@ export async function applyLifetimeSince(
   lifetime: MessageLifetime,
   announcedAtMs: number,
 ): Promise<void> {
-  if (lifetime.seconds === 0) return
+  const { seconds, setAtMs } = lifetime
+  const mayBeStated = unconfirmedLifetimes.find(transaction, conversation) !== undefined
+  if (seconds === 0 && !mayBeStated) return
+  const sinceMs = mayBeStated ? Math.min(setAtMs, announcedAtMs) : announcedAtMs
+  const isAffected = ({ unconfirmedLifetime: stated, ...row }: HistoryRow): boolean =>
+    (stated?.setAtMs === setAtMs && stated.seconds === seconds) ||
+    (seconds > 0 &&
+      row.lifetime === undefined &&
+      row.arrivedAtMs >= announcedAtMs &&
+      applicableLifetime(lifetime, row.sentAtMs) !== undefined)
   for (let before = Number.MAX_SAFE_INTEGER, isMore = true; isMore;) {
     const page = await transaction.readHistoryPage(conversation, before, pageRows)
     for (const row of page) {
-      const isAffected = row.kind === 'text' && row.lifetime === undefined && !row.isDeleted
-      if (!isAffected || row.arrivedAtMs < announcedAtMs) continue
-      if (applicableLifetime(lifetime, row.sentAtMs) === undefined) continue
-      const after = { ...row, lifetime }
-      const endsAtMs = await storedExpiryMs(deps, transaction, after)
+      if (row.kind !== 'text' || row.isDeleted || !isAffected(row)) continue
+      const { endsAtMs: formerEndMs, unconfirmedLifetime: _, ...after } = { ...row, lifetime }
+      if (formerEndMs !== undefined) transaction.remove('expiries', row.key)
+      const endsAtMs = seconds > 0 ? await storedExpiryMs(deps, transaction, after) : undefined
       if (endsAtMs === undefined) transaction.put('history', after)
       else putWithExpiry(transaction, after, endsAtMs)
     }
     const last = page.at(-1)
     before = last?.place ?? 0
-    isMore = page.length === pageRows && (last?.arrivedAtMs ?? 0) >= announcedAtMs
+    isMore = page.length === pageRows && (last?.arrivedAtMs ?? 0) >= sinceMs
   }
 }
 
@@ -138,7 +148,7 @@ async function storedExpiryMs(
 ): Promise<number | undefined> {
   if (row.direction === 'out') {
     const isUnsent = Object.values(row.deliveries ?? {}).some(({ state }) => state === 'waiting')
-    return isUnsent ? undefined : copyExpiryMs(deps, row)
+    return isUnsent || row.upload?.state === 'waiting' ? undefined : copyExpiryMs(deps, row)
   }
   const isUnread = (await transaction.get('unread', row.key)) !== undefined
   return isUnread ? unreadExpiryMs(deps, row) : deps.timeMs() + lifetimeMsOf(row.lifetime)

@@ -2,11 +2,11 @@
 
 import type { MessageContext } from '../account/message-context.js'
 import type { TextContent } from '../content/content.js'
-import type { MessageLifetime } from '../content/message-lifetime.js'
+import { isLaterLifetime, type MessageLifetime } from '../content/message-lifetime.js'
 import { applicableLifetime } from '../conversations/message-expiry.js'
 import { isBackAfterAbsence } from '../membership/own-absence.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { firstMessagesUnderLifetime } from '../store/group-records.js'
+import { firstMessagesUnderLifetime, unconfirmedLifetimes } from '../store/group-records.js'
 import type { Transaction } from '../store/transactions.js'
 
 type Dated = Pick<TextContent, 'sentAtMs' | 'lifetime'>
@@ -16,7 +16,10 @@ export function chooseLifetime(
   transaction: Transaction,
   context: MessageContext,
   content: Dated,
-): MessageLifetime | undefined {
+): {
+  readonly lifetime: MessageLifetime | undefined
+  readonly unconfirmedLifetime?: MessageLifetime
+} {
   const {
     lifetime: current,
     lifetimeSinceMs = 0,
@@ -32,7 +35,14 @@ export function chooseLifetime(
     context.senderRights.includes('timer') ||
     (current && recordAndCheckIsEarlier(deps, transaction, context, content, current))
   // The conversation's lifetime is the fallback, because older clients and new members state none.
-  return (isBelieved ? content.lifetime : known) ?? applicableLifetime(known, content.sentAtMs)
+  const { lifetime: stated, sentAtMs } = content
+  const lifetime = (isBelieved ? stated : known) ?? applicableLifetime(known, sentAtMs)
+  // The author may know of a change that we have missed.
+  if (!stated || stated.seconds === (lifetime?.seconds ?? 0) || !isLaterLifetime(stated, current))
+    return { lifetime }
+  if (!unconfirmedLifetimes.find(transaction, context.group.key))
+    unconfirmedLifetimes.put(transaction, context.group.key, { atMs: context.arrivedAtMs })
+  return { lifetime, unconfirmedLifetime: stated }
 }
 
 /**

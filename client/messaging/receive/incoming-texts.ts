@@ -195,7 +195,12 @@ async function putNewText(
   const { audience, conversation, sender, isAfterRemoval, isBrought } = context
   const arrivedAtMs = context.datedAtMs ?? context.arrivedAtMs
   const { text, sentAtMs, replyTo, file } = content
-  const lifetime = chooseLifetime(deps, transaction, { ...context, arrivedAtMs }, content)
+  const { lifetime, unconfirmedLifetime } = chooseLifetime(
+    deps,
+    transaction,
+    { ...context, arrivedAtMs },
+    content,
+  )
   const id = content.kind === 'edit' ? content.of : content.id
   const key = messageKeyOf(conversation.key, sender.name, id)
   const contact = transaction.find('contacts', sender.name)
@@ -231,6 +236,7 @@ async function putNewText(
     replyTo,
     file,
     lifetime,
+    unconfirmedLifetime,
     ...presentationOf(content),
     ...(edit && { versions: [edit] }),
     ...(isOwn && { deliveries }),

@@ -223,6 +223,9 @@ export const groupPictures: GroupRecords<{
   readonly digest: string
 }> = recordsOfKind('picture')
 
+/** When a message of the group first got an `unconfirmedLifetime`. Without this record, the history need not be searched for one. */
+export const unconfirmedLifetimes: GroupRecords = recordsOfKind('unconfirmed-lifetime')
+
 /** When a member's first message arrived after an admin had set the lifetime at `setAtMs`. The id is the member's name. */
 export const firstMessagesUnderLifetime: GroupRecords<{
   readonly setAtMs: number

@@ -181,6 +181,8 @@ export interface HistoryRow extends Row, Presentation {
   readonly isBrought?: boolean
   /** The conversation's lifetime setting, as the author knew it. Absent if none had ever been set. */
   readonly lifetime?: MessageLifetime
+  /** A later setting that the author has stated without the right to make it. It counts once a member with the right states it too. */
+  readonly unconfirmedLifetime?: MessageLifetime
   /** When the message disappears, by the nodes' clocks. Absent if it does not, or has not been sent yet. */
   readonly endsAtMs?: number
   /**
