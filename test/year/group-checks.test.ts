@@ -10,13 +10,14 @@ async function returnToReplacedGroup({
   bobKnows = ['new'],
   daveKnows = ['old'],
   isDaveReleased = false,
+  isDaveMember = false,
 }) {
   const alice = { id: 'alice', name: 'alice', isOpen: false }
   const bob = { id: 'bob', name: 'bob' }
   const dave = { id: 'dave', name: 'dave', isReleased: isDaveReleased }
   const devices = [alice, bob, dave]
   const known = { alice: ['old', 'new'], bob: bobKnows, dave: daveKnows }
-  const listed = { alice: ['old', 'new'], bob: ['new'], dave: [] }
+  const listed = { alice: ['old', 'new'], bob: ['new'], dave: isDaveMember ? ['new'] : [] }
   const chatsOn = ({ name }) => listed[name].map((key) => ({ key }))
   const time = { elapsedMs: 0 }
   const online = new OnlineTimes()
@@ -30,7 +31,7 @@ async function returnToReplacedGroup({
     simulation: { ledger: { changes: { pending: [] }, confirmMembership: () => {} } },
     viewOf: ({ name }) => ({ chats: known[name].map((key) => ({ key })) }),
     originOf: () => 'old',
-    membersOf: () => ['alice', 'bob'],
+    membersOf: () => (isDaveMember ? ['alice', 'bob', 'dave'] : ['alice', 'bob']),
     devicesOf: (name) => devices.filter((one) => one.name === name),
     chatsOn,
     chatOn: (device) => chatsOn(device)[0],
@@ -63,6 +64,15 @@ for (const [condition, options] of [
     t.strictSame(await findingsAfter(3), ['group split'])
     t.equal(verdicts.countOf('former member'), 0)
   })
+
+t.test('a split is reported once the only member who knows both groups has answered', async (t) => {
+  const options = { isDaveMember: true, daveKnows: ['old', 'new'] }
+  const { online, timeAfter, findingsAfter } = await returnToReplacedGroup(options)
+  t.strictSame(await findingsAfter(10), [])
+  online.record('dave', timeAfter(10), { isOnline: true })
+  t.strictSame(await findingsAfter(11), [])
+  t.strictSame(await findingsAfter(12), ['group split'])
+})
 
 t.test('a split that only a former member can end is reported once he has answered', async (t) => {
   const { online, verdicts, timeAfter, findingsAfter } = await returnToReplacedGroup({})

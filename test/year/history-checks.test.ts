@@ -31,6 +31,7 @@ function createGap(forgotten: readonly string[], deletedBy = '', laterGroup = 'a
     chatKeyFor: () => 'ab',
     chatsOn: () => [{ key: 'ab' }],
     isOwned: () => true,
+    arrivalsOf: () => [],
     devicesOf: () => [],
     awaitsKeyDecision: () => false,
   }
@@ -52,6 +53,25 @@ function createGap(forgotten: readonly string[], deletedBy = '', laterGroup = 'a
 t.test('a gap in the numbers needs a note within one turn', async (t) => {
   t.strictSame(createGap([]).findingsAfter(1), ['gap without a note'])
 })
+
+for (const [isInviterReleased, hasLeft, findings] of [
+  [true, true, []],
+  [true, false, ['gap without a note']],
+  [false, true, ['gap without a note']],
+])
+  t.test(
+    `a message before an invitation from ${isInviterReleased ? '0.3.0' : 'a current client'}, whose writer has ${hasLeft ? 'left' : 'stayed'}`,
+    async (t) => {
+      const { facts, views, findingsAfter } = createGap([])
+      views.bob.firstEpochOf = () => 2
+      facts.simulation.ledger.hasLeftSince = () => hasLeft
+      Object.assign(facts, {
+        arrivalsOf: () => [{ group: 'ab', epoch: 1 }],
+        wasInvitedByReleasedClient: () => isInviterReleased,
+      })
+      t.strictSame(findingsAfter(1), findings)
+    },
+  )
 
 t.test('a message that its author has deleted needs no note', async (t) => {
   t.strictSame(createGap([], 'alice').findingsAfter(1), [])

@@ -170,10 +170,11 @@ export class GroupChecks {
     const listed = facts.chatsOn(device).filter(({ key }) => keys.includes(key))
     const knownBy = (one: Device): Conversation[] =>
       facts.viewOf(one).chats.filter((chat) => listed.some(({ key }) => key === chat.key))
+    // A device that has joined only the successor cannot tell which group that replaces.
+    const informed = members.filter((one) => knownBy(one).length === listed.length)
+    if (informed.length > 0) return informed.map((one) => [device.id, one.id, device.id])
     // If no member knows both groups, a former member has to answer. Without one, the finding stands.
-    const needsFormerMember =
-      facts.nowMs - sinceMs < formerMemberMs &&
-      !members.some((one) => knownBy(one).length === listed.length)
+    const needsFormerMember = facts.nowMs - sinceMs < formerMemberMs
     const oldest = keys.find((key) => listed.some((chat) => chat.key === key))
     const former = (needsFormerMember ? others : []).filter(
       (one) =>

@@ -7,6 +7,7 @@ import type { WrittenMessage } from './delivery-checks.js'
 import type { DeviceView } from './device-view.js'
 import {
   hasDisappearedFor,
+  hasWriterLeft,
   lacksNumbersOfFormerDevice,
   waitsForAbandonedMember,
 } from './excuse-conditions.js'
@@ -163,7 +164,10 @@ export class HistoryChecks {
     const isBeforeJoin = ({ group, epoch }: Arrival): boolean =>
       epoch < (facts.viewOf(device).firstEpochOf(group) ?? 0) &&
       facts.wasInvitedByReleasedClient(device, group)
-    if (!facts.isOwned(writer) && facts.arrivalsOf(message.text, device).some(isBeforeJoin)) {
+    if (
+      facts.arrivalsOf(message.text, device).some(isBeforeJoin) &&
+      (!facts.isOwned(writer) || hasWriterLeft(facts, message))
+    ) {
       this.verdicts.excuse('expired invitation', `note ${message.text} ${device.id}`)
       return false
     }

@@ -79,7 +79,7 @@ const waivers = {
   declined: "a block or a refused change has made the reader's membership uncertain",
   forger: 'a hostile member has sent a title or timer that its own devices do not know',
   'expired invitation':
-    'an invitation from 0.3.0 was repeated, and the only device that knew of a gap before it is gone',
+    'an invitation from 0.3.0 was repeated, and the only device that knew of a gap before it is gone or has left',
   '0.3.0': 'a client of 0.3.0 takes part, and is held to its own promises',
 } as const
 
