@@ -8,7 +8,7 @@ import { ClientError } from '../../core/errors.js'
 import type { Member } from '../mls/group.js'
 import { changesPerGroupMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
-import { unprovenDepartures } from '../store/group-records.js'
+import { repeatedClaims, unprovenDepartures } from '../store/group-records.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { GroupChangeRow, GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -84,15 +84,34 @@ export function queueGroupChange(
     attempts: 0,
     dueAtMs: deps.clock.nowMs() + delayMs,
   })
-  if (want === 'add' && deviceKey === undefined) repeatFailedClaims(transaction, group)
+  if (request) repeatFailedClaimsSoon(deps, transaction, group)
+  else if (want === 'add' && deviceKey === undefined) repeatFailedClaims(transaction, group, 0)
 }
 
-/** Asks the sequencer again about the commits that a new invitation waits behind. After a refusal, that would take hours. */
-function repeatFailedClaims(transaction: Transaction, key: string): void {
+/** Asks the sequencer again about the commits that an addition waits behind. After a refusal, that would take hours. */
+function repeatFailedClaims(transaction: Transaction, key: string, dueAtMs: number): void {
   const pending = transaction.find('pendingCommits', key)
-  if (pending?.attempts) transaction.put('pendingCommits', { ...pending, dueAtMs: 0 })
+  if (pending?.attempts && pending.dueAtMs > dueAtMs)
+    transaction.put('pendingCommits', { ...pending, dueAtMs })
   const unproven = transaction.find('unconfirmedCommits', key)
-  if (unproven?.attempts) transaction.put('unconfirmedCommits', { ...unproven, dueAtMs: 0 })
+  if (unproven?.attempts && unproven.dueAtMs > dueAtMs)
+    transaction.put('unconfirmedCommits', { ...unproven, dueAtMs })
+}
+
+/** Repeats failed claims because of a message. Its sender may be hostile, so these repetitions keep a distance. */
+export function repeatFailedClaimsSoon(
+  { clock, timings }: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): void {
+  if (!transaction.find('pendingCommits', key) && !transaction.find('unconfirmedCommits', key))
+    return
+  const nowMs = clock.nowMs()
+  const lastMs = repeatedClaims.find(transaction, key)?.atMs ?? 0
+  const earliestMs = lastMs > nowMs ? lastMs : lastMs + timings.catchUpMs
+  const atMs = Math.max(nowMs, Math.min(earliestMs, nowMs + timings.catchUpMs))
+  repeatedClaims.put(transaction, key, { atMs })
+  repeatFailedClaims(transaction, key, atMs)
 }
 
 /** Whether this device is going to commit the removal of a whole name, which was removed or has left. */

@@ -372,6 +372,9 @@ export const goneForDevicesMs = 3_600_000
 /** How long such a device waits for an admin's move, before another member adds it without the sequencer. */
 export const adminMoveTimeoutMs = 6 * 3_600_000
 
+/** The same wait if no admin can move. Members who read the admins' requests within it begin their turns at a common time. */
+export const adminRejoinWaitMs = 30 * minute
+
 /** How much later than a commit the registration or leave note that justifies it may be dated, because clocks differ. */
 export const commitClockSkewMsMax = 5 * 60_000
 

@@ -223,6 +223,9 @@ export const groupPictures: GroupRecords<{
   readonly digest: string
 }> = recordsOfKind('picture')
 
+/** When failed claims were last made due because of a message, by this device's clock. The time may be in the near future. */
+export const repeatedClaims: GroupRecords = recordsOfKind('repeated-claims')
+
 /** When a message of the group first got an `unconfirmedLifetime`. Without this record, the history need not be searched for one. */
 export const unconfirmedLifetimes: GroupRecords = recordsOfKind('unconfirmed-lifetime')
 

@@ -13,7 +13,7 @@ import {
 import { isAdmin } from '../../membership/permissions.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { newRequestDeadline, rethrowIfFault } from '../../runtime/messenger-deps.js'
-import { adminMoveTimeoutMs, moveClaims } from '../../runtime/timings.js'
+import { adminMoveTimeoutMs, adminRejoinWaitMs, moveClaims } from '../../runtime/timings.js'
 import { standbyNodesOf } from '../../send/log-copies.js'
 import { outgoingEnvelopeOf } from '../../send/outgoing-envelopes.js'
 import type {
@@ -59,14 +59,31 @@ export function nextClaimAtMs(deps: MessengerDeps, reading: RowReader, key: stri
 }
 
 function bypassTimesOf({ timings }: MessengerDeps, reading: RowReader, group: GroupRow): number[] {
+  const latestMs = adminsRejoiningSinceMs(reading, group) + adminRejoinWaitMs
   return pendingChangesOf(reading, group.key)
     .filter(isAddition)
     .map(({ name, deviceKey, request, dueAtMs, waitedMs = 0 }) => {
       // No admin would move the group for an invitation, so it waits only for a move that is under way.
       if (!deviceKey && !request) return dueAtMs + moveClaims.validMs
-      const waitMs = Math.max(moveClaims.validMs, adminMoveTimeoutMs - waitedMs)
-      return dueAtMs + waitMs + ownTurnIndex(group, name, []) * timings.catchUpMs
+      const timeoutAtMs = Math.min(dueAtMs + adminMoveTimeoutMs - waitedMs, latestMs)
+      const firstTurnAtMs = Math.max(dueAtMs + moveClaims.validMs, timeoutAtMs)
+      return firstTurnAtMs + ownTurnIndex(group, name, []) * timings.catchUpMs
     })
+}
+
+/** Returns since when all devices of all admins have asked to be added again, so that none can move the group. Otherwise Infinity. */
+function adminsRejoiningSinceMs(reading: RowReader, group: GroupRow): number {
+  const changes = pendingChangesOf(reading, group.key)
+  const times = group.members
+    .filter(({ name }) => isAdmin(group, name))
+    .map(({ deviceKey }) => {
+      const { dueAtMs = Infinity, waitedMs = 0 } =
+        changes.find(
+          (one) => one.request && one.deviceKey && equalBytes(one.deviceKey, deviceKey),
+        ) ?? {}
+      return dueAtMs - waitedMs
+    })
+  return times.length > 0 ? Math.max(...times) : Infinity
 }
 
 /**
