@@ -149,6 +149,6 @@ t.test('a released client, which takes the last title that arrives, is sent none
   const titleVersion = { setAtMs: clock.nowMs(), isReported: false }
   await forge(bob, { kind: 'group-note', note: 'renamed', text: 'Too late', titleVersion })
   await clock.pass(minute)
-  t.match(await bob.memory.get('conversations', key), { titleSetAtMs: titleVersion.setAtMs + 1 })
+  t.equal((await bob.memory.get('conversations', key)).titleSetAtMs, titleVersion.setAtMs + 1)
   t.equal(settingsOn(alice, key).title, 'Climbs')
 })
