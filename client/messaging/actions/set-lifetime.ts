@@ -10,6 +10,7 @@ import { hasKeyChanged } from '../contacts/contacts.js'
 import { requireRecipients } from '../contacts/recipients.js'
 import {
   isLaterLifetime,
+  isSameLifetime,
   type LifetimeContent,
   lifetimeSecondsMax,
   lifetimeSecondsMin,
@@ -157,13 +158,9 @@ export async function handleStatedLifetime(
   if (hasPermission(group, sender.name, 'timer')) confirmLifetime(transaction, key)
   const row = transaction.find('conversations', key)
   if (row === undefined || lifetime === undefined) return
-  const { setAtMs, seconds } = row.lifetime ?? {}
   // A message that reported the lifetime has overtaken its announcement.
   const revealsSetter =
-    setAtMs === lifetime.setAtMs &&
-    seconds === lifetime.seconds &&
-    source === 'set' &&
-    row.lifetimeBy === undefined
+    isSameLifetime(lifetime, row.lifetime) && source === 'set' && row.lifetimeBy === undefined
   if (!revealsSetter && !takesPrecedence(deps, lifetime, row.lifetime)) return
   // Our own devices send their copies late on purpose, and are trusted to give the right time of their own setting. One
   // that they only pass on may have been backdated by a member.

@@ -46,6 +46,13 @@ export function isLaterLifetime(
   )
 }
 
+export function isSameLifetime(
+  lifetime: MessageLifetime,
+  other: MessageLifetime | undefined,
+): boolean {
+  return lifetime.setAtMs === other?.setAtMs && lifetime.seconds === other.seconds
+}
+
 export function lifetimeToWire({
   seconds,
   setAtMs,

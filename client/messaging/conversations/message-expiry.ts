@@ -8,7 +8,7 @@
  * or the computer slept for days.
  */
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import type { MessageLifetime } from '../content/message-lifetime.js'
+import { isSameLifetime, type MessageLifetime } from '../content/message-lifetime.js'
 import { historyPageMax } from '../runtime/limits.js'
 import { isAnyHomeNodeOnline, type MessengerDeps } from '../runtime/messenger-deps.js'
 import {
@@ -115,8 +115,8 @@ export async function applyLifetimeSince(
   const mayBeStated = unconfirmedLifetimes.find(transaction, conversation) !== undefined
   if (seconds === 0 && !mayBeStated) return
   const sinceMs = mayBeStated ? Math.min(setAtMs, announcedAtMs) : announcedAtMs
-  const isAffected = ({ unconfirmedLifetime: stated, ...row }: HistoryRow): boolean =>
-    (stated?.setAtMs === setAtMs && stated.seconds === seconds) ||
+  const isAffected = (row: HistoryRow): boolean =>
+    isSameLifetime(lifetime, row.unconfirmedLifetime) ||
     (seconds > 0 &&
       row.lifetime === undefined &&
       row.arrivedAtMs >= announcedAtMs &&

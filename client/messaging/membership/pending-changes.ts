@@ -10,7 +10,12 @@ import { changesPerGroupMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { repeatedClaims, unprovenDepartures } from '../store/group-records.js'
 import type { ContactRow } from '../store/rows/contact-rows.js'
-import type { GroupChangeRow, GroupRow } from '../store/rows/group-rows.js'
+import type {
+  GroupChangeRow,
+  GroupRow,
+  PendingCommitRow,
+  UnprovenCommitRow,
+} from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf } from './group-states.js'
 import { hasUncommittedRemoval, mayReaddAutomatically } from './membership.js'
@@ -88,6 +93,16 @@ export function queueGroupChange(
   else if (want === 'add' && deviceKey === undefined) repeatFailedClaims(transaction, group, 0)
 }
 
+/** Returns the commits of a group for which the sequencer has been asked in vain. */
+export function failedClaimsOf(
+  reading: RowReader,
+  key: string,
+): (PendingCommitRow | UnprovenCommitRow)[] {
+  return [reading.find('pendingCommits', key), reading.find('unconfirmedCommits', key)].flatMap(
+    (claim) => (claim?.attempts ? [claim] : []),
+  )
+}
+
 /** Asks the sequencer again about the commits that an addition waits behind. After a refusal, that would take hours. */
 function repeatFailedClaims(transaction: Transaction, key: string, dueAtMs: number): void {
   const pending = transaction.find('pendingCommits', key)
@@ -104,8 +119,7 @@ export function repeatFailedClaimsSoon(
   transaction: Transaction,
   key: string,
 ): void {
-  if (!transaction.find('pendingCommits', key) && !transaction.find('unconfirmedCommits', key))
-    return
+  if (failedClaimsOf(transaction, key).length === 0) return
   const nowMs = clock.nowMs()
   const lastMs = repeatedClaims.find(transaction, key)?.atMs ?? 0
   const earliestMs = lastMs > nowMs ? lastMs : lastMs + timings.catchUpMs

@@ -44,22 +44,37 @@ t.test('members add the only admin again without waiting for his move', async (t
   t.strictSame(await bob.texts(key), ['News'])
 })
 
-t.test('a flood of messages repeats a refused claim only every ten minutes', async (t) => {
+/** Returns a store and a clock for one group, and a function that makes the sequencer refuse its commit. */
+function createClaim() {
   const rows = new Map()
   const transaction = {
     find: (table, key) => rows.get(`${table} ${key}`),
     put: (table, row) => rows.set(`${table} ${row.key}`, row),
   }
-  let nowMs = day
-  const deps = { clock: { nowMs: () => nowMs }, timings: defaultTimings }
+  const deps = { nowMs: day, clock: { nowMs: () => deps.nowMs }, timings: defaultTimings }
   const refuse = () =>
-    transaction.put('pendingCommits', { key: 'group', attempts: 1, dueAtMs: nowMs + 6 * hour })
+    transaction.put('pendingCommits', { key: 'group', attempts: 1, dueAtMs: deps.nowMs + 6 * hour })
+  return { deps, transaction, refuse }
+}
+
+t.test('a flood of messages repeats a refused claim only every ten minutes', async (t) => {
+  const { deps, transaction, refuse } = createClaim()
   const claimedAtMinutes: number[] = []
-  for (refuse(); nowMs < day + 35 * minute; nowMs += 7_000) {
+  for (refuse(); deps.nowMs < day + 35 * minute; deps.nowMs += 7_000) {
     repeatFailedClaimsSoon(deps, transaction, 'group')
-    if (transaction.find('pendingCommits', 'group').dueAtMs > nowMs) continue
-    claimedAtMinutes.push(Math.floor((nowMs - day) / minute))
+    if (transaction.find('pendingCommits', 'group').dueAtMs > deps.nowMs) continue
+    claimedAtMinutes.push(Math.floor((deps.nowMs - day) / minute))
     refuse()
   }
   t.strictSame(claimedAtMinutes, [0, 10, 20, 30])
+})
+
+t.test('a message while a claim is healthy does not delay its later repetition', async (t) => {
+  const { deps, transaction, refuse } = createClaim()
+  transaction.put('pendingCommits', { key: 'group', attempts: 0, dueAtMs: 0 })
+  repeatFailedClaimsSoon(deps, transaction, 'group')
+  deps.nowMs += minute
+  refuse()
+  repeatFailedClaimsSoon(deps, transaction, 'group')
+  t.equal(transaction.find('pendingCommits', 'group').dueAtMs, deps.nowMs)
 })

@@ -2,6 +2,7 @@
 
 import t from 'tap'
 import { countGapNotes, day, hour } from './gaps.js'
+import { createMixedGroup } from './mixed-group.js'
 import { createWorld, Device, openUser, register } from './people.js'
 import { recover } from './recover.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
@@ -115,4 +116,31 @@ t.test("a recovered member gets in while the retired admin's successor is away",
   await send(bob, 'So am I')
   await clock.pass(hour)
   for (const one of [bob, carol, dave]) t.equal((await textsAt(one)).at(-1), 'So am I', one.name)
+})
+
+t.test('0.3.0 cannot replace a group whose admins it has missed, and is still read', async (t) => {
+  const { clock, office, alice, bob, carol } = await createMixedGroup(t, 7352)
+  office.keepCommitLog()
+  const key = await bob.messenger.createGroup('Club', ['alice', 'carol'])
+  await clock.pass(hour)
+  await alice.messenger.close()
+  await bob.messenger.changeRoles(key, { promote: ['carol'] })
+  await clock.pass(hour)
+  bob.kill()
+  await carol.messenger.close()
+  office.retire('bob')
+  await clock.pass(day)
+  await alice.open()
+  await clock.pass(hour)
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(day)
+  const second = alice.messenger.currentGroup(key)
+  t.not(second, key)
+  await alice.messenger.sendGroup(second, 'Anybody here?')
+  await carol.open()
+  await clock.pass(hour)
+  const { roles, title } = carol.messenger.conversation(carol.messenger.currentGroup(key))
+  t.ok(roles.admins.includes('carol'))
+  t.equal(carol.messenger.conversation(second).title, title)
+  t.strictSame(await carol.texts(second), ['Anybody here?'])
 })

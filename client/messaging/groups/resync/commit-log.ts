@@ -75,17 +75,16 @@ function readForMessage(deps: MessengerDeps, row: WaitingRow): WorkQueue | undef
   const epoch = transactions.find('groups', row.group)?.epoch
   if (row.why !== 'future-epoch' || epoch === undefined || row.epoch <= epoch) return undefined
   const read = logReads.find(transactions, row.group)
+  const fetchedAtMs = clampDueTime(deps, row.untilMs - timings.waitingMs, 0)
   if (read?.epoch !== epoch) {
     // A message that has waited in the mailbox causes a read at once, so that a short visit shows it.
     const waitedMs = Math.abs(deps.timeMs() - row.arrivedAtMs)
-    const fetchedAtMs = clampDueTime(deps, row.untilMs - timings.waitingMs, 0)
     return {
       queue: row.group,
       dueAtMs: Math.max(fetchedAtMs, deps.clock.nowMs() + overtakingMs - waitedMs),
     }
   }
-  if (clampDueTime(deps, row.untilMs - timings.waitingMs, 0) <= read.atMs)
-    return retryOfFailedRead(deps, row.group)
+  if (fetchedAtMs <= read.atMs) return retryOfFailedRead(deps, row.group)
   return { queue: row.group, dueAtMs: read.atMs + logReadIntervalMs }
 }
 

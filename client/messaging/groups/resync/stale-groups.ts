@@ -22,6 +22,7 @@ import {
   dropPendingAdditions,
   dropPendingChanges,
   dropRequestedRenewal,
+  failedClaimsOf,
   joinedUnreplacedGroups,
   pendingChangesOf,
   repeatFailedClaimsSoon,
@@ -49,7 +50,7 @@ import { encryptAndQueueMessage } from '../../send/outgoing-messages.js'
 import { restartDirectConversation } from '../../send/resend.js'
 import { forkChecks, logReads, unansweredAbsences } from '../../store/group-records.js'
 import type { GroupRow, ResyncRow } from '../../store/rows/group-rows.js'
-import type { RowReader, Transaction } from '../../store/transactions.js'
+import type { Transaction } from '../../store/transactions.js'
 import { updatesPartitionOf } from '../../store/update-rows.js'
 import { abandonPendingCommit } from '../commits/abandoned-commits.js'
 import { dropPendingChangesAndCommits } from '../commits/commit-order.js'
@@ -109,13 +110,8 @@ export function seekCommitsWithoutLog(
     markStateStale(deps, transaction, key)
   else if (verdict === 'unsupported') probeWithEmptyCommit(deps, transaction, key)
   // The sequencer may have refused our claim before these messages were read. Another refusal shows that the log is lost.
-  else if (hasRefusedClaim(transaction, key)) repeatFailedClaimsSoon(deps, transaction, key)
-}
-
-function hasRefusedClaim(reading: RowReader, key: string): boolean {
-  return [reading.find('pendingCommits', key), reading.find('unconfirmedCommits', key)].some(
-    (claim) => claim?.attempts && claim.silentSinceMs === undefined,
-  )
+  else if (failedClaimsOf(transaction, key).some((claim) => claim.silentSinceMs === undefined))
+    repeatFailedClaimsSoon(deps, transaction, key)
 }
 
 /**
