@@ -7,7 +7,11 @@ import type { UnreadListContent } from '../content/sync-content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
 import { messageFromKey } from '../conversations/deleted-for-me.js'
 import { findEarlyUpdates } from '../conversations/early-message-updates.js'
-import { startExpiryFromReadReceipt, startExpiryTimer } from '../conversations/message-expiry.js'
+import {
+  startExpiryFromReadReceipt,
+  startExpiryTimer,
+  timerStartMs,
+} from '../conversations/message-expiry.js'
 import {
   findReadAtMs,
   isClosed,
@@ -41,7 +45,8 @@ export async function recordRead(deps: MessengerDeps, keys: readonly string[]): 
       const row = await transaction.get('history', key)
       if (row === undefined) continue
       const isNewlyRead =
-        startExpiryTimer(transaction, row, timeMs()) || (await transaction.get('unread', key))
+        startExpiryTimer(transaction, row, timerStartMs(deps, transaction, row)) ||
+        (await transaction.get('unread', key))
       if (!isNewlyRead || row.direction === 'out' || !hasOtherDevices) continue
       storeReadReceipt(transaction, bytesToHex(readIdOfRow(row)), timeMs())
       // A read receipt concerns no other name, so a device in use can get it through the mailbox.

@@ -151,7 +151,8 @@ async function storedExpiryMs(
     return isUnsent || row.upload?.state === 'waiting' ? undefined : copyExpiryMs(deps, row)
   }
   const isUnread = (await transaction.get('unread', row.key)) !== undefined
-  return isUnread ? unreadExpiryMs(deps, row) : deps.timeMs() + lifetimeMsOf(row.lifetime)
+  if (isUnread) return unreadExpiryMs(deps, row)
+  return timerStartMs(deps, transaction, row) + lifetimeMsOf(row.lifetime)
 }
 
 /** Starts the timer of our own message or message update, once a node or the recipient has it. */
@@ -166,7 +167,54 @@ export async function startOwnExpiry(
   // The timer waits for the upload. Otherwise the file could be deleted with the message before any recipient can
   // download it.
   if (row.upload?.state === 'waiting') return
-  putWithExpiry(transaction, row, deps.timeMs() + lifetimeMsOf(row.lifetime))
+  putWithExpiry(transaction, row, timerStartMs(deps, transaction, row) + lifetimeMsOf(row.lifetime))
+}
+
+/**
+ * Returns the present time as the start of a message's timer. After a jump of the clock, the computer has usually slept, and an
+ * earlier start would delete the message too soon. If the clock turns out to be wrong, `correctLateTimers` starts the timer again.
+ */
+export function timerStartMs(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { conversation, lifetime }: HistoryRow,
+): number {
+  const nowMs = deps.timeMs()
+  const row = transaction.find('conversations', conversation)
+  if (row && lifetime?.seconds && !isTimeConfirmed(deps))
+    transaction.put('conversations', {
+      ...row,
+      unconfirmedStartMs: Math.max(nowMs, row.unconfirmedStartMs ?? 0),
+    })
+  return nowMs
+}
+
+function isTimeConfirmed({ isTimeKnown, timeMs, earliestTimeMs }: MessengerDeps): boolean {
+  return isTimeKnown() && timeMs() - earliestTimeMs() <= expiryClockJumpMsMax
+}
+
+/** Starts the timers of a conversation now if they were started at a time that has not come yet. */
+async function correctLateTimers(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): Promise<void> {
+  const conversation = transaction.find('conversations', key)
+  if (conversation?.unconfirmedStartMs === undefined || !isTimeConfirmed(deps)) return
+  const { unconfirmedStartMs, ...others } = conversation
+  transaction.put('conversations', others)
+  const nowMs = deps.timeMs()
+  for (let before = Number.MAX_SAFE_INTEGER, isMore = unconfirmedStartMs > nowMs; isMore;) {
+    const page = await transaction.readHistoryPage(key, before, pageRows)
+    for (const row of page) {
+      const endsAtMs = row.lifetime?.seconds ? nowMs + lifetimeMsOf(row.lifetime) : Infinity
+      if ((row.endsAtMs ?? 0) > endsAtMs && !(await transaction.get('unread', row.key)))
+        putWithExpiry(transaction, row, endsAtMs)
+    }
+    before = page.at(-1)?.place ?? 0
+    // The timers of older messages have started by now, whether they were read or not.
+    isMore = page.some(({ arrivedAtMs }) => arrivedAtMs > nowMs - expiryUnreadMsMax)
+  }
 }
 
 /**
@@ -243,7 +291,9 @@ export function hasExpired({ endsAtMs }: Pick<HistoryRow, 'endsAtMs'>, nowMs: nu
 export function expiryDueTimes(deps: MessengerDeps): WorkQueue[] {
   const { transactions, clock } = deps
   const { nowMs } = currentTimeForExpiry(deps)
-  return transactions.list('conversations').flatMap(({ key, nextEndMs }) => {
+  return transactions.list('conversations').flatMap(({ key, nextEndMs, unconfirmedStartMs }) => {
+    if (unconfirmedStartMs !== undefined && isTimeConfirmed(deps))
+      return [{ queue: key, dueAtMs: 0 }]
     if (nextEndMs === undefined) return []
     return [{ queue: key, dueAtMs: clock.nowMs() + Math.max(0, nextEndMs - nowMs) }]
   })
@@ -258,6 +308,7 @@ export function makeAllExpiryChecksDue(transaction: Transaction): void {
 /** Removes the expired messages of a conversation, and schedules the next check. */
 export async function runDueMessageExpiry(deps: MessengerDeps, key: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
+    await correctLateTimers(deps, transaction, key)
     const { nowMs, isSure } = currentTimeForExpiry(deps)
     const over = await dueExpiriesOf(transaction, key, nowMs)
     const expired = await messagesOfExpiryRows(transaction, over)

@@ -5,7 +5,7 @@
 
 import t from 'tap'
 import { createWorld, type Device, openUser, register } from './people.js'
-import { closeWithoutWarnings } from './three-members.js'
+import { closeAll, closeWithoutWarnings } from './three-members.js'
 
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
@@ -67,6 +67,56 @@ t.test('the lifetime starts only when the file has been uploaded', async (t) => 
   await clock.pass(2 * 60_000)
   t.strictSame(await alice.texts('@bob'), ['one'])
   await closeWithoutWarnings(t, [alice, bob])
+})
+
+/** Reopens a device with a clock that can jump. `confirm` lets a node answer, which shows whether the time has really passed. */
+async function reopenWithJumpingClock(device: Device, clock) {
+  const offsets = { localMs: 0, confirmedMs: 0 }
+  await reopen(device, {
+    timeMs: () => clock.elapsedMs() + offsets.localMs,
+    earliestTimeMs: () => clock.elapsedMs() + offsets.confirmedMs,
+  })
+  await clock.pass(60_000)
+  return {
+    jump: () => Object.assign(offsets, { localMs: 20 * dayMs }),
+    confirm(cause: string) {
+      const offsetMs = cause === 'sleep' ? offsets.localMs : 0
+      Object.assign(offsets, { localMs: offsetMs, confirmedMs: offsetMs })
+    },
+  }
+}
+
+for (const cause of ['sleep', 'a wrong setting'])
+  t.test(`our message lasts for its lifetime if it is stored just after ${cause}`, async (t) => {
+    const { clock, alice, bob } = await friends(436)
+    const { jump, confirm } = await reopenWithJumpingClock(alice, clock)
+    await alice.messenger.send('bob', 'two')
+    jump()
+    await clock.pass(60_000)
+    confirm(cause)
+    await alice.messenger.checkContact('bob')
+    await clock.pass(hourMs - 5 * 60_000)
+    t.strictSame(await alice.texts('@bob'), ['one', 'two'])
+    await clock.pass(10 * 60_000)
+    t.strictSame(await alice.texts('@bob'), ['one'])
+    await closeAll([alice, bob])
+  })
+
+t.test('a message that is read by a wrong clock disappears, and an unread one stays', async (t) => {
+  const { clock, alice, bob } = await friends(437)
+  const { jump, confirm } = await reopenWithJumpingClock(bob, clock)
+  const { key } = await alice.messenger.send('bob', 'read')
+  await alice.messenger.send('bob', 'unread')
+  await clock.pass(60_000)
+  jump()
+  const received = key.replace('@bob', '@alice')
+  await bob.messenger.noteShown([received])
+  await bob.memory.commit([{ table: 'news', remove: received }])
+  confirm('a wrong setting')
+  await bob.messenger.checkContact('alice')
+  await clock.pass(2 * hourMs)
+  t.strictSame(await bob.texts('@alice'), ['one', 'unread'])
+  await closeAll([alice, bob])
 })
 
 t.test('a lifetime set with a timestamp far in the future can still be changed', async (t) => {

@@ -87,6 +87,8 @@ export interface ConversationRow extends Row {
    * by the nodes' clocks.
    */
   readonly nextEndMs?: number
+  /** The latest start of a timer by a clock that no node had confirmed yet. */
+  readonly unconfirmedStartMs?: number
   /**
    * The group's join link and its join requests (`door` is the stored name). Absent if the group has never had a link.
    */
