@@ -1,5 +1,6 @@
 /** Tests when the year simulation reports a group that is listed beside its successor. */
 import t from 'tap'
+import { isAloneSinceRestore } from '../../tools/year/promises/excuse-conditions.js'
 import { GroupChecks } from '../../tools/year/promises/group-checks.js'
 import { OnlineTimes } from '../../tools/year/promises/online-times.js'
 import { formerMemberMs, outboxMs, turnMs } from '../../tools/year/promises/rules.js'
@@ -135,4 +136,22 @@ async function joinSuccessor({ wasMember }) {
 t.test('a successor of 0.3.0 must continue the history of a member only', async (t) => {
   t.strictSame(await joinSuccessor({ wasMember: true }), ['group split'])
   t.strictSame(await joinSuccessor({ wasMember: false }), [])
+})
+
+t.test('a restored device waits for the member whom it removes only until they meet', async (t) => {
+  const [alice, carol] = ['alice', 'carol'].map((name) => ({ id: name, name }))
+  const online = new OnlineTimes()
+  online.record('alice', 0, { isOnline: true })
+  const pending = [{ group: 'walks', device: 'alice', topic: 'carol' }]
+  const facts = {
+    nowMs: 10 * turnMs,
+    online,
+    simulation: { ledger: { changes: { pending } } },
+    viewOf: () => ({ sinceMs: 0, groupsWithLostCommit: new Set(['walks']) }),
+    membersOf: () => ['alice'],
+    devicesOf: (name) => [alice, carol].filter((one) => one.name === name),
+  }
+  t.ok(isAloneSinceRestore(facts, alice, 'walks', turnMs))
+  online.record('carol', 8 * turnMs, { isOnline: true })
+  t.notOk(isAloneSinceRestore(facts, alice, 'walks', turnMs))
 })

@@ -70,6 +70,8 @@ export interface GapAnswerContent {
   readonly departed?: string[]
   /** The members that have no device in the group. */
   readonly awaited?: string[]
+  /** True if the sender is an admin, and no other admin has vouched for its settings since it has joined. */
+  readonly isUnvouched?: true | undefined
 }
 
 /** Asks the user's other devices which of these messages were read there. */
@@ -94,6 +96,7 @@ export function gapAnswerToWire({
   groupIds = [],
   departed = [],
   awaited = [],
+  isUnvouched,
 }: GapAnswerContent): wire.GapAnswer.$Properties {
   return {
     parts: parts.map((part) => ({
@@ -105,6 +108,7 @@ export function gapAnswerToWire({
     groupIds,
     departed,
     awaited,
+    ...(isUnvouched && { isUnvouched }),
   }
 }
 
@@ -136,6 +140,7 @@ export function gapAnswerFromWire(answer: wire.GapAnswer.$Properties): GapAnswer
     ...(groupIds.length > 0 && { groupIds }),
     ...(departed.length > 0 && { departed }),
     ...(awaited.length > 0 && { awaited }),
+    ...(answer.isUnvouched && { isUnvouched: true }),
   }
 }
 

@@ -144,6 +144,15 @@ export function settingInForce(
   return { value: digest, setAtMs: atMs, isUnverified: atMs === unverified.setAtMs }
 }
 
+/** Whether we are an admin whose device has joined without a source for the settings. */
+export function isUnvouchedAdmin(
+  { name }: MessengerDeps,
+  reading: RowReader,
+  group: GroupRow,
+): boolean {
+  return isAdmin(group, name) && unvouchedJoins.find(reading, group.key) !== undefined
+}
+
 /** Stores the signature of a setting that has just been handled, if its value is the one in force. */
 export function storeSettingSignature(
   deps: MessengerDeps,
@@ -172,7 +181,7 @@ export function storeSettingSignature(
  * Returns the form in which a setting counts although its sender may not change it, or undefined if it does not count.
  *
  * The devices that signed may be gone. A new device then believes its inviter if that is an admin or its own name, or if its
- * own name is the only admin. Otherwise it believes the first admin who states the setting.
+ * own name is the only admin. Otherwise it believes the first admin who states the setting, or any member if no admin knows it.
  * @throws LookupNeeded
  */
 export function verifyRelayedSetting(
@@ -192,8 +201,7 @@ export function verifyRelayedSetting(
   const statement = statementOf(content)
   // A setting from a wrong clock could be replayed against all later ones.
   if (!statement?.isReported || statement.setAtMs > deps.timeMs()) return undefined
-  const { title, isTitleUnverified, isLifetimeUnconfirmed } =
-    reading.find('conversations', group.conversation) ?? {}
+  const { title, isTitleUnverified } = reading.find('conversations', group.conversation) ?? {}
   const isTitle = statement.setting === 'rename'
   const knownMs = settingInForce(reading, group, statement.setting).setAtMs
   if (title === undefined || (statement.setAtMs <= knownMs && !(isTitle && isTitleUnverified)))
@@ -204,9 +212,12 @@ export function verifyRelayedSetting(
   const believed = believedInviters.find(reading, group.key)
   const isInviter =
     believed?.inviter === sender.name && arrivedAtMs - believed.atMs < firstSettingsMs
-  const isFirstAdmin =
-    isAdmin(group, sender.name) &&
-    unvouchedJoins.find(reading, group.key) &&
-    (isTitle || isLifetimeUnconfirmed)
-  return (isInviter || isFirstAdmin) && knownMs === 0 ? withVersion(content, unverified) : undefined
+  const join = unvouchedJoins.find(reading, group.key)
+  const { believesMembersSinceMs = -Infinity } = join ?? {}
+  const isFirstSource =
+    join &&
+    (isAdmin(group, sender.name) || arrivedAtMs - believesMembersSinceMs < deps.timings.waitingMs)
+  return (isInviter || isFirstSource) && knownMs === 0
+    ? withVersion(content, unverified)
+    : undefined
 }

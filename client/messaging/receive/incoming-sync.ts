@@ -22,9 +22,10 @@ import {
 import { confirmLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { confirmDoubtedMembers, recordReportedDepartures } from '../groups/departures.js'
 import { isStateCurrent } from '../groups/resync/resync-state.js'
+import { applyAndShareSettings, recordAdminAnswer } from '../groups/unvouched-joins.js'
 import { hasKey } from '../membership/group-states.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
-import { hasPermission, isAdmin } from '../membership/permissions.js'
+import { hasPermission } from '../membership/permissions.js'
 import { mayBeLost } from '../membership/removed-senders.js'
 import { senderRightsOf } from '../membership/sender-rights.js'
 import type { Member } from '../mls/group.js'
@@ -33,7 +34,6 @@ import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { reorderingMs } from '../runtime/timings.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
 import { isReceiptPending } from '../send/receipts.js'
-import { unvouchedJoins } from '../store/group-records.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hastenRequest, hasUnansweredProbe, scheduleRequest } from '../streams/gap-requests.js'
 import {
@@ -115,6 +115,7 @@ export async function handleGapAnswer(
     groupIds = [],
     departed = [],
     awaited = [],
+    isUnvouched,
   }: GapAnswerContent & ContentExtensions,
   apply: ApplyContent,
 ): Promise<void> {
@@ -123,10 +124,12 @@ export async function handleGapAnswer(
     group: { conversation: key },
   } = context
   const isOwn = sender.name === deps.name
-  for (const bytes of snapshot) {
-    const content = tryDecodeContent(bytes)
-    if (typeof content !== 'string' && isSetting(content)) await apply(bytes, {})
-  }
+  await applyAndShareSettings(deps, transaction, context, async () => {
+    for (const bytes of snapshot) {
+      const content = tryDecodeContent(bytes)
+      if (typeof content !== 'string' && isSetting(content)) await apply(bytes, {})
+    }
+  })
   recordReportedDepartures(transaction, context.group, departed, context.arrivedAtMs)
   // The announcement of a removal may have followed an old answer, and expired.
   const isRecent = deps.timeMs() - context.arrivedAtMs < deps.timings.awayMs
@@ -154,11 +157,11 @@ export async function handleGapAnswer(
   if (isOwn) await reviewOwnLoss(deps, transaction, key)
   if (report && !hasMore) recordCompleteAnswer(transaction, key, sender.deviceKey)
   // A snapshot without a lifetime says that the group has none.
-  const maySetLifetime = !isOwn && hasPermission(context.group, sender.name, 'timer')
+  const maySetLifetime =
+    !isOwn && !isUnvouched && hasPermission(context.group, sender.name, 'timer')
   if (report && maySetLifetime && !awaitsTrustedKey(transaction, sender, { kind: 'lifetime' }))
     confirmLifetime(transaction, key)
-  if (report && isAdmin(context.group, sender.name) && unvouchedJoins.find(transaction, key))
-    unvouchedJoins.remove(transaction, key)
+  if (report) recordAdminAnswer(deps, transaction, context, isUnvouched === true)
   const row = streamsRowOf(transaction, key)
   const stream = streamOf(row, sender)
   const hasProgressed = row.streams.some(

@@ -87,8 +87,12 @@ export interface MadeCommits {
 
 export const madeCommits: GroupRecords<MadeCommits> = recordsOfKind('made-commits')
 
-/** When this device was added by a member whose word for the settings does not count. It ends with an admin's first answer. */
-export const unvouchedJoins: GroupRecords = recordsOfKind('unvouched-join')
+/** When this device was added by a member whose word for the settings does not count. It ends when an admin vouches for them. */
+export const unvouchedJoins: GroupRecords<{
+  /** The admins whose devices have answered that they have joined in the same way, and since when that includes all admins. */
+  readonly unvouchedAdmins?: readonly string[]
+  readonly believesMembersSinceMs?: number
+}> = recordsOfKind('unvouched-join')
 
 /** When this device last took a member's word for the admins. Only the `trusted` ones may delete earlier messages. */
 export const adminsSince: GroupRecords<{ readonly trusted?: readonly string[] }> =

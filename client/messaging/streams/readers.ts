@@ -9,6 +9,7 @@ import {
   isUnlistedByContact,
   peekMlsState,
 } from '../membership/group-states.js'
+import { isUnvouchedAdmin } from '../membership/relayed-settings.js'
 import { departedNamesOf } from '../membership/removed-senders.js'
 import type { Member, MlsGroupHandle } from '../mls/group.js'
 import { supportsStreams } from '../mls/leaf-capabilities.js'
@@ -30,7 +31,7 @@ import {
  * Makes the readers match the devices of the group in which the conversation is written. A further device of a member gets
  * an answer without asking, because members learn of it late, and have not encrypted their latest messages for it. So does
  * any new device of a direct conversation with a lifetime, which may join by a new MLS group instead of a commit, and
- * any device that joins between a leave note and its commit.
+ * any device that joins between a leave note and its commit, or that might take our word for settings that we do not know.
  */
 export function updateReaders(
   deps: MessengerDeps,
@@ -70,10 +71,11 @@ export function updateReaders(
   if (added.length === 0 && readers.length === row.readers.length) return
   const unknownNames = namesUnknownSinceRestore(transaction, added)
   const { kind, lifetime } = transaction.find('conversations', row.key) ?? {}
-  const hasDeparted = departedNamesOf(transaction, group).length > 0
+  const hasNotice =
+    departedNamesOf(transaction, group).length > 0 || isUnvouchedAdmin(deps, transaction, group)
   const further = added.filter(
     ({ listedAtMs }) =>
-      ((listedAtMs !== undefined || hasDeparted) && row.readers.length > 0) ||
+      ((listedAtMs !== undefined || hasNotice) && row.readers.length > 0) ||
       (kind === 'pair' && lifetime),
   )
   const staying = new Set(readers.map(({ device }) => bytesToHex(device)))

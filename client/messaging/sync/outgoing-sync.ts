@@ -16,6 +16,7 @@ import { repeatLastCommitIfReplaced } from '../legacy/missed-leaf-updates.js'
 import { askOutsideReplacedGroup } from '../legacy/missed-successors.js'
 import { activeGroupOf, groupForSyncing, hasKey } from '../membership/group-states.js'
 import { isFormerMember } from '../membership/membership.js'
+import { isUnvouchedAdmin } from '../membership/relayed-settings.js'
 import { departedNamesOf, readerNamesOf } from '../membership/removed-senders.js'
 import {
   answerBytesMax,
@@ -290,7 +291,8 @@ async function sendAnswer(
   const groupIds =
     hasRoom && !hasMore ? groupsSharedWith(transaction, reader, askedIn, streams !== undefined) : []
   const isEmpty = [parts, settings, departed, groupIds].every(({ length }) => length === 0)
-  if (!streams && !isOwn && isEmpty) return
+  const isUnvouched = isUnvouchedAdmin(deps, transaction, group)
+  if (!streams && !isOwn && isEmpty && !isUnvouched) return
   const [snapshot = [], ...earlier] = batchesOf(settings, bytes)
   const isReset = parts.some((part) => part.isReset)
   const stale = isReset ? findByDevice(streams ?? [], deps.engine.deviceKey) : undefined
@@ -317,6 +319,7 @@ async function sendAnswer(
         groupIds,
         departed,
         awaited: (hasRoom && group.awaited?.slice(0, answerDepartedMax - departed.length)) || [],
+        ...(isUnvouched && { isUnvouched }),
         report: reportFor(deps, row, reader.name),
       },
     ],

@@ -133,6 +133,69 @@ t.test('a newcomer gets the settings from an admin who has them only from a memb
   t.strictSame({ title, lifetimeMs }, settings)
 })
 
+/** Alice and bob are the admins. Carol adds a new device for bob while alice is away. Then she or bob adds one for alice. */
+async function replaceDevicesOfBothAdmins(walks, { isAliceBack = false, isBobAway = true } = {}) {
+  const { clock, alice, bob, phone, laptop, key, addDevice, expectAllRead } = walks
+  await alice.messenger.changeRoles(key, { promote: ['bob'] })
+  await expectAllRead('Hello', bob, phone)
+  for (const { messenger } of [alice, bob, laptop]) await messenger.close()
+  const replaceDeviceOf = async (name: string, adder = phone) => {
+    const device = await addDevice(name)
+    await adder.messenger.checkContact(name)
+    await clock.pass(day)
+    await expectAllRead(`${name} is back`, device, phone)
+    return device
+  }
+  const newBob = await replaceDeviceOf('bob')
+  if (isAliceBack) {
+    await alice.open()
+    await clock.pass(day)
+    return [alice, newBob]
+  }
+  if (isBobAway) await newBob.messenger.close()
+  const newAlice = await replaceDeviceOf('alice', isBobAway ? phone : newBob)
+  if (isBobAway) await newBob.open()
+  await clock.pass(day)
+  return [newAlice, newBob]
+}
+
+for (const inviter of ['carol', 'bob'])
+  t.test(
+    `two admins without their old devices get the settings back, if ${inviter} adds the second`,
+    async (t) => {
+      const walks = await createWalks(t)
+      const { world, clock, alice, phone, key, restrict, changeSettings } = walks
+      await changeSettings(alice)
+      await restrict()
+      const admins = await replaceDevicesOfBothAdmins(walks, { isBobAway: inviter !== 'bob' })
+      t.equal(admins[0].messenger.conversation(key).inviter, inviter)
+      const dave = await openUser(world, 'dave')
+      closeAtEnd(t, dave)
+      await phone.messenger.invite(key, ['dave'])
+      await clock.pass(day)
+      for (const { messenger } of [...admins, dave])
+        matches(t, messenger.conversation(key), settings)
+    },
+  )
+
+for (const [condition, isAliceBack, waitMs] of [
+  ['while another admin knows the settings', true, 0],
+  ['two weeks after both admins have replaced their devices', false, 14 * day],
+] as const)
+  t.test(`a member cannot invent a timer ${condition}`, async (t) => {
+    const walks = await createWalks(t)
+    const { clock, phone, key, restrict } = walks
+    await restrict()
+    const admins = await replaceDevicesOfBothAdmins(walks, { isAliceBack })
+    await clock.pass(waitMs)
+    const forge = await takeOver(phone, key)
+    const lifetime = { seconds: 60, setAtMs: clock.nowMs() }
+    for (const admin of admins) {
+      await forge(admin, { kind: 'lifetime', id: new Uint8Array(16), lifetime, isKnown: true })
+      t.equal(admin.messenger.conversation(key)?.lifetimeMs, 0)
+    }
+  })
+
 t.test('members can pass on the settings of an admin who has left', async (t) => {
   const { world, clock, alice, bob, phone, key, restrict, changeSettings } = await createWalks(t)
   await restrict()

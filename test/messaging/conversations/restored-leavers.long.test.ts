@@ -1,6 +1,9 @@
 /** Tests devices that are restored from a copy which is older than their user's departure from a group. */
 import t from 'tap'
 import { backUpWithPositions, day, hour } from './gaps.js'
+import { closeAtEnd } from './hostile.js'
+import { createWorld } from './people.js'
+import { createGroupOfThree } from './three-members.js'
 import { createWalks } from './walks.js'
 
 for (const [action, standing] of [
@@ -77,4 +80,25 @@ t.test('an admin who cannot commit a departure is believed at once', async (t) =
   t.equal(phone.messenger.conversation(key)?.standing, 'open')
   await clock.pass(4 * hour)
   t.equal(phone.messenger.conversation(key)?.standing, 'left')
+})
+
+t.test('a restored device removes the last other member once she has added it again', async (t) => {
+  const place = createWorld(7355)
+  const { clock, office } = place
+  office.keepCommitLog()
+  const { alice, bob, carol, key } = await createGroupOfThree(place)
+  closeAtEnd(t, bob, carol)
+  await carol.messenger.close()
+  const restore = await backUpWithPositions(bob)
+  await bob.messenger.remove(key, 'alice')
+  await clock.pass(day)
+  await alice.messenger.close()
+  await restore()
+  await bob.messenger.remove(key, 'carol')
+  await clock.pass(20 * day)
+  await carol.open()
+  await clock.pass(hour)
+  const { members, changesWaiting } = bob.messenger.conversation(key)
+  t.strictSame({ members, changesWaiting }, { members: [], changesWaiting: 0 })
+  t.equal(carol.messenger.conversation(key)?.standing, 'removed')
 })

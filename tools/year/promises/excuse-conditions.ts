@@ -66,8 +66,11 @@ export function isAloneSinceRestore(
   ms: number,
 ): boolean {
   const { sinceMs, groupsWithLostCommit } = facts.viewOf(device)
-  const others = facts
-    .membersOf(group)
+  // The device needs a member to add it again even for that member's removal.
+  const changed = facts.simulation.ledger.changes.pending
+    .filter((one) => one.group === group && one.device === device.id)
+    .map(({ topic }) => topic)
+  const others = [...facts.membersOf(group), ...changed]
     .flatMap((name) => facts.devicesOf(name))
     .filter((one) => one !== device)
   return (

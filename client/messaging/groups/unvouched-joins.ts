@@ -1,0 +1,71 @@
+/**
+ * Finds a source of the restricted settings for a device whose inviter's word does not count. It believes the first admin who
+ * answers. If all admins have joined that way, none of them knows the settings, so they believe the members, as an only admin would.
+ */
+
+import type { MessageContext } from '../account/message-context.js'
+import { isAdmin } from '../membership/permissions.js'
+import { settingInForce } from '../membership/relayed-settings.js'
+import type { MessengerDeps } from '../runtime/messenger-deps.js'
+import { believedInviters, unvouchedJoins } from '../store/group-records.js'
+import type { Transaction } from '../store/transactions.js'
+import { probeAllMembers } from '../streams/gap-requests.js'
+import { sendSharedSettings } from './shared-settings.js'
+
+type Answer = Pick<MessageContext, 'group' | 'sender' | 'arrivedAtMs'>
+
+/** Records the complete answer of an admin. @param isUnvouched Whether no admin has vouched for the sender's settings either. */
+export function recordAdminAnswer(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { group, sender, arrivedAtMs }: Answer,
+  isUnvouched: boolean,
+): void {
+  if (!isAdmin(group, sender.name)) return
+  // An inviter that does not know the settings cannot vouch for them.
+  const believed = believedInviters.find(transaction, group.key)
+  if (isUnvouched && believed?.inviter === sender.name) {
+    believedInviters.remove(transaction, group.key)
+    unvouchedJoins.put(transaction, group.key, { atMs: believed.atMs })
+  }
+  const join = unvouchedJoins.find(transaction, group.key)
+  if (!join) return
+  if (!isUnvouched) unvouchedJoins.remove(transaction, group.key)
+  if (!isUnvouched || !isAdmin(group, deps.name) || join.believesMembersSinceMs !== undefined)
+    return
+  const unvouchedAdmins = (group.roles?.admins ?? []).filter((name) =>
+    [deps.name, sender.name, ...(join.unvouchedAdmins ?? [])].includes(name),
+  )
+  const areAll = unvouchedAdmins.length === group.roles?.admins.length
+  unvouchedJoins.put(transaction, group.key, {
+    ...join,
+    unvouchedAdmins,
+    ...(areAll && { believesMembersSinceMs: arrivedAtMs }),
+  })
+  if (areAll) probeAllMembers(deps, transaction, group.conversation)
+}
+
+/** Applies a snapshot. What we take from it on a member's word goes to all devices, because others may still wait for an admin's. */
+export async function applyAndShareSettings(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  { group, sender }: Answer,
+  applySnapshot: () => Promise<void>,
+): Promise<void> {
+  const believesSender =
+    unvouchedJoins.find(transaction, group.key)?.believesMembersSinceMs !== undefined &&
+    !isAdmin(group, sender.name)
+  const unknown = (['rename', 'timer'] as const).filter(
+    (setting) => believesSender && settingInForce(transaction, group, setting).setAtMs === 0,
+  )
+  await applySnapshot()
+  for (const setting of unknown)
+    if (settingInForce(transaction, group, setting).setAtMs > 0)
+      await sendSharedSettings(
+        deps,
+        transaction,
+        group.key,
+        group.members,
+        (one) => one === setting,
+      )
+}
