@@ -193,23 +193,24 @@ function isTimeConfirmed({ isTimeKnown, timeMs, earliestTimeMs }: MessengerDeps)
   return isTimeKnown() && timeMs() - earliestTimeMs() <= expiryClockJumpMsMax
 }
 
-/** Starts the timers of a conversation now if they were started at a time that has not come yet. */
+/** Starts the timers of a conversation now if they were started at a time that has not come yet. The next check follows at once. */
 async function correctLateTimers(
   deps: MessengerDeps,
   transaction: Transaction,
-  key: string,
+  { unconfirmedStartMs = 0, ...conversation }: ConversationRow,
 ): Promise<void> {
-  const conversation = transaction.find('conversations', key)
-  if (conversation?.unconfirmedStartMs === undefined || !isTimeConfirmed(deps)) return
-  const { unconfirmedStartMs, ...others } = conversation
-  transaction.put('conversations', others)
+  const { key } = conversation
+  transaction.put('conversations', { ...conversation, nextEndMs: 0 })
   const nowMs = deps.timeMs()
   for (let before = Number.MAX_SAFE_INTEGER, isMore = unconfirmedStartMs > nowMs; isMore;) {
     const page = await transaction.readHistoryPage(key, before, pageRows)
     for (const row of page) {
       const endsAtMs = row.lifetime?.seconds ? nowMs + lifetimeMsOf(row.lifetime) : Infinity
-      if ((row.endsAtMs ?? 0) > endsAtMs && !(await transaction.get('unread', row.key)))
-        putWithExpiry(transaction, row, endsAtMs)
+      if ((row.endsAtMs ?? 0) <= endsAtMs) continue
+      // A transferred message has no row in `unread`, even if nobody has read it.
+      const mayBeUnread =
+        row.direction === 'in' && (row.isBrought || (await transaction.get('unread', row.key)))
+      if (!mayBeUnread) putWithExpiry(transaction, row, endsAtMs)
     }
     before = page.at(-1)?.place ?? 0
     // The timers of older messages have started by now, whether they were read or not.
@@ -308,7 +309,9 @@ export function makeAllExpiryChecksDue(transaction: Transaction): void {
 /** Removes the expired messages of a conversation, and schedules the next check. */
 export async function runDueMessageExpiry(deps: MessengerDeps, key: string): Promise<void> {
   await deps.transactions.step(async (transaction) => {
-    await correctLateTimers(deps, transaction, key)
+    const row = transaction.find('conversations', key)
+    if (row?.unconfirmedStartMs !== undefined && isTimeConfirmed(deps))
+      return correctLateTimers(deps, transaction, row)
     const { nowMs, isSure } = currentTimeForExpiry(deps)
     const over = await dueExpiriesOf(transaction, key, nowMs)
     const expired = await messagesOfExpiryRows(transaction, over)

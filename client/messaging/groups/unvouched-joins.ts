@@ -1,9 +1,10 @@
 /**
  * Finds a source of the restricted settings for a device whose inviter's word does not count. It believes the first admin who
- * answers. If all admins have joined that way, none of them knows the settings, so they believe the members, as an only admin would.
+ * answers. If all admins' devices have joined that way, none of them knows the settings, so they believe the members, as an only admin would.
  */
 
 import type { MessageContext } from '../account/message-context.js'
+import { hasKey } from '../membership/group-states.js'
 import { isAdmin } from '../membership/permissions.js'
 import { settingInForce } from '../membership/relayed-settings.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
@@ -33,13 +34,15 @@ export function recordAdminAnswer(
   if (!isUnvouched) unvouchedJoins.remove(transaction, group.key)
   if (!isUnvouched || !isAdmin(group, deps.name) || join.believesMembersSinceMs !== undefined)
     return
-  const unvouchedAdmins = (group.roles?.admins ?? []).filter((name) =>
-    [deps.name, sender.name, ...(join.unvouchedAdmins ?? [])].includes(name),
-  )
-  const areAll = unvouchedAdmins.length === group.roles?.admins.length
+  const keys = [deps.engine.deviceKey, sender.deviceKey, ...(join.unvouchedDevices ?? [])]
+  const admins = group.members.filter(({ name }) => isAdmin(group, name))
+  const unvouchedDevices = admins
+    .map(({ deviceKey }) => deviceKey)
+    .filter((key) => hasKey(keys, key))
+  const areAll = unvouchedDevices.length === admins.length
   unvouchedJoins.put(transaction, group.key, {
     ...join,
-    unvouchedAdmins,
+    unvouchedDevices,
     ...(areAll && { believesMembersSinceMs: arrivedAtMs }),
   })
   if (areAll) probeAllMembers(deps, transaction, group.conversation)

@@ -15,6 +15,7 @@ import {
   believedInviters,
   groupPictures,
   signedSettings,
+  type UnvouchedJoin,
   unvouchedJoins,
 } from '../store/group-records.js'
 import type { GroupRow, LeafRow } from '../store/rows/group-rows.js'
@@ -144,13 +145,24 @@ export function settingInForce(
   return { value: digest, setAtMs: atMs, isUnverified: atMs === unverified.setAtMs }
 }
 
-/** Whether we are an admin whose device has joined without a source for the settings. */
+/** Returns the record of a device that still lacks a source for the settings. What it has after asking the members is final. */
+export function unvouchedJoinOf(
+  { timeMs, timings }: MessengerDeps,
+  reading: RowReader,
+  { key }: GroupRow,
+): UnvouchedJoin | undefined {
+  const join = unvouchedJoins.find(reading, key)
+  return timeMs() - (join?.believesMembersSinceMs ?? Infinity) < timings.waitingMs
+    ? join
+    : undefined
+}
+
 export function isUnvouchedAdmin(
-  { name }: MessengerDeps,
+  deps: MessengerDeps,
   reading: RowReader,
   group: GroupRow,
 ): boolean {
-  return isAdmin(group, name) && unvouchedJoins.find(reading, group.key) !== undefined
+  return isAdmin(group, deps.name) && unvouchedJoinOf(deps, reading, group) !== undefined
 }
 
 /** Stores the signature of a setting that has just been handled, if its value is the one in force. */
@@ -212,11 +224,9 @@ export function verifyRelayedSetting(
   const believed = believedInviters.find(reading, group.key)
   const isInviter =
     believed?.inviter === sender.name && arrivedAtMs - believed.atMs < firstSettingsMs
-  const join = unvouchedJoins.find(reading, group.key)
-  const { believesMembersSinceMs = -Infinity } = join ?? {}
+  const join = unvouchedJoinOf(deps, reading, group)
   const isFirstSource =
-    join &&
-    (isAdmin(group, sender.name) || arrivedAtMs - believesMembersSinceMs < deps.timings.waitingMs)
+    join && (isAdmin(group, sender.name) || join.believesMembersSinceMs !== undefined)
   return (isInviter || isFirstSource) && knownMs === 0
     ? withVersion(content, unverified)
     : undefined

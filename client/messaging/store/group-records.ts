@@ -87,12 +87,16 @@ export interface MadeCommits {
 
 export const madeCommits: GroupRecords<MadeCommits> = recordsOfKind('made-commits')
 
-/** When this device was added by a member whose word for the settings does not count. It ends when an admin vouches for them. */
-export const unvouchedJoins: GroupRecords<{
-  /** The admins whose devices have answered that they have joined in the same way, and since when that includes all admins. */
-  readonly unvouchedAdmins?: readonly string[]
+export interface UnvouchedJoin {
+  readonly atMs: number
+  /** The keys of the admins' devices that have answered that they have joined in the same way. */
+  readonly unvouchedDevices?: readonly Uint8Array[]
+  /** Since when that includes all devices of all admins. */
   readonly believesMembersSinceMs?: number
-}> = recordsOfKind('unvouched-join')
+}
+
+/** When this device was added by a member whose word for the settings does not count. It ends when an admin vouches for them. */
+export const unvouchedJoins: GroupRecords<UnvouchedJoin> = recordsOfKind('unvouched-join')
 
 /** When this device last took a member's word for the admins. Only the `trusted` ones may delete earlier messages. */
 export const adminsSince: GroupRecords<{ readonly trusted?: readonly string[] }> =

@@ -90,7 +90,7 @@ for (const cause of ['sleep', 'a wrong setting'])
   t.test(`our message lasts for its lifetime if it is stored just after ${cause}`, async (t) => {
     const { clock, alice, bob } = await friends(436)
     const { jump, confirm } = await reopenWithJumpingClock(alice, clock)
-    await alice.messenger.send('bob', 'two')
+    const { key } = await alice.messenger.send('bob', 'two')
     jump()
     await clock.pass(60_000)
     confirm(cause)
@@ -98,16 +98,21 @@ for (const cause of ['sleep', 'a wrong setting'])
     await clock.pass(hourMs - 5 * 60_000)
     t.strictSame(await alice.texts('@bob'), ['one', 'two'])
     await clock.pass(10 * 60_000)
-    t.strictSame(await alice.texts('@bob'), ['one'])
+    t.equal(await alice.memory.get('history', key), undefined)
     await closeAll([alice, bob])
   })
 
-t.test('a message that is read by a wrong clock disappears, and an unread one stays', async (t) => {
+t.test('a message that is read by a wrong clock disappears, and unread ones stay', async (t) => {
   const { clock, alice, bob } = await friends(437)
   const { jump, confirm } = await reopenWithJumpingClock(bob, clock)
   const { key } = await alice.messenger.send('bob', 'read')
   await alice.messenger.send('bob', 'unread')
+  const brought = (await alice.messenger.send('bob', 'transferred')).key.replace('@bob', '@alice')
   await clock.pass(60_000)
+  await bob.memory.commit([
+    { table: 'history', put: { ...(await bob.memory.get('history', brought)), isBrought: true } },
+    { table: 'news', remove: brought },
+  ])
   jump()
   const received = key.replace('@bob', '@alice')
   await bob.messenger.noteShown([received])
@@ -115,7 +120,7 @@ t.test('a message that is read by a wrong clock disappears, and an unread one st
   confirm('a wrong setting')
   await bob.messenger.checkContact('alice')
   await clock.pass(2 * hourMs)
-  t.strictSame(await bob.texts('@alice'), ['one', 'unread'])
+  t.strictSame(await bob.texts('@alice'), ['one', 'unread', 'transferred'])
   await closeAll([alice, bob])
 })
 

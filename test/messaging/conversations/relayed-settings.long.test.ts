@@ -134,24 +134,25 @@ t.test('a newcomer gets the settings from an admin who has them only from a memb
 })
 
 /** Alice and bob are the admins. Carol adds a new device for bob while alice is away. Then she or bob adds one for alice. */
-async function replaceDevicesOfBothAdmins(walks, { isAliceBack = false, isBobAway = true } = {}) {
+async function replaceDevicesOfBothAdmins(
+  walks,
+  { hasSettings = false, keepsOldDevice = false, isBobAway = true } = {},
+) {
   const { clock, alice, bob, phone, laptop, key, addDevice, expectAllRead } = walks
   await alice.messenger.changeRoles(key, { promote: ['bob'] })
+  await walks.restrict()
   await expectAllRead('Hello', bob, phone)
-  for (const { messenger } of [alice, bob, laptop]) await messenger.close()
+  await alice.messenger.close()
+  if (hasSettings) await walks.changeSettings(bob)
+  for (const { messenger } of [bob, laptop]) await messenger.close()
   const replaceDeviceOf = async (name: string, adder = phone) => {
-    const device = await addDevice(name)
+    const device = await addDevice(name, ...(keepsOldDevice && name === 'alice' ? [alice] : []))
     await adder.messenger.checkContact(name)
     await clock.pass(day)
     await expectAllRead(`${name} is back`, device, phone)
     return device
   }
   const newBob = await replaceDeviceOf('bob')
-  if (isAliceBack) {
-    await alice.open()
-    await clock.pass(day)
-    return [alice, newBob]
-  }
   if (isBobAway) await newBob.messenger.close()
   const newAlice = await replaceDeviceOf('alice', isBobAway ? phone : newBob)
   if (isBobAway) await newBob.open()
@@ -167,7 +168,10 @@ for (const inviter of ['carol', 'bob'])
       const { world, clock, alice, phone, key, restrict, changeSettings } = walks
       await changeSettings(alice)
       await restrict()
-      const admins = await replaceDevicesOfBothAdmins(walks, { isBobAway: inviter !== 'bob' })
+      const admins = await replaceDevicesOfBothAdmins(walks, {
+        hasSettings: true,
+        isBobAway: inviter !== 'bob',
+      })
       t.equal(admins[0].messenger.conversation(key).inviter, inviter)
       const dave = await openUser(world, 'dave')
       closeAtEnd(t, dave)
@@ -178,15 +182,14 @@ for (const inviter of ['carol', 'bob'])
     },
   )
 
-for (const [condition, isAliceBack, waitMs] of [
-  ['while another admin knows the settings', true, 0],
+for (const [condition, keepsOldDevice, waitMs] of [
+  ['while a closed device of an admin knows the settings', true, 0],
   ['two weeks after both admins have replaced their devices', false, 14 * day],
 ] as const)
   t.test(`a member cannot invent a timer ${condition}`, async (t) => {
     const walks = await createWalks(t)
-    const { clock, phone, key, restrict } = walks
-    await restrict()
-    const admins = await replaceDevicesOfBothAdmins(walks, { isAliceBack })
+    const { clock, phone, key } = walks
+    const admins = await replaceDevicesOfBothAdmins(walks, { keepsOldDevice })
     await clock.pass(waitMs)
     const forge = await takeOver(phone, key)
     const lifetime = { seconds: 60, setAtMs: clock.nowMs() }
