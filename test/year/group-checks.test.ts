@@ -155,3 +155,44 @@ t.test('a restored device waits for the member whom it removes only until they m
   online.record('carol', 8 * turnMs, { isOnline: true })
   t.notOk(isAloneSinceRestore(facts, alice, 'walks', turnMs))
 })
+
+for (const wasRecreated of [true, false])
+  t.test(
+    `a member must${wasRecreated ? ' not' : ''} be added to a group that ${wasRecreated ? 'a lost device has seen replaced' : 'goes on'}`,
+    async (t) => {
+      const [alice, bob, dave] = ['alice', 'bob', 'dave'].map((name) => ({ id: name, name }))
+      const chats = {
+        alice: [{ key: 'old' }],
+        bob: [],
+        dave: [{ key: 'old', ...(wasRecreated && { successor: 'other' }) }],
+      }
+      const online = new OnlineTimes()
+      for (const id of ['alice', 'bob']) online.record(id, 0, { isOnline: true })
+      const time = { elapsedMs: 0 }
+      const facts = {
+        get nowMs() {
+          return time.elapsedMs
+        },
+        online,
+        devices: [alice, bob, dave],
+        simulation: {
+          ledger: { changes: { pending: [] }, isMembershipInDoubt: () => false },
+          decisions: { isBlocked: () => false },
+        },
+        viewOf: ({ name }) => ({ chats: chats[name] }),
+        originOf: (key) => key,
+        membersOf: () => facts.devices.map(({ name }) => name),
+        devicesOf: (name) => facts.devices.filter((one) => one.name === name),
+        chatsOn: ({ name }) => chats[name].filter(({ successor }) => !successor),
+        chatOn: (device) => facts.chatsOn(device)[0],
+        awaitsKeyDecision: () => false,
+        isPresentSequencerOff: () => false,
+      }
+      const findings: string[] = []
+      const checks = new GroupChecks(facts, new Verdicts(time, ({ kind }) => findings.push(kind)))
+      await checks.check()
+      facts.devices = [alice, bob]
+      for (time.elapsedMs of [turnMs, outboxMs]) await checks.check()
+      t.strictSame(findings, wasRecreated ? [] : ['member kept outside'])
+    },
+  )

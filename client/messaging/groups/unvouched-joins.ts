@@ -6,16 +6,17 @@
 import type { MessageContext } from '../account/message-context.js'
 import { hasKey } from '../membership/group-states.js'
 import { isAdmin } from '../membership/permissions.js'
-import { settingInForce } from '../membership/relayed-settings.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { believedInviters, unvouchedJoins } from '../store/group-records.js'
 import type { Transaction } from '../store/transactions.js'
 import { probeAllMembers } from '../streams/gap-requests.js'
-import { sendSharedSettings } from './shared-settings.js'
 
 type Answer = Pick<MessageContext, 'group' | 'sender' | 'arrivedAtMs'>
 
-/** Records the complete answer of an admin. @param isUnvouched Whether no admin has vouched for the sender's settings either. */
+/**
+ * Records an answer, if its sender is an admin.
+ * @param isUnvouched Whether no other admin has vouched for the sender's settings either.
+ */
 export function recordAdminAnswer(
   deps: MessengerDeps,
   transaction: Transaction,
@@ -46,29 +47,4 @@ export function recordAdminAnswer(
     ...(areAll && { believesMembersSinceMs: arrivedAtMs }),
   })
   if (areAll) probeAllMembers(deps, transaction, group.conversation)
-}
-
-/** Applies a snapshot. What we take from it on a member's word goes to all devices, because others may still wait for an admin's. */
-export async function applyAndShareSettings(
-  deps: MessengerDeps,
-  transaction: Transaction,
-  { group, sender }: Answer,
-  applySnapshot: () => Promise<void>,
-): Promise<void> {
-  const believesSender =
-    unvouchedJoins.find(transaction, group.key)?.believesMembersSinceMs !== undefined &&
-    !isAdmin(group, sender.name)
-  const unknown = (['rename', 'timer'] as const).filter(
-    (setting) => believesSender && settingInForce(transaction, group, setting).setAtMs === 0,
-  )
-  await applySnapshot()
-  for (const setting of unknown)
-    if (settingInForce(transaction, group, setting).setAtMs > 0)
-      await sendSharedSettings(
-        deps,
-        transaction,
-        group.key,
-        group.members,
-        (one) => one === setting,
-      )
 }

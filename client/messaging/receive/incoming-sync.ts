@@ -21,8 +21,9 @@ import {
 } from '../conversations/gap-notes.js'
 import { confirmLifetime } from '../conversations/unconfirmed-lifetime.js'
 import { confirmDoubtedMembers, recordReportedDepartures } from '../groups/departures.js'
+import { applyAndShareSettings } from '../groups/learned-settings.js'
 import { isStateCurrent } from '../groups/resync/resync-state.js'
-import { applyAndShareSettings, recordAdminAnswer } from '../groups/unvouched-joins.js'
+import { recordAdminAnswer } from '../groups/unvouched-joins.js'
 import { hasKey } from '../membership/group-states.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
@@ -124,7 +125,7 @@ export async function handleGapAnswer(
     group: { conversation: key },
   } = context
   const isOwn = sender.name === deps.name
-  await applyAndShareSettings(deps, transaction, context, async () => {
+  await applyAndShareSettings(deps, transaction, context.group, sender.name, async () => {
     for (const bytes of snapshot) {
       const content = tryDecodeContent(bytes)
       if (typeof content !== 'string' && isSetting(content)) await apply(bytes, {})

@@ -2,7 +2,7 @@
 import t from 'tap'
 import { signIfAdminSetting } from '../../../client/messaging/membership/relayed-settings.js'
 import { matches } from '../../support/matches.js'
-import { backUp, day, hour, minute } from './gaps.js'
+import { backUp, day, hour, minute, whileLosing } from './gaps.js'
 import { closeAtEnd, takeOver } from './hostile.js'
 import { type Device, federationId, openUser } from './people.js'
 import { createWalks, settings } from './walks.js'
@@ -114,6 +114,32 @@ t.test('a newcomer gets a title whose author went offline before learning of her
   await asBob(phone, { kind: 'group-note', note: 'renamed', text: 'Hikes' })
   await clock.pass(hour)
   t.equal(dave.messenger.conversation(key)?.title, 'Hikes')
+})
+
+t.test('an inviter passes on the settings that it learns only after the invitation', async (t) => {
+  const { world, clock, alice, bob, phone, laptop, key, changeSettings } = await createWalks(t)
+  const dave = await openUser(world, 'dave')
+  closeAtEnd(t, dave)
+  for (const { messenger } of [bob, phone, laptop]) await messenger.close()
+  await changeSettings(alice)
+  await clock.pass(15 * day)
+  await alice.messenger.close()
+  await bob.open()
+  await clock.pass(3 * day)
+  await bob.messenger.invite(key, ['dave'])
+  await clock.pass(day)
+  await dave.messenger.acceptRequest(key)
+  // Alice's answer to dave gets lost.
+  await whileLosing(dave, async () => {
+    await bob.messenger.close()
+    await alice.open()
+    await clock.pass(hour)
+    await alice.messenger.close()
+  })
+  t.equal(dave.messenger.conversation(key)?.title, 'Walks')
+  await bob.open()
+  await clock.pass(hour)
+  matches(t, dave.messenger.conversation(key), settings)
 })
 
 t.test('a newcomer gets the settings from an admin who has them only from a member', async (t) => {

@@ -22,6 +22,8 @@ export class GroupChecks {
   /** The members of each group in the previous round of checks, by its origin. */
   readonly #earlierMembers = new Map<string, readonly string[]>()
   readonly #firstSeenAtMs = new Map<string, number>()
+  /** The groups that a user has recreated by hand. The only devices that knew it may be gone. */
+  readonly #ended = new Set<string>()
 
   constructor(
     private readonly facts: Facts,
@@ -94,7 +96,8 @@ export class GroupChecks {
       successor !== undefined &&
       facts.originOf(key) === group &&
       facts.originOf(successor) !== group
-    if (members.some((one) => facts.viewOf(one).chats.some(isReplaced))) return
+    if (members.some((one) => facts.viewOf(one).chats.some(isReplaced))) this.#ended.add(group)
+    if (this.#ended.has(group)) return
     const subject = `${id} in ${group.slice(0, 8)}`
     if (isMember) this.#doubtIfDeclined(name, group, members)
     const isInDoubt = ledger.isMembershipInDoubt(group, name)
