@@ -3,9 +3,9 @@ import t from 'tap'
 import { DeliveryLedger } from '../../tools/year/ledger.js'
 import { DeliveryChecks } from '../../tools/year/promises/delivery-checks.js'
 import { DeviceView } from '../../tools/year/promises/device-view.js'
-import { waiverBySuccessor } from '../../tools/year/promises/excuse-conditions.js'
+import { isInErasedGroup, waiverBySuccessor } from '../../tools/year/promises/excuse-conditions.js'
 import { OnlineTimes, running } from '../../tools/year/promises/online-times.js'
-import { turnMs } from '../../tools/year/promises/rules.js'
+import { showMs, turnMs } from '../../tools/year/promises/rules.js'
 import { Verdicts } from '../../tools/year/promises/verdicts.js'
 
 /** Alice has lost the phone that wrote a message. Her laptop has a copy, and is online like Bob, who lacks it. */
@@ -105,4 +105,19 @@ t.test('a removal from a group that was recreated by hand also ends the old one'
   t.equal(waiverBySuccessor(facts, before, 'bob'), 'reader left')
   ledger.invite('new', 'bob')
   t.equal(waiverBySuccessor(facts, before, 'bob'), undefined)
+})
+
+t.test('an envelope of an erased group is due unless no member stays online', async (t) => {
+  const [alice, bob] = [{ id: 'alice' }, { id: 'bob' }]
+  const isExcused = (erased: string[], aliceLeavesAtMs: number) => {
+    const online = new OnlineTimes()
+    for (const id of ['alice', 'bob']) online.record(id, 0, { isOnline: true })
+    online.record('alice', aliceLeavesAtMs, { isOnline: false })
+    const view = Object.assign(new DeviceView(0), { erasedGroups: new Set(erased) })
+    const facts = { online, viewOf: () => view }
+    return isInErasedGroup(facts, bob, { group: 'ab', atMs: 0 }, [alice, bob], showMs)
+  }
+  t.ok(isExcused(['ab'], 60_000))
+  t.notOk(isExcused(['ab'], turnMs))
+  t.notOk(isExcused([], 60_000))
 })

@@ -6,6 +6,7 @@ import { dayMs, hourMs } from '../simulated-time.js'
 import {
   hasDisappearedFor,
   hasWriterLeft,
+  isInErasedGroup,
   isRejoiningWithoutSequencer,
   isRepairCutOff,
   waiverBySuccessor,
@@ -234,6 +235,7 @@ export class DeliveryChecks {
     if (facts.isSequencerOff(group) && lacksCommitOfReleased(message, arrival, view, dueAtMs))
       return '0.3.0'
     if (lacksUndatedTakeover(facts.formerViews, arrival, view, dueAtMs)) return '0.3.0'
+    if (isInErasedGroup(facts, reader, arrival, [writer, ...readers], dueAtMs)) return 'alone'
     // An envelope from before the join stays unreadable, however long the device then waits for a member to come online.
     const triedAtMs = isBeforeJoin ? fetchedAtMs : dueAtMs
     if (facts.wasInvitedByFormerDevice(reader, group, triedAtMs)) return 'unverifiable'

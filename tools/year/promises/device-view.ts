@@ -65,6 +65,8 @@ export class DeviceView {
   readonly takeovers = new Map<string, number>()
   /** The groups in which a restore has taken a commit from the device that made it. MLS cannot process such a commit again. */
   groupsWithLostCommit: ReadonlySet<string> = new Set()
+  /** The MLS groups that the device had joined or created, and that its restored folder lacks. */
+  erasedGroups: ReadonlySet<string> = new Set()
   /** The keys (hex) of all devices that this one has ever seen in a registration. */
   readonly knownDevices = new Set<string>()
   /** When the device reached each epoch of an MLS group. */

@@ -5,8 +5,8 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Device } from '../device.js'
 import type { TrackedMessage } from '../ledger.js'
 import type { DeviceView } from './device-view.js'
-import { type Facts, isDirect, keyOf } from './facts.js'
-import { rejoinMs, turnMs } from './rules.js'
+import { type Arrival, type Facts, isDirect, keyOf } from './facts.js'
+import { rejoinMs, showMs, turnMs } from './rules.js'
 
 /** Returns whether a reader lacks numbers of a device that is lost or out of the group. Settings and a thief's contents are not in the ledger. */
 export function lacksNumbersOfFormerDevice(facts: Facts, reader: Device, chat: string): boolean {
@@ -77,6 +77,25 @@ export function isAloneSinceRestore(
     groupsWithLostCommit.has(group) &&
     others.length > 0 &&
     others.every(({ id }) => facts.online.afterTogether([device.id, id], sinceMs, ms) > facts.nowMs)
+  )
+}
+
+/** Returns whether a restore has erased the MLS group of an envelope, and none of `members` was online with the reader until `dueAtMs`. */
+export function isInErasedGroup(
+  facts: Facts,
+  reader: Device,
+  { group, atMs }: Arrival,
+  members: readonly Device[],
+  dueAtMs: number,
+): boolean {
+  const view = facts.viewOf(reader)
+  return (
+    view.erasedGroups.has(group) &&
+    (view.joinedAtMs(group) ?? Infinity) > dueAtMs &&
+    members.every(
+      ({ id }) =>
+        id === reader.id || facts.online.afterTogether([reader.id, id], atMs, showMs) > dueAtMs,
+    )
   )
 }
 

@@ -326,6 +326,9 @@ export class Facts {
       ...before.groupsWithLostCommit,
       ...lost.map(([key]) => this.originOf(key)),
     ])
+    after.erasedGroups = new Set(
+      [...before.erasedGroups, ...before.groups.keys()].filter((key) => !after.groups.has(key)),
+    )
     const forgotten = [...before.copies.keys()].filter((head) => !after.copies.has(head))
     after.forgotten = new Set([...before.forgotten, ...forgotten])
     const hasWitness = this.devicesOf(device.name).some(
