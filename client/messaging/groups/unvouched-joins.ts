@@ -3,6 +3,7 @@
  * answers. If all admins' devices have joined that way, none of them knows the settings, so they believe the members, as an only admin would.
  */
 
+import { equalBytes } from '../../../proto/basics/bytes.js'
 import type { MessageContext } from '../account/message-context.js'
 import { hasKey } from '../membership/group-states.js'
 import { isAdmin } from '../membership/permissions.js'
@@ -24,9 +25,9 @@ export function recordAdminAnswer(
   isUnvouched: boolean,
 ): void {
   if (!isAdmin(group, sender.name)) return
-  // An inviter that does not know the settings cannot vouch for them.
+  // An inviter that does not know the settings cannot vouch for them. A later device of its name says nothing about that.
   const believed = believedInviters.find(transaction, group.key)
-  if (isUnvouched && believed?.inviter === sender.name) {
+  if (isUnvouched && believed?.deviceKey && equalBytes(believed.deviceKey, sender.deviceKey)) {
     believedInviters.remove(transaction, group.key)
     unvouchedJoins.put(transaction, group.key, { atMs: believed.atMs })
   }

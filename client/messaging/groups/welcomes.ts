@@ -269,7 +269,11 @@ async function acceptWelcome(
     group.roles &&
     (isAdmin(group, inviter) || [inviter, group.roles.admins.join()].includes(deps.name))
   )
-    believedInviters.put(transaction, key, { atMs: arrivedAtMs, inviter })
+    believedInviters.put(transaction, key, {
+      atMs: arrivedAtMs,
+      inviter,
+      deviceKey: joined.inviter.deviceKey,
+    })
   else if (known === undefined && group.roles)
     unvouchedJoins.put(transaction, key, { atMs: arrivedAtMs })
   if (known === undefined) clearRemovalsOfMembers(transaction, group)

@@ -157,12 +157,17 @@ export function unvouchedJoinOf(
     : undefined
 }
 
+/** Whether we are an admin who lacks a source for the settings, while the device of another admin may still be one. */
 export function isUnvouchedAdmin(
   deps: MessengerDeps,
   reading: RowReader,
   group: GroupRow,
 ): boolean {
-  return isAdmin(group, deps.name) && unvouchedJoinOf(deps, reading, group) !== undefined
+  return (
+    isAdmin(group, deps.name) &&
+    unvouchedJoinOf(deps, reading, group) !== undefined &&
+    group.members.filter(({ name }) => isAdmin(group, name)).length > 1
+  )
 }
 
 /** Stores the signature of a setting that has just been handled, if its value is the one in force. */

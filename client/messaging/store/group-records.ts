@@ -206,8 +206,10 @@ export const signedSettings: GroupRecords<{
 }> = recordsOfKind('signed-setting')
 
 /** The inviter whose first settings count without a signature, with the arrival of its Welcome. */
-export const believedInviters: GroupRecords<{ readonly inviter: string }> =
-  recordsOfKind('believed-inviter')
+export const believedInviters: GroupRecords<{
+  readonly inviter: string
+  readonly deviceKey?: Uint8Array
+}> = recordsOfKind('believed-inviter')
 
 /** The standby node whose copy of the log has supplied the commit that led to `epoch`. */
 export const logCopyReads: GroupRecords<{ readonly epoch: number; readonly node: Uint8Array }> =

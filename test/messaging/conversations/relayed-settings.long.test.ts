@@ -225,6 +225,29 @@ for (const [condition, keepsOldDevice, waitMs] of [
     }
   })
 
+t.test('an admin keeps refusing members after her inviter has replaced its device', async (t) => {
+  const { clock, alice, bob, phone, laptop, key, addDevice, restrict, expectAllRead } =
+    await createWalks(t)
+  await alice.messenger.changeRoles(key, { promote: ['bob'] })
+  await restrict()
+  await expectAllRead('Hello', bob, phone)
+  for (const { messenger } of [alice, bob, laptop]) await messenger.close()
+  const newAlice = await addDevice('alice')
+  await phone.messenger.checkContact('alice')
+  await clock.pass(day)
+  await expectAllRead('Back', newAlice, phone)
+  const asAlice = await takeOver(newAlice, key)
+  await bob.open()
+  await clock.pass(hour)
+  // Her answer was written before his own could reach her.
+  const empty = { parts: [], snapshot: [], hasMore: false, report: { streams: [] } }
+  await asAlice(bob, { kind: 'gap-answer', ...empty, isUnvouched: true })
+  const forge = await takeOver(phone, key)
+  const lifetime = { seconds: 60, setAtMs: clock.nowMs() }
+  await forge(bob, { kind: 'lifetime', id: new Uint8Array(16), lifetime, isKnown: true })
+  t.equal(bob.messenger.conversation(key)?.lifetimeMs, 0)
+})
+
 t.test('members can pass on the settings of an admin who has left', async (t) => {
   const { world, clock, alice, bob, phone, key, restrict, changeSettings } = await createWalks(t)
   await restrict()
