@@ -38,6 +38,7 @@ import { refreshReaders, scheduleOwnSnapshots } from '../streams/readers.js'
 import { retryWaitingMessages } from './commits/after-commit.js'
 import { hasHeldCommit } from './commits/commit-order.js'
 import { firstLeafUpdate } from './commits/leaf-updates.js'
+import { withEpochsBeforeRenewal } from './commits/retained-epochs.js'
 import { repeatChangesOfLostBranch } from './commits/sequencer-moves.js'
 import { isWelcomeReplaced, supersedeFormerGroups } from './former-direct-groups.js'
 import { removeMlsGroupRows } from './group-removal.js'
@@ -258,10 +259,10 @@ async function acceptWelcome(
   } else if (conversation.kind === 'pair') {
     await supersedeFormerGroups(deps, transaction, conversation.key, welcome, before?.welcomedAtMs)
   }
-  const group = saveMlsStateAndRow(transaction, joined.group, {
-    ...fresh,
-    conversation: conversation.key,
-  })
+  const state = known
+    ? await withEpochsBeforeRenewal(deps, transaction, known, joined.group)
+    : joined.group
+  const group = saveMlsStateAndRow(transaction, state, { ...fresh, conversation: conversation.key })
   if (known === undefined && !hasPermission(group, inviter, 'timer'))
     doubtLifetime(transaction, group)
   if (

@@ -1,7 +1,8 @@
-/** Tests a renewal that a removal overtakes while its key package is fetched. */
+/** Tests a renewal that a removal overtakes, or that overtakes a message. */
 import t, { type Test } from 'tap'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
-import { hour, minute } from './gaps.js'
+import { createClub } from './club.js'
+import { hour, minute, openBeforeFetching } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
 import { createWorld } from './people.js'
 import { createGroupOfThree, epochOf, queueChange } from './three-members.js'
@@ -55,3 +56,30 @@ t.test('a member whose removal has just been announced gets no new keys', async 
   await clock.pass(minute)
   t.equal(await epochOf(alice), epoch)
 })
+
+for (const isAuthorRemoved of [false, true])
+  t.test(
+    `a renewed device ${isAuthorRemoved ? 'hides' : 'shows'} a late message of a member who is ${isAuthorRemoved ? 'removed' : 'behind'}`,
+    async (t) => {
+      const { clock, alice, bob, carol, key, reads } = await createClub(t)
+      await bob.messenger.close()
+      await alice.messenger.close()
+      await queueChange(alice, key, {
+        want: 'renew',
+        name: 'carol',
+        deviceKey: carol.signer.publicKey,
+      })
+      if (isAuthorRemoved) await queueChange(alice, key, { want: 'remove', name: 'bob' })
+      const before = await epochOf(carol)
+      await alice.open()
+      await clock.pass(minute)
+      t.equal(await epochOf(carol), before + 1)
+      await openBeforeFetching(bob)
+      await bob.messenger.sendGroup(key, 'Late')
+      await clock.pass(minute)
+      bob.kill()
+      t.strictSame(await carol.texts(key), isAuthorRemoved ? [] : ['Late'])
+      t.ok(await reads(carol, alice))
+      t.ok(await reads(alice, carol))
+    },
+  )

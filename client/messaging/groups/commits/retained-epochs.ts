@@ -8,13 +8,18 @@
 
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
 import { loadMlsState } from '../../membership/group-states.js'
-import type { MlsGroupHandle } from '../../mls/group.js'
+import { decodeGroup, describeGroup, encodeGroup, type MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceiveResult } from '../../mls/messages.js'
-import { decryptInPastEpoch, epochsDroppedBetween } from '../../mls/past-epochs.js'
+import {
+  decryptInPastEpoch,
+  epochsDroppedBetween,
+  withPastEpochsOf,
+} from '../../mls/past-epochs.js'
 import { retainedEpochsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { retainedEpochMarginMs, retainedEpochMsMax } from '../../runtime/timings.js'
 import { retainedEpochs } from '../../store/group-records.js'
+import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { hasGap, streamOf, streamsRowOf } from '../../streams/streams.js'
 
@@ -37,6 +42,24 @@ export function retainDroppedEpochs(
     .flatMap((one) => (one.group === group ? Number(one.id) : []))
   for (const epoch of epochs.sort((a, b) => b - a).slice(retainedEpochsMax))
     deleteEpoch(transaction, group, epoch)
+}
+
+/**
+ * Returns the state from a Welcome with the keys of our earlier epochs, if we have read the commit that has added us again. Members
+ * who lack that commit still write in them. After skipped commits, we could not judge the senders of such messages.
+ */
+export async function withEpochsBeforeRenewal(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  known: GroupRow,
+  joined: MlsGroupHandle,
+): Promise<MlsGroupHandle> {
+  const isRenewed = transaction.find('resyncs', known.key)?.renewedBy !== undefined
+  if (!isRenewed || describeGroup(joined).epoch !== known.epoch + 1) return joined
+  const stored = await loadMlsState(deps, transaction, known.key)
+  const next = decodeGroup(deps.engine, encodeGroup(withPastEpochsOf(joined, stored)))
+  retainDroppedEpochs(deps, transaction, known.key, stored, next)
+  return next
 }
 
 /** Decrypts a message of `epoch` with the group's state, or else with the retained keys of that epoch. */
