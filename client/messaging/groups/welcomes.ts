@@ -253,15 +253,15 @@ async function acceptWelcome(
   }
   transaction.put('conversations', conversation)
   if (conversation.standing === 'open') requestResendOfWithheld(deps, transaction, conversation.key)
+  const state = known
+    ? await withEpochsBeforeRenewal(deps, transaction, known, joined.group)
+    : joined.group
   if (known !== undefined) {
     dropUnsettledCommitRows(transaction, key)
     await dropOutdatedChanges(deps, transaction, known, joined.group)
   } else if (conversation.kind === 'pair') {
     await supersedeFormerGroups(deps, transaction, conversation.key, welcome, before?.welcomedAtMs)
   }
-  const state = known
-    ? await withEpochsBeforeRenewal(deps, transaction, known, joined.group)
-    : joined.group
   const group = saveMlsStateAndRow(transaction, state, { ...fresh, conversation: conversation.key })
   if (known === undefined && !hasPermission(group, inviter, 'timer'))
     doubtLifetime(transaction, group)

@@ -200,7 +200,8 @@ async function unverifiedSenderOf(
   const data = await decryptSenderData(message, secret, engine.suite)
   const sender = data && memberAt(tree, data.leafIndex)
   if (data === undefined || sender === undefined) throw new Error('It names no member.')
-  if (data.leafIndex === state.privatePath.leafIndex) return 'own'
+  // Our leaf may have had another index before a member added us again.
+  if (equalBytes(sender.deviceKey, engine.deviceKey)) return 'own'
   const node = secrets[data.leafIndex * 2]
   const ratchet = message.contentType === 'application' ? node?.application : node?.handshake
   if (ratchet === undefined) throw new Error('Its sender has no keys.')

@@ -83,3 +83,22 @@ for (const isAuthorRemoved of [false, true])
       t.ok(await reads(alice, carol))
     },
   )
+
+t.test('a renewed device shows a late message from the leaf that is now its own', async (t) => {
+  const { clock, alice, carol, dave, key } = await createClub(t)
+  await alice.messenger.remove(key, 'bob')
+  await clock.pass(hour)
+  for (const { messenger } of [alice, carol]) await messenger.close()
+  const leafOf = async ({ memory }) => (await memory.get('groups', key)).ownLeaf
+  const formerLeaf = await leafOf(carol)
+  for (const { name, signer } of [carol, dave])
+    await queueChange(alice, key, { want: 'renew', name, deviceKey: signer.publicKey })
+  await alice.open()
+  await clock.pass(minute)
+  t.equal(await leafOf(dave), formerLeaf)
+  await openBeforeFetching(carol)
+  await carol.messenger.sendGroup(key, 'Late')
+  await clock.pass(minute)
+  carol.kill()
+  t.strictSame(await dave.texts(key), ['Late'])
+})

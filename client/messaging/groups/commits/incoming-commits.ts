@@ -77,6 +77,7 @@ export async function applyCommit(
     return markStateStale(deps, transaction, before.key, {
       dueAtMs,
       renewedBy: received.committer.name,
+      renewedEpoch: origin.epoch,
     })
   }
   const conversation = transaction.find('conversations', before.conversation)

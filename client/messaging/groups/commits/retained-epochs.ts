@@ -7,7 +7,8 @@
  */
 
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
-import { loadMlsState } from '../../membership/group-states.js'
+import { hasKey, loadMlsState } from '../../membership/group-states.js'
+import { removedAtMs } from '../../membership/removed-senders.js'
 import { decodeGroup, describeGroup, encodeGroup, type MlsGroupHandle } from '../../mls/group.js'
 import { decryptAndVerifyMessage, type ReceiveResult } from '../../mls/messages.js'
 import {
@@ -15,6 +16,7 @@ import {
   epochsDroppedBetween,
   withPastEpochsOf,
 } from '../../mls/past-epochs.js'
+import { areSameSettings } from '../../mls/roles.js'
 import { retainedEpochsMax } from '../../runtime/limits.js'
 import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import { retainedEpochMarginMs, retainedEpochMsMax } from '../../runtime/timings.js'
@@ -46,7 +48,7 @@ export function retainDroppedEpochs(
 
 /**
  * Returns the state from a Welcome with the keys of our earlier epochs, if we have read the commit that has added us again. Members
- * who lack that commit still write in them. After skipped commits, we could not judge the senders of such messages.
+ * who lack that commit still write in them. Their senders can be judged only if neither the devices nor the roles have changed.
  */
 export async function withEpochsBeforeRenewal(
   deps: MessengerDeps,
@@ -54,8 +56,18 @@ export async function withEpochsBeforeRenewal(
   known: GroupRow,
   joined: MlsGroupHandle,
 ): Promise<MlsGroupHandle> {
-  const isRenewed = transaction.find('resyncs', known.key)?.renewedBy !== undefined
-  if (!isRenewed || describeGroup(joined).epoch !== known.epoch + 1) return joined
+  const { epoch, members, roles } = describeGroup(joined)
+  const keys = members.map(({ deviceKey }) => deviceKey)
+  const isNextEpoch =
+    transaction.find('resyncs', known.key)?.renewedEpoch === known.epoch &&
+    epoch === known.epoch + 1
+  const isUnchanged =
+    keys.length === known.members.length &&
+    known.members.every(
+      (leaf) => hasKey(keys, leaf.deviceKey) && removedAtMs(transaction, known, leaf) === undefined,
+    ) &&
+    (roles && known.roles ? areSameSettings(roles, known.roles) : roles === known.roles)
+  if (!isNextEpoch || !isUnchanged) return joined
   const stored = await loadMlsState(deps, transaction, known.key)
   const next = decodeGroup(deps.engine, encodeGroup(withPastEpochsOf(joined, stored)))
   retainDroppedEpochs(deps, transaction, known.key, stored, next)

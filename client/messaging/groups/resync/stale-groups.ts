@@ -123,7 +123,10 @@ export function markStateStale(
   transaction: Transaction,
   key: string,
   cause: Partial<
-    Pick<ResyncRow, 'isAfterAbsence' | 'hasLostOwnCommit' | 'renewedBy' | 'dueAtMs'>
+    Pick<
+      ResyncRow,
+      'isAfterAbsence' | 'hasLostOwnCommit' | 'renewedBy' | 'renewedEpoch' | 'dueAtMs'
+    >
   > = {},
 ): void {
   const before = transaction.find('resyncs', key)

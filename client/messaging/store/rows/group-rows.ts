@@ -206,6 +206,8 @@ export interface ResyncRow extends Row {
   readonly hasLostOwnCommit?: true
   /** The member whose commit has removed this device and added it again. */
   readonly renewedBy?: string
+  /** The epoch that this commit has ended. */
+  readonly renewedEpoch?: number
   /** The names that have answered that they are no longer in the group. */
   readonly departed?: readonly string[]
   /** Our epoch when `isForgotten` was set. A member may still repeat the missing commits. */
