@@ -6,7 +6,7 @@
 
 import { explain } from '../../../proto/reasons.js'
 import { recordDeliveryReport } from '../conversations/history.js'
-import { activeGroupOf, memberNamesOf } from '../membership/group-states.js'
+import { activeGroupOf } from '../membership/group-states.js'
 import { draftsAtOnceMax, envelopesPerGroupMax } from '../runtime/limits.js'
 import { type MessengerDeps, queueTimeMs } from '../runtime/messenger-deps.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
@@ -99,7 +99,7 @@ export async function encryptOldestDrafts(
       transaction,
       current,
       row,
-      pendingRecipientsOf(row, current),
+      pendingRecipientsOf(row),
       draft.timesAgain,
     )
     await queueProfileIfNeeded(deps, transaction, conversation)
@@ -107,17 +107,12 @@ export async function encryptOldestDrafts(
   return true
 }
 
-/** Returns the recipients that still need a message and are still in the group. */
-export function pendingRecipientsOf(
-  { conversation, deliveries = {} }: HistoryRow,
-  group: GroupRow,
-): string[] {
+/** Returns the recipients that still need a message. */
+export function pendingRecipientsOf({ conversation, deliveries = {} }: HistoryRow): string[] {
   if (conversation.startsWith('@')) return [conversation.slice(1)]
-  const members = [...memberNamesOf(group), ...(group.awaited ?? [])]
-  return Object.entries(deliveries).flatMap(([name, { state }]) => {
-    const isPending = state === 'waiting' || state === 'held'
-    return isPending && members.includes(name) ? [name] : []
-  })
+  return Object.entries(deliveries).flatMap(([name, { state }]) =>
+    state === 'waiting' || state === 'held' ? [name] : [],
+  )
 }
 
 /** Encrypts the drafts of a group. If we are no longer a member, their messages are marked as failed. */

@@ -18,5 +18,5 @@ export async function queueMessageUpdate(
   if (group === undefined || mustQueueAsDraft(transaction, group)) {
     return queueForLaterEncryption(deps, transaction, row)
   }
-  await encryptAndQueueMessage(deps, transaction, group, row, pendingRecipientsOf(row, group))
+  await encryptAndQueueMessage(deps, transaction, group, row, pendingRecipientsOf(row))
 }

@@ -28,7 +28,7 @@ import {
 import { hasUncommittedRemoval, isMemberWithoutDevice } from '../membership/membership.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
 import { signIfAdminSetting } from '../membership/relayed-settings.js'
-import { hasLeftWithoutCommit, readerNamesOf } from '../membership/removed-senders.js'
+import { isDeliverableTo, readerNamesOf } from '../membership/removed-senders.js'
 import type { MlsGroupHandle } from '../mls/group.js'
 import {
   groupAcceptsFullText,
@@ -155,7 +155,7 @@ async function encryptAndQueue(
 
 /**
  * Returns the recipients without names whose removal is announced. Names that have left get no messages either, but still get
- * the notes that they need to follow the group until their removal. A message that still waited for such a name fails.
+ * the notes that they need to follow the group until their removal. A message fails for every name that is no member any more.
  */
 async function dropAndFailRemovedRecipients(
   transaction: Transaction,
@@ -165,7 +165,7 @@ async function dropAndFailRemovedRecipients(
   const current = transaction.find('groups', group.key) ?? group
   const isOut = (name: string) =>
     hasUncommittedRemoval(current, name) ||
-    (text !== undefined && hasLeftWithoutCommit(transaction, current, name))
+    (text !== undefined && !isDeliverableTo(transaction, current, name))
   const removed = includesRemoved ? [] : names.filter(isOut)
   if (text !== undefined) {
     for (const name of removed) {

@@ -8,6 +8,7 @@ import { hasReceipt } from '../conversations/delivery-states.js'
 import type { RecipientInfo } from '../mail/mail.js'
 import { isLaterRegistration } from '../mail/registration-order.js'
 import { activeGroupOf, hasKey } from '../membership/group-states.js'
+import { isDeliverableTo } from '../membership/removed-senders.js'
 import { historyPageMax, takenOverMessagesMax } from '../runtime/limits.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { resendAgeMsMax } from '../runtime/timings.js'
@@ -134,9 +135,9 @@ async function resendOtherDevicesMessage(
 ): Promise<void> {
   if (conversation.kind === 'pair') return queueForLaterEncryption(deps, transaction, row, 1)
   const group = activeGroupOf(transaction, conversation)
+  if (group === undefined) return
   const names = recipientsPossiblyLacking(transaction, row).filter((name) =>
-    group?.members.some((member) => member.name === name),
+    isDeliverableTo(transaction, group, name),
   )
-  if (group !== undefined && names.length > 0)
-    await encryptAndQueueMessage(deps, transaction, group, row, names, 1)
+  if (names.length > 0) await encryptAndQueueMessage(deps, transaction, group, row, names, 1)
 }

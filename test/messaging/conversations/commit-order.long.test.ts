@@ -227,6 +227,29 @@ t.test('if the sequencer gives one slot to two members, one rolls back and retri
   for (const each of all) await each.messenger.close()
 })
 
+t.test('a message reaches a member whose invitation is undone and repeated', async (t) => {
+  const place = createWorld(66)
+  const { alice, bob, carol, mallory, key } = await four(place)
+  const [dave, erin] = [await openUser(place, 'dave'), await openUser(place, 'erin')]
+  const all = [alice, bob, carol, dave, erin, mallory]
+  t.teardown(() => closeAll(all))
+  const bringBack = await cutFromSequencer(bob)
+  await openedWith(mallory, lyingTo(['bob']))
+  await mallory.messenger.invite(key, ['dave'])
+  await place.clock.until(() => seen(bob, key) === 'alice,carol,dave,mallory', 'bob took it')
+  await mallory.messenger.close()
+  await alice.messenger.invite(key, ['erin'])
+  await bob.messenger.sendGroup(key, 'Welcome')
+  await place.clock.pass(60_000)
+  bringBack()
+  await place.clock.until(() => seen(bob, key) === 'alice,carol,erin,mallory', 'bob is back')
+  await alice.messenger.invite(key, ['dave'])
+  await place.clock.pass(hourMs)
+  await dave.messenger.acceptRequest(key)
+  await place.clock.pass(3 * hourMs)
+  t.strictSame(await dave.texts(key), ['Welcome'])
+})
+
 t.test('fetching after an absence applies every missed change in order', async (t) => {
   const place = createWorld(65)
   const { alice, bob, carol, mallory, key } = await four(place)

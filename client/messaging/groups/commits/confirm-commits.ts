@@ -165,7 +165,9 @@ async function replaceLostCommitWithWinner(
   received: ReceivedCommit,
 ): Promise<void> {
   const lost = row.isHeld ? [] : envelopesQueuedSinceCommit(transaction, row)
-  for (const outboxRow of lost) transaction.remove('outbox', outboxRow.key)
+  // The row of a message stays until a resend replaces it. Its recipient may only now be waiting to be added.
+  for (const { key, text, recipient } of lost)
+    if (text === undefined || recipient === deps.name) transaction.remove('outbox', key)
   if (!row.isHeld) {
     const sentence = `The last change of this group was replaced by another one (number ${row.epoch}).`
     const { conversation } = group

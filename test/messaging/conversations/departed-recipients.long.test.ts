@@ -1,0 +1,82 @@
+/** Tests messages whose recipient has no device in the group when they are encrypted. None may stay `waiting` for good. */
+
+import t, { type Test } from 'tap'
+import { ClientError } from '../../../client/core/errors.js'
+import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
+import { day, hour, minute } from './gaps.js'
+import { type Device, openedWith, register } from './people.js'
+import { recover } from './recover.js'
+import { createWalks } from './walks.js'
+
+/** Returns a group in which bob can fetch but not post, until `reconnect`. His outbox is full, and his last message is a draft. */
+async function withBacklog(t: Test) {
+  const walks = await createWalks(t)
+  const { bob, key } = walks
+  let isCut = true
+  await openedWith(bob, (mail) => ({
+    async post(...parameters) {
+      if (isCut) throw new ClientError('unreachable', 'No node answers.')
+      return mail.post(...parameters)
+    },
+  }))
+  for (let i = 0; i < envelopesPerGroupMax / 2; i++) await bob.messenger.sendGroup(key, `${i}`)
+  const draft = await bob.messenger.sendGroup(key, 'Last')
+  const reconnect = async () => {
+    t.equal((await bob.memory.all('drafts')).length, 1)
+    isCut = false
+  }
+  return { ...walks, draft, reconnect }
+}
+
+async function deliveryOfLast({ messenger }: Device, key: string, name: string) {
+  const history = await messenger.history(key, { limit: 10 })
+  return history.find(({ text }) => text === 'Last')?.deliveries?.[name]
+}
+
+for (const how of ['is removed', 'leaves'] as const) {
+  t.test(
+    `a draft fails for a member who ${how}, and can be retried after her return`,
+    async (t) => {
+      const { clock, alice, bob, phone, key, draft, reconnect } = await withBacklog(t)
+      await (how === 'leaves' ? phone.messenger.leave(key) : alice.messenger.remove(key, 'carol'))
+      await clock.pass(hour)
+      await reconnect()
+      await clock.pass(2 * hour)
+      t.equal((await alice.texts(key)).at(-1), 'Last')
+      const { state, reason } = (await deliveryOfLast(bob, key, 'carol')) ?? {}
+      t.strictSame([state, reason], ['failed', "'carol' is no longer in the group."])
+      await alice.messenger.invite(key, ['carol'])
+      await clock.pass(hour)
+      if (phone.messenger.conversation(key)?.standing === 'request')
+        await phone.messenger.acceptRequest(key)
+      t.notOk((await phone.texts(key)).includes('Last'))
+      await bob.messenger.retry(draft.key)
+      await clock.pass(hour)
+      t.ok((await phone.texts(key)).includes('Last'))
+    },
+  )
+}
+
+t.test("a removed device's message waits for a recipient who has no device", async (t) => {
+  const { world, clock, office, alice, bob, phone, laptop } = await createWalks(t)
+  const key = await alice.messenger.createGroup('Without admins', ['bob', 'carol'])
+  await clock.pass(minute)
+  for (const one of [bob, phone, laptop]) await one.messenger.acceptRequest(key)
+  await bob.messenger.sendGroup(key, 'First')
+  await clock.pass(hour)
+  await bob.messenger.close()
+  await laptop.messenger.sendGroup(key, 'Last')
+  await clock.pass(hour)
+  await laptop.messenger.close()
+  const fresh = await recover(t, world, bob)
+  await alice.messenger.checkContact('bob')
+  await clock.pass(day)
+  t.strictSame((await phone.memory.get('groups', key))?.awaited, ['bob'])
+  const { sequence, ownerKey } = office.registered('carol')
+  register(world, 'carol', [phone], sequence + 1, ownerKey)
+  await phone.messenger.checkContact('carol')
+  await clock.pass(minute)
+  for (const one of [alice, phone]) await one.messenger.accept('bob')
+  await clock.pass(day)
+  t.strictSame(await fresh.texts(key), ['Last'])
+})
