@@ -4,9 +4,11 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { historyPageMax, messageVersionsMax } from '../runtime/limits.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import type { HistoryRow } from '../store/rows/history-rows.js'
-import type { Transaction } from '../store/transactions.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
 import { updatedMessageKeyOf, updatesPartitionOf } from '../store/update-rows.js'
+import { findOwnJournalRows } from '../streams/journal.js'
 import { clearJournal, dismissGapNote } from '../streams/streams.js'
+import { hasReceipt } from './delivery-states.js'
 import { positionsPerMs } from './message-positions.js'
 
 const allPositions = Number.MAX_SAFE_INTEGER
@@ -89,7 +91,7 @@ export interface ClearHistoryOptions {
   readonly untilMs: number
 }
 
-/** Removes the history of a conversation except for `staying`, and stops sending it. */
+/** Removes the history of a conversation except for `staying`, and stops sending it. Our deletions for everybody are still delivered. */
 export async function clearHistory(
   transaction: Transaction,
   conversation: string,
@@ -103,16 +105,17 @@ export async function clearHistory(
   }
   for (const { key } of gone) removeRowsWithMessageKey(transaction, key)
   transaction.removeBelowPosition('history', conversation, below)
-  if (staying.length === 0) {
-    clearJournal(transaction, conversation)
-    transaction.removeBelowPosition('history', updatesPartitionOf(conversation), allPositions)
-  }
-  for (const row of staying.length === 0 ? [] : await readUpdateRows(transaction, conversation)) {
+  const updates = await readUpdateRows(transaction, conversation)
+  const deletions = updates.filter((row) => isPendingDeletion(transaction, row))
+  for (const { key } of deletions) kept.add(key)
+  for (const row of updates) {
     const target = updatedMessageKeyOf(row)
-    const isLater = (row.place ?? 0) >= Math.floor(untilMs) * positionsPerMs
+    const isLater = staying.length > 0 && (row.place ?? 0) >= Math.floor(untilMs) * positionsPerMs
     if (target === undefined ? isLater : kept.has(target)) kept.add(row.key)
-    else transaction.remove('history', row.key)
+    if (!kept.has(row.key)) transaction.remove('history', row.key)
   }
+  if (staying.length === 0)
+    clearJournal(transaction, conversation, await findOwnJournalRows(transaction, deletions))
   for (const table of ['unread', 'expiries'] as const) {
     const rows = await Promise.all([...kept].map((key) => transaction.get(table, key)))
     transaction.removeBelowPosition(table, conversation, allPositions)
@@ -120,6 +123,17 @@ export async function clearHistory(
   }
   dismissGapNote(transaction, conversation, isGone)
   dropDraftsAndOutboxRows(transaction, isGone)
+}
+
+/** Whether a row is a deletion for everybody that a recipient lacks and can still get. Who deletes a group leaves it, and answers no more. */
+function isPendingDeletion(
+  reading: RowReader,
+  { key, conversation, amends, deliveries = {} }: HistoryRow,
+): boolean {
+  if (amends?.what !== 'deletion') return false
+  if (!conversation.startsWith('@'))
+    return reading.list('outbox').some(({ text, stage }) => text === key && stage === 'waiting')
+  return Object.values(deliveries).some((one) => !hasReceipt(one) && one.state !== 'failed')
 }
 
 export function emitRemoved(transaction: Transaction, { key, id, conversation }: HistoryRow): void {

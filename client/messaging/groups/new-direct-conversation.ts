@@ -130,12 +130,11 @@ async function postponeOrFailDrafts(
   await deps.transactions.step(async (transaction) => {
     for (const draft of draftsOf(transaction, key)) {
       const attempts = draft.attempts + 1
-      const hasTime = !hasOutboxExpired(deps, draft.madeAtMs)
-      const shouldWait = shouldWaitForUser(
-        error,
-        draft,
-        await transaction.get('history', draft.key),
-      )
+      const message = await transaction.get('history', draft.key)
+      // The user cannot repeat a deletion, and nobody can ask for a draft, which has no number yet.
+      const hasTime =
+        message?.amends?.what === 'deletion' || !hasOutboxExpired(deps, draft.madeAtMs)
+      const shouldWait = shouldWaitForUser(error, draft, message)
       if (shouldWait && hasTime) {
         transaction.put('drafts', { ...draft, ...nextUnreachableRetry(deps, draft) })
         await recordDeliveryReport(transaction, draft.key, peer, { state: 'waiting', ...reason })

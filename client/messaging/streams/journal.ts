@@ -41,6 +41,20 @@ export async function findOwnPosition(
   return row && { number: row.place ?? 0, tag: row.tag, previousTag: row.previousTag, first }
 }
 
+/** Returns the journal rows of the contents that this device has sent. Only those are stored under their ids. */
+export async function findOwnJournalRows(
+  transaction: Transaction,
+  sent: readonly HistoryRow[],
+): Promise<JournalRow[]> {
+  const keys = sent.flatMap(({ conversation, id }) =>
+    streamsRowOf(transaction, conversation).streams.map(
+      ({ device }) => `${journalPartitionOf(conversation, device)}/${bytesToHex(id)}`,
+    ),
+  )
+  const rows = await Promise.all(keys.map((key) => transaction.get('journal', key)))
+  return rows.filter((row) => row !== undefined)
+}
+
 /** Gives a new content the next position of our stream. */
 export async function appendToOwnStream(
   deps: MessengerDeps,

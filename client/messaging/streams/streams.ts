@@ -8,7 +8,7 @@ import { hasKey } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { groupPictures } from '../store/group-records.js'
-import type { Stream, StreamsRow } from '../store/rows/stream-rows.js'
+import type { JournalRow, Stream, StreamsRow } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { missingRanges, understated, withoutRanges } from './number-ranges.js'
 
@@ -102,14 +102,20 @@ export function journalPartitionOf(conversation: string, device: Uint8Array): st
   return `${conversation}/${bytesToHex(device.subarray(0, 16))}`
 }
 
-/** Removes the journal of a conversation whose messages are all gone. The streams stay, so nothing is requested again. */
-export function clearJournal(transaction: Transaction, key: string): void {
-  for (const { device } of streamsRowOf(transaction, key).streams)
-    transaction.removeBelowPosition(
-      'journal',
-      journalPartitionOf(key, device),
-      Number.MAX_SAFE_INTEGER,
-    )
+/**
+ * Removes the journal of a conversation whose messages are all gone. The streams stay, so nothing is requested again.
+ * @param kept These rows stay, and so do the later ones of their stream, because an answer lists numbers without holes.
+ */
+export function clearJournal(
+  transaction: Transaction,
+  key: string,
+  kept: readonly JournalRow[] = [],
+): void {
+  for (const { device } of streamsRowOf(transaction, key).streams) {
+    const shelf = journalPartitionOf(key, device)
+    const numbers = kept.filter((row) => row.shelf === shelf).map(({ place = 0 }) => place)
+    transaction.removeBelowPosition('journal', shelf, Math.min(Number.MAX_SAFE_INTEGER, ...numbers))
+  }
 }
 
 /** Forgets the note for the present gaps if the user has deleted it. Only a later gap then gets a new one. */
