@@ -93,6 +93,7 @@ export const reasonTemplates = {
     "'{name}' received it, but cannot confirm it: you are no longer in the group.",
   'recipient-away': "'{name}' was offline too long to receive it.",
   'recipient-unconfirmed': "'{name}' did not confirm it, although it was sent again.",
+  'no-receipt': "No receipt from '{name}' has reached this device.",
   'received-never-confirmed':
     "A device of '{name}' received it, but never confirmed it, although it was sent again.",
   'received-not-yet-confirmed':

@@ -73,6 +73,7 @@ import { makeOwnCopiesDueWithin } from './send/own-copies.js'
 import { requestCopiesFromOwnDevices } from './send/request-copies.js'
 import { resumeAfterKeyChange } from './send/resend.js'
 import { deviceLabelsOf } from './send/send-device-labels.js'
+import { withUntrackedDeliveriesEnded } from './send/untracked-deliveries.js'
 import type { TextsOptions } from './store/bare-texts.js'
 import type { HistoryRow, Upload } from './store/rows/history-rows.js'
 import {
@@ -204,6 +205,7 @@ function createThrottledCopyRequester(deps: MessengerDeps): () => Promise<void> 
 
 export function createReadMethods(deps: MessengerDeps) {
   const { transactions, name } = deps
+  const show = (row: HistoryRow): Message => messageFromRow(withUntrackedDeliveriesEnded(deps, row))
   return {
     async history(conversation: string, { before, limit = 50 }: HistoryOptions = {}) {
       const from = before ?? Number.MAX_SAFE_INTEGER
@@ -217,7 +219,7 @@ export function createReadMethods(deps: MessengerDeps) {
         .flat()
         .sort((a, b) => (b.place ?? 0) - (a.place ?? 0))
         .slice(0, count)
-      return rows.map(messageFromRow).reverse()
+      return rows.map(show).reverse()
     },
     async texts(conversation: string, { before = Number.MAX_SAFE_INTEGER }: TextsOptions = {}) {
       const { texts, from } = await transactions.texts(conversation, before)
@@ -228,7 +230,7 @@ export function createReadMethods(deps: MessengerDeps) {
       const row = await transactions.step((transaction) => transaction.get('history', key))
       const isShown =
         row?.amends === undefined && row && !hasExpired(row, currentTimeForExpiry(deps).nowMs)
-      return isShown ? messageFromRow(row) : undefined
+      return isShown ? show(row) : undefined
     },
     conversations: () =>
       transactions

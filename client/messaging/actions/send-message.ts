@@ -27,6 +27,7 @@ import { encryptAndQueueMessage, requireWritableGroup } from '../send/outgoing-m
 import { makePostponedWorkDueNow } from '../send/retry-now.js'
 import { shareUnarchiving } from '../send/send-marks.js'
 import { queueProfileIfNeeded } from '../send/send-profile.js'
+import { withUntrackedDeliveriesEnded } from '../send/untracked-deliveries.js'
 import { lastEdit } from '../store/message-versions.js'
 import type { Delivery, HistoryRow, Upload } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -146,15 +147,17 @@ export function sendGroupMessage(
  */
 export async function retryFailedMessage(deps: MessengerDeps, key: string): Promise<void> {
   const stored = await deps.transactions.step((transaction) => transaction.get('history', key))
-  await checkForLifts(deps, [deps.name, ...failedRecipientsOf(stored)])
+  await checkForLifts(deps, [deps.name, ...failedRecipientsOf(deps, stored)])
   await deps.transactions.step(async (transaction) => {
     const text = await transaction.get('history', key)
     if (text?.deliveries === undefined) {
       throw new ClientError('unknown-name', 'Message not found.')
     }
     const row =
-      failedRecipientsOf(text).length > 0 ? text : await latestLocalEditRowOf(transaction, text)
-    const lost = failedRecipientsOf(row)
+      failedRecipientsOf(deps, text).length > 0
+        ? text
+        : await latestLocalEditRowOf(transaction, text)
+    const lost = failedRecipientsOf(deps, row)
     if (row === undefined || lost.length === 0) {
       throw new ClientError('refused', 'This message has not failed.')
     }
@@ -174,8 +177,8 @@ export async function retryFailedMessage(deps: MessengerDeps, key: string): Prom
 }
 
 /** Returns the recipients for which a message has failed or expired. */
-function failedRecipientsOf(row: HistoryRow | undefined): string[] {
-  return Object.entries(row?.deliveries ?? {})
+function failedRecipientsOf(deps: MessengerDeps, row: HistoryRow | undefined): string[] {
+  return Object.entries((row && withUntrackedDeliveriesEnded(deps, row).deliveries) ?? {})
     .filter(([, { state }]) => state === 'failed' || state === 'expired')
     .map(([name]) => name)
 }

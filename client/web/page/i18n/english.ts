@@ -333,6 +333,7 @@ export const english = {
     'own-name-suspended': withoutQuotes,
     'recipient-away': withoutQuotes,
     'recipient-unconfirmed': withoutQuotes,
+    'no-receipt': withoutQuotes,
     'received-never-confirmed': withoutQuotes,
     'received-not-yet-confirmed': withoutQuotes,
     'recipient-cannot-show': withoutQuotes,

@@ -109,6 +109,7 @@ export const germanReasons: ReasonTranslations = {
   'recipient-away': ({ name }) => `${name} war zu lange offline, um sie zu empfangen.`,
   'recipient-unconfirmed': ({ name }) =>
     `${name} hat sie nicht bestätigt, obwohl sie erneut gesendet wurde.`,
+  'no-receipt': ({ name }) => `Dieses Gerät hat keine Bestätigung von ${name} erhalten.`,
   'received-never-confirmed': ({ name }) =>
     `Ein Gerät von ${name} hat sie empfangen, aber nie bestätigt, obwohl sie erneut gesendet wurde.`,
   'received-not-yet-confirmed': ({ name }) =>
