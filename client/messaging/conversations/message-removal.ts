@@ -3,8 +3,8 @@
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { historyPageMax, messageVersionsMax } from '../runtime/limits.js'
 import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
-import type { HistoryRow } from '../store/rows/history-rows.js'
-import type { RowReader, Transaction } from '../store/transactions.js'
+import type { Delivery, HistoryRow } from '../store/rows/history-rows.js'
+import type { Transaction } from '../store/transactions.js'
 import { updatedMessageKeyOf, updatesPartitionOf } from '../store/update-rows.js'
 import { findOwnJournalRows } from '../streams/journal.js'
 import { clearJournal, dismissGapNote } from '../streams/streams.js'
@@ -106,8 +106,10 @@ export async function clearHistory(
   for (const { key } of gone) removeRowsWithMessageKey(transaction, key)
   transaction.removeBelowPosition('history', conversation, below)
   const updates = await readUpdateRows(transaction, conversation)
-  const deletions = updates.filter((row) => isPendingDeletion(transaction, row))
-  for (const { key } of deletions) kept.add(key)
+  const deletions = updates.filter(isPendingDeletion)
+  // A user who deletes a group leaves it, and answers no request there. So only the envelopes of those deletions stay.
+  const supplied = conversation.startsWith('@') ? deletions : []
+  for (const { key } of supplied) kept.add(key)
   for (const row of updates) {
     const target = updatedMessageKeyOf(row)
     const isLater = staying.length > 0 && (row.place ?? 0) >= Math.floor(untilMs) * positionsPerMs
@@ -115,25 +117,21 @@ export async function clearHistory(
     if (!kept.has(row.key)) transaction.remove('history', row.key)
   }
   if (staying.length === 0)
-    clearJournal(transaction, conversation, await findOwnJournalRows(transaction, deletions))
+    clearJournal(transaction, conversation, await findOwnJournalRows(transaction, supplied))
   for (const table of ['unread', 'expiries'] as const) {
     const rows = await Promise.all([...kept].map((key) => transaction.get(table, key)))
     transaction.removeBelowPosition(table, conversation, allPositions)
     for (const row of rows) if (row !== undefined) transaction.put(table, row)
   }
   dismissGapNote(transaction, conversation, isGone)
+  for (const { key } of deletions) kept.add(key)
   dropDraftsAndOutboxRows(transaction, isGone)
 }
 
-/** Whether a row is a deletion for everybody that a recipient lacks and can still get. Who deletes a group leaves it, and answers no more. */
-function isPendingDeletion(
-  reading: RowReader,
-  { key, conversation, amends, deliveries = {} }: HistoryRow,
-): boolean {
-  if (amends?.what !== 'deletion') return false
-  if (!conversation.startsWith('@'))
-    return reading.list('outbox').some(({ text, stage }) => text === key && stage === 'waiting')
-  return Object.values(deliveries).some((one) => !hasReceipt(one) && one.state !== 'failed')
+/** Whether a row is a deletion for everybody that a recipient lacks and can still get. */
+function isPendingDeletion({ amends, deliveries = {} }: HistoryRow): boolean {
+  const isLacking = (one: Delivery): boolean => !hasReceipt(one) && one.state !== 'failed'
+  return amends?.what === 'deletion' && Object.values(deliveries).some(isLacking)
 }
 
 export function emitRemoved(transaction: Transaction, { key, id, conversation }: HistoryRow): void {

@@ -25,6 +25,7 @@ import {
   nextSettingTimeMs,
 } from '../runtime/messenger-deps.js'
 import { stepWithLookups } from '../runtime/step-with-lookups.js'
+import { encryptDeletionDrafts } from '../send/drafts.js'
 import { encryptAndQueueSetting, requireWritableGroup } from '../send/outgoing-messages.js'
 import { flushReceipts } from '../send/receipts.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
@@ -160,10 +161,13 @@ async function leaveOneGroup(
   const { key, standing } = before
   if (standing === 'left' || standing === 'removed') return
   const group = activeGroupOf(transaction, before)
-  // Pending receipts are sent first, while we can still write in the group.
+  // Pending receipts and deletions are sent first, while we can still write in the group.
   await flushReceipts(deps, transaction, key)
-  if (group !== undefined) await queueLeaveNote(deps, transaction, group)
-  if (group !== undefined) abandonPendingChanges(deps, transaction, group.key)
+  if (group !== undefined) {
+    await encryptDeletionDrafts(deps, transaction, group)
+    await queueLeaveNote(deps, transaction, transaction.find('groups', group.key) ?? group)
+    abandonPendingChanges(deps, transaction, group.key)
+  }
   const after: ConversationRow = { ...before, standing: 'left' }
   transaction.put('conversations', after)
   addSystemMessage(deps, transaction, {

@@ -53,6 +53,8 @@ export async function ensureGroupAndEncryptDrafts(deps: MessengerDeps, key: stri
       encryptOldestDrafts(deps, transaction, key),
     )
     if (hasGroup) return
+    // Each attempt would otherwise use up a key package of every device.
+    assertKeysTrusted(deps.transactions, [peer])
     const members = await gatherKeyPackages(deps, [peer], newRequestDeadline(deps))
     await stepWithLookups(deps, async (transaction) => {
       assertKeysTrusted(transaction, [peer])

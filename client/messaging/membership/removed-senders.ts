@@ -251,7 +251,10 @@ export function earlierRemovalAtMs(
 
 /** Whether a message for a name can still be delivered in a group, now or when the name has a device there again. */
 export function isDeliverableTo(reading: RowReader, group: GroupRow, name: string): boolean {
-  return readerNamesOf(reading, group).includes(name) || isMemberWithoutDevice(group, name)
+  return (
+    readerNamesOf(reading, group).includes(name) ||
+    possibleMembersWithoutDevice(group).includes(name)
+  )
 }
 
 /** Whether a device was lost at an unknown time, so that even its early messages may be a thief's. */

@@ -6,7 +6,7 @@
 import { explain } from '../../../proto/reasons.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { recordDeliveryReport } from '../conversations/history.js'
-import { hasOnlyUnlistedDevices, isMemberWithoutDevice } from '../membership/membership.js'
+import { hasOnlyUnlistedDevices, possibleMembersWithoutDevice } from '../membership/membership.js'
 import { hasOutboxExpired, type MessengerDeps } from '../runtime/messenger-deps.js'
 import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
@@ -19,7 +19,10 @@ export function awaitsNewDevice(reading: RowReader, row: OutboxRow): boolean {
   const contact = reading.find('contacts', row.recipient)
   if (group === undefined || group.conversation.startsWith('@')) return false
   if (contact === undefined || hasKeyChanged(contact)) return false
-  return isMemberWithoutDevice(group, contact.key) || hasOnlyUnlistedDevices(group, contact)
+  return (
+    possibleMembersWithoutDevice(group).includes(contact.key) ||
+    hasOnlyUnlistedDevices(group, contact)
+  )
 }
 
 /** Postpones an envelope for which `awaitsNewDevice` holds, or gives it up when it has waited for too long. */

@@ -90,20 +90,36 @@ export async function encryptOldestDrafts(
   if (group === undefined) return false
   for (const draft of draftsOf(transaction, conversation).slice(0, draftsAtOnceMax)) {
     if (isOutboxFull(transaction, group.key)) break
-    transaction.remove('drafts', draft.key)
-    const row = await transaction.get('history', draft.key)
-    const current = transaction.find('groups', group.key)
-    if (row === undefined || current === undefined) continue
-    await encryptAndQueueMessage(
-      deps,
-      transaction,
-      current,
-      row,
-      pendingRecipientsOf(row),
-      draft.timesAgain,
-    )
-    await queueProfileIfNeeded(deps, transaction, conversation)
+    if (await encryptDraft(deps, transaction, group.key, draft))
+      await queueProfileIfNeeded(deps, transaction, conversation)
   }
+  return true
+}
+
+/** Encrypts the deletions for everybody among the drafts of a group that we are leaving, however full the outbox is. */
+export async function encryptDeletionDrafts(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  group: GroupRow,
+): Promise<void> {
+  for (const draft of draftsOf(transaction, group.conversation)) {
+    const row = await transaction.get('history', draft.key)
+    if (row?.amends?.what === 'deletion') await encryptDraft(deps, transaction, group.key, draft)
+  }
+}
+
+/** Replaces a draft with its envelopes, and returns false if its message is gone. */
+async function encryptDraft(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  groupKey: string,
+  { key, timesAgain }: DraftRow,
+): Promise<boolean> {
+  transaction.remove('drafts', key)
+  const row = await transaction.get('history', key)
+  const group = transaction.find('groups', groupKey)
+  if (row === undefined || group === undefined) return false
+  await encryptAndQueueMessage(deps, transaction, group, row, pendingRecipientsOf(row), timesAgain)
   return true
 }
 

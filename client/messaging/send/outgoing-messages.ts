@@ -25,7 +25,7 @@ import {
   peekMlsState,
   saveGroupAfterMessage,
 } from '../membership/group-states.js'
-import { hasUncommittedRemoval, isMemberWithoutDevice } from '../membership/membership.js'
+import { hasUncommittedRemoval, possibleMembersWithoutDevice } from '../membership/membership.js'
 import { queueGroupChange } from '../membership/pending-changes.js'
 import { signIfAdminSetting } from '../membership/relayed-settings.js'
 import { isDeliverableTo, readerNamesOf } from '../membership/removed-senders.js'
@@ -109,7 +109,7 @@ async function encryptAndQueue(
   const names = await dropAndFailRemovedRecipients(transaction, group, addressing)
   // The envelope for a member without a device only keeps the message's place in the outbox (`awaited-devices.ts`).
   const keysOf = (name: string) =>
-    text !== undefined && isMemberWithoutDevice(group, name)
+    text !== undefined && possibleMembersWithoutDevice(group).includes(name)
       ? (transaction.find('contacts', name)?.devices ?? [])
       : memberDevicesOf(group, name).filter((key) => devices === undefined || hasKey(devices, key))
   const opened = await loadStateWithUnusedKeys(deps, transaction, group)

@@ -250,6 +250,29 @@ t.test('a message reaches a member whose invitation is undone and repeated', asy
   t.strictSame(await dave.texts(key), ['Welcome'])
 })
 
+t.test(
+  'an unsent envelope of the losing branch fails for a member whom the winner removes',
+  async (t) => {
+    const place = createWorld(67)
+    const { alice, bob, carol, mallory, key } = await four(place)
+    t.teardown(() => closeAll([alice, bob, carol, mallory]))
+    const bringBack = await cutFromSequencer(bob)
+    await openedWith(mallory, lyingTo(['bob']))
+    await mallory.messenger.remove(key, 'carol')
+    await place.clock.until(() => seen(bob, key) === 'alice,mallory', 'bob took it')
+    await mallory.messenger.close()
+    await alice.messenger.remove(key, 'mallory')
+    await place.clock.until(() => seen(carol, key) === 'alice,bob', 'the others go on')
+    place.office.full.add('mallory')
+    const sent = await bob.messenger.sendGroup(key, 'Secret')
+    bringBack()
+    await place.clock.until(() => seen(bob, key) === 'alice,carol', 'bob is back')
+    t.equal((await bob.messenger.message(sent.key))?.deliveries?.mallory?.state, 'failed')
+    const waiting = (await bob.memory.all('outbox')).filter(({ text }) => text === sent.key)
+    t.notOk(waiting.some(({ recipient }) => recipient === 'mallory'))
+  },
+)
+
 t.test('fetching after an absence applies every missed change in order', async (t) => {
   const place = createWorld(65)
   const { alice, bob, carol, mallory, key } = await four(place)

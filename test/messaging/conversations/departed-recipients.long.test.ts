@@ -57,26 +57,41 @@ for (const how of ['is removed', 'leaves'] as const) {
   )
 }
 
-t.test("a removed device's message waits for a recipient who has no device", async (t) => {
-  const { world, clock, office, alice, bob, phone, laptop } = await createWalks(t)
-  const key = await alice.messenger.createGroup('Without admins', ['bob', 'carol'])
-  await clock.pass(minute)
-  for (const one of [bob, phone, laptop]) await one.messenger.acceptRequest(key)
-  await bob.messenger.sendGroup(key, 'First')
-  await clock.pass(hour)
-  await bob.messenger.close()
-  await laptop.messenger.sendGroup(key, 'Last')
-  await clock.pass(hour)
-  await laptop.messenger.close()
-  const fresh = await recover(t, world, bob)
-  await alice.messenger.checkContact('bob')
-  await clock.pass(day)
-  t.strictSame((await phone.memory.get('groups', key))?.awaited, ['bob'])
-  const { sequence, ownerKey } = office.registered('carol')
-  register(world, 'carol', [phone], sequence + 1, ownerKey)
-  await phone.messenger.checkContact('carol')
-  await clock.pass(minute)
-  for (const one of [alice, phone]) await one.messenger.accept('bob')
-  await clock.pass(day)
-  t.strictSame(await fresh.texts(key), ['Last'])
-})
+for (const list of ['awaited', 'doubted'] as const) {
+  t.test(`a removed device's message waits for a recipient who is ${list}`, async (t) => {
+    const { world, clock, office, alice, bob, phone, laptop } = await createWalks(t)
+    // Without admins, a recovered name loses its devices before a member has accepted its new key.
+    const key = await alice.messenger.createGroup('Without admins', ['bob', 'carol'])
+    await clock.pass(minute)
+    for (const one of [bob, phone, laptop]) await one.messenger.acceptRequest(key)
+    await bob.messenger.sendGroup(key, 'First')
+    await clock.pass(hour)
+    await bob.messenger.close()
+    await laptop.messenger.sendGroup(key, 'Last')
+    await clock.pass(hour)
+    await laptop.messenger.close()
+    const fresh = await recover(t, world, bob)
+    await alice.messenger.checkContact('bob')
+    await clock.pass(day)
+    await phone.messenger.close()
+    const { awaited, ...group } = (await phone.memory.get('groups', key)) ?? {}
+    t.strictSame(awaited, ['bob'])
+    await phone.memory.commit([{ table: 'groups', put: { ...group, [list]: awaited } }])
+    await phone.open()
+    const { sequence, ownerKey } = office.registered('carol')
+    register(world, 'carol', [phone], sequence + 1, ownerKey)
+    await phone.messenger.checkContact('carol')
+    await clock.pass(minute)
+    await phone.messenger.accept('bob')
+    await clock.pass(2 * hour)
+    // A device that doubts the membership leaves the addition to the others.
+    if (list === 'doubted')
+      t.equal(
+        (await deliveryOfLast(phone, key, 'bob'))?.translatable?.code,
+        'recipient-awaits-device',
+      )
+    await alice.messenger.accept('bob')
+    await clock.pass(day)
+    t.strictSame(await fresh.texts(key), ['Last'])
+  })
+}

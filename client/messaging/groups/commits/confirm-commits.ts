@@ -5,6 +5,8 @@
  */
 
 import { equalBytes } from '../../../../proto/basics/bytes.js'
+import { explain } from '../../../../proto/reasons.js'
+import { recordDeliveryReport } from '../../conversations/history.js'
 import type { OrderedPostResult } from '../../mail/mail.js'
 import { loadMlsState, memberDevicesOf, rowForState } from '../../membership/group-states.js'
 import {
@@ -12,6 +14,7 @@ import {
   pendingChangesOf,
   queueGroupChange,
 } from '../../membership/pending-changes.js'
+import { isDeliverableTo } from '../../membership/removed-senders.js'
 import { decodeGroup, describeGroup } from '../../mls/group.js'
 import { decryptAndVerifyMessage } from '../../mls/messages.js'
 import type { ReceivedCommit } from '../../mls/receive-commit.js'
@@ -165,9 +168,7 @@ async function replaceLostCommitWithWinner(
   received: ReceivedCommit,
 ): Promise<void> {
   const lost = row.isHeld ? [] : envelopesQueuedSinceCommit(transaction, row)
-  // The row of a message stays until a resend replaces it. Its recipient may only now be waiting to be added.
-  for (const { key, text, recipient } of lost)
-    if (text === undefined || recipient === deps.name) transaction.remove('outbox', key)
+  for (const outboxRow of lost) transaction.remove('outbox', outboxRow.key)
   if (!row.isHeld) {
     const sentence = `The last change of this group was replaced by another one (number ${row.epoch}).`
     const { conversation } = group
@@ -175,10 +176,11 @@ async function replaceLostCommitWithWinner(
   }
   const origin = { ...rowForState(group, decodeGroup(deps.engine, row.before)), epoch: row.epoch }
   await applyCommit(deps, transaction, group, received, { origin })
-  if (transaction.find('groups', row.key) === undefined) return
-  if (row.isOwn) requeueRolledBackChanges(deps, transaction, row, group)
-  requeueUnorderedAdditions(deps, transaction, row, origin)
-  for (const outboxRow of lost) await resendAfterRollback(deps, transaction, outboxRow)
+  if (transaction.find('groups', row.key) !== undefined) {
+    if (row.isOwn) requeueRolledBackChanges(deps, transaction, row, group)
+    requeueUnorderedAdditions(deps, transaction, row, origin)
+  }
+  for (const outboxRow of lost) await resendAfterRollback(deps, transaction, origin, outboxRow)
 }
 
 /** Returns the group, if the commit that the sequencer was asked about is still its first unconfirmed one. */
@@ -265,18 +267,27 @@ function requeueRolledBackChanges(
  * Resends a message whose envelope was encrypted on the losing branch. It goes only to that envelope's recipient,
  * because the group may have other members than it seemed to have when the message was written. A device that has the
  * message already recognizes its id.
+ * @param origin The group before both commits.
  */
 async function resendAfterRollback(
   deps: MessengerDeps,
   transaction: Transaction,
+  origin: GroupRow,
   outboxRow: OutboxRow,
 ): Promise<void> {
   const { text: key, recipient } = outboxRow
   const group = transaction.find('groups', outboxRow.group)
   const text = key === undefined ? undefined : await transaction.get('history', key)
-  if (group === undefined || text === undefined || recipient === deps.name) return
-  if (memberDevicesOf(group, recipient).length > 0)
-    await encryptAndQueueMessage(deps, transaction, group, text, [recipient])
+  if (text === undefined || recipient === deps.name) return
+  if (group && isDeliverableTo(transaction, group, recipient))
+    return encryptAndQueueMessage(deps, transaction, group, text, [recipient])
+  // A posted envelope is tracked to its end. An undone invitation is usually repeated, and `resendToRejoined` then needs the row.
+  const wasInvited = group !== undefined && memberDevicesOf(origin, recipient).length === 0
+  if (wasInvited || outboxRow.stage !== 'waiting') return transaction.put('outbox', outboxRow)
+  const reason = explain(
+    group ? { code: 'recipient-left', name: recipient } : { code: 'own-leave' },
+  )
+  await recordDeliveryReport(transaction, text.key, recipient, { state: 'failed', ...reason })
 }
 
 async function postponeConfirmation(
