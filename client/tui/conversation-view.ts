@@ -343,7 +343,13 @@ class ConversationViewModel implements ConversationView {
     const files = (await this.#tools?.retryFiles()) ?? 0
     if (failed.length + files === 0)
       throw new ClientError('invalid-input', 'There are no failed messages.')
-    for (const { key } of failed) await this.#calls.ask('retry', { key })
-    return `Sending ${countWithNoun(failed.length + files, 'message')} again.`
+    // A message whose recipients have left must not stop the others.
+    const refusals: unknown[] = []
+    for (const { key } of failed)
+      await this.#calls.ask('retry', { key }).catch((error: unknown) => refusals.push(error))
+    const count = failed.length - refusals.length + files
+    if (count === 0) throw refusals[0]
+    const rest = refusals.length > 0 ? ` ${refusals.length} could not be sent.` : ''
+    return `Sending ${countWithNoun(count, 'message')} again.${rest}`
   }
 }

@@ -394,3 +394,23 @@ t.test('a chat shows the history in pages, with states, commands and notices', a
   await view.close()
   t.strictSame(await marks.listUnread('@bob'), [], 'what is on the screen is not new any more')
 })
+
+t.test('/retry goes on after a message that cannot be sent again', async (t) => {
+  const memory = createInMemoryMessageStore()
+  const own = { direction: 'out', sender: 'alice', deliveries: { bob: { state: 'failed' } } }
+  const rows = [1_000_000, 2_000_000].map((place) => ({ ...row(place), ...own }))
+  await say(memory, rows)
+  const calls = callsTo(await messenger(t, memory), createReadMarks(memory))
+  const retried: string[] = []
+  const ask = async (method, parameters) => {
+    if (method !== 'retry') return calls.ask(method, parameters)
+    if (parameters.key === rows[0].key)
+      throw new ClientError('refused', { code: 'recipients-left' })
+    retried.push(parameters.key)
+  }
+  const view = await openConversationView({ ...calls, ask }, '@bob')
+  await view.port.submit('/retry')
+  t.strictSame(retried, [rows[1].key])
+  t.equal(view.port.view().items.at(-1)?.text, 'Sending 1 message again. 1 could not be sent.')
+  await view.close()
+})
