@@ -73,7 +73,7 @@ import { makeOwnCopiesDueWithin } from './send/own-copies.js'
 import { requestCopiesFromOwnDevices } from './send/request-copies.js'
 import { resumeAfterKeyChange } from './send/resend.js'
 import { deviceLabelsOf } from './send/send-device-labels.js'
-import { withUntrackedDeliveriesEnded } from './send/untracked-deliveries.js'
+import { shownMessageOf } from './send/untracked-deliveries.js'
 import type { TextsOptions } from './store/bare-texts.js'
 import type { HistoryRow, Upload } from './store/rows/history-rows.js'
 import {
@@ -158,11 +158,11 @@ export function createSendMethods(deps: MessengerDeps, retryHomeNodes: () => voi
     hurry: (withinMs = deps.timings.spreadMs) =>
       deps.transactions.step((transaction) => makeOwnCopiesDueWithin(deps, transaction, withinMs)),
     edit: async (key: string, text: string) =>
-      messageFromRow(await editOwnMessage(deps, key, text)),
+      shownMessageOf(deps, await editOwnMessage(deps, key, text)),
     deleteForAll: async (key: string) => messageFromRow(await deleteForAll(deps, key)),
     deleteForMe: (keys: readonly string[]) => deleteForMe(deps, keys),
     react: async (key: string, emoji: string) =>
-      messageFromRow(await setOwnReaction(deps, key, expectSingleEmojiOrEmpty(emoji))),
+      shownMessageOf(deps, await setOwnReaction(deps, key, expectSingleEmojiOrEmpty(emoji))),
     checkDeliveries: (conversation: string) => queryUnconfirmedDeliveries(deps, conversation),
   }
 }
@@ -205,7 +205,6 @@ function createThrottledCopyRequester(deps: MessengerDeps): () => Promise<void> 
 
 export function createReadMethods(deps: MessengerDeps) {
   const { transactions, name } = deps
-  const show = (row: HistoryRow): Message => messageFromRow(withUntrackedDeliveriesEnded(deps, row))
   return {
     async history(conversation: string, { before, limit = 50 }: HistoryOptions = {}) {
       const from = before ?? Number.MAX_SAFE_INTEGER
@@ -219,7 +218,7 @@ export function createReadMethods(deps: MessengerDeps) {
         .flat()
         .sort((a, b) => (b.place ?? 0) - (a.place ?? 0))
         .slice(0, count)
-      return rows.map(show).reverse()
+      return rows.map((row) => shownMessageOf(deps, row)).reverse()
     },
     async texts(conversation: string, { before = Number.MAX_SAFE_INTEGER }: TextsOptions = {}) {
       const { texts, from } = await transactions.texts(conversation, before)
@@ -230,7 +229,7 @@ export function createReadMethods(deps: MessengerDeps) {
       const row = await transactions.step((transaction) => transaction.get('history', key))
       const isShown =
         row?.amends === undefined && row && !hasExpired(row, currentTimeForExpiry(deps).nowMs)
-      return isShown ? show(row) : undefined
+      return isShown ? shownMessageOf(deps, row) : undefined
     },
     conversations: () =>
       transactions

@@ -56,6 +56,7 @@ import {
 import { NameCache } from './runtime/name-cache.js'
 import { defaultTimings, type Timings } from './runtime/timings.js'
 import { makePostponedWorkDueNow } from './send/retry-now.js'
+import { withUntrackedDeliveriesEnded } from './send/untracked-deliveries.js'
 import type { TextPage, TextsOptions } from './store/bare-texts.js'
 import type { MessageStore } from './store/message-store.js'
 import type { Upload } from './store/rows/history-rows.js'
@@ -367,7 +368,11 @@ export async function openMessenger(options: MessengerOptions): Promise<Messenge
   const listeners = new Set<(event: MessengerEvent) => void>()
   if (options.onEvent) listeners.add(options.onEvent)
   const emit = (event: MessengerEvent) => {
-    for (const listener of listeners) listener(event)
+    const isChange = event.kind === 'state-change' || event.kind === 'message-changed'
+    const shown = isChange
+      ? { ...event, message: withUntrackedDeliveriesEnded(deps, event.message) }
+      : event
+    for (const listener of listeners) listener(shown)
   }
   const closing = new AbortController()
   let wakeWorkers = () => {}

@@ -27,7 +27,7 @@ import { encryptAndQueueMessage, requireWritableGroup } from '../send/outgoing-m
 import { makePostponedWorkDueNow } from '../send/retry-now.js'
 import { shareUnarchiving } from '../send/send-marks.js'
 import { queueProfileIfNeeded } from '../send/send-profile.js'
-import { withUntrackedDeliveriesEnded } from '../send/untracked-deliveries.js'
+import { shownMessageOf } from '../send/untracked-deliveries.js'
 import { lastEdit } from '../store/message-versions.js'
 import type { Delivery, HistoryRow, Upload } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
@@ -178,7 +178,7 @@ export async function retryFailedMessage(deps: MessengerDeps, key: string): Prom
 
 /** Returns the recipients for which a message has failed or expired. */
 function failedRecipientsOf(deps: MessengerDeps, row: HistoryRow | undefined): string[] {
-  return Object.entries((row && withUntrackedDeliveriesEnded(deps, row).deliveries) ?? {})
+  return Object.entries((row && shownMessageOf(deps, row).deliveries) ?? {})
     .filter(([, { state }]) => state === 'failed' || state === 'expired')
     .map(([name]) => name)
 }

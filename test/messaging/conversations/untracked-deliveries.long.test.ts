@@ -21,12 +21,15 @@ async function withAbsentReader(t: Test) {
 }
 
 t.test('a copy is unconfirmed after 14 days, until a receipt comes', async (t) => {
-  const { clock, bob, onLaptop } = await withAbsentReader(t)
+  const { clock, alice, bob, laptop, sent, onLaptop } = await withAbsentReader(t)
   await clock.pass(13 * day)
   t.strictSame(await onLaptop('bob'), ['sent', undefined])
   await clock.pass(2 * day)
   t.strictSame(await onLaptop('bob'), ['expired', false])
   t.strictSame(await onLaptop('alice'), ['delivered', true])
+  await alice.messenger.react(sent.key, '👍')
+  await clock.pass(hour)
+  t.equal(laptop.events.findLast(({ kind }) => kind === 'message-changed').message.state, 'expired')
   await bob.open()
   await clock.pass(day)
   t.strictSame(await onLaptop('bob'), ['delivered', true])
@@ -44,4 +47,15 @@ t.test('the user can send an unconfirmed copy again from her other device', asyn
   await clock.pass(day)
   t.strictSame(await bob.texts(key), ['Hello'])
   t.strictSame(await onLaptop('bob'), ['delivered', true])
+})
+
+t.test('the copy of a message from a removed device cannot be sent again', async (t) => {
+  const { clock, laptop, sent, onLaptop } = await withAbsentReader(t)
+  await laptop.messenger.close()
+  const row = await laptop.memory.get('history', sent.key)
+  await laptop.memory.commit([{ table: 'history', put: { ...row, isAfterRemoval: true } }])
+  await laptop.open()
+  await clock.pass(15 * day)
+  t.strictSame(await onLaptop('bob'), ['sent', undefined])
+  await t.rejects(laptop.messenger.retry(sent.key), { code: 'refused' })
 })

@@ -180,7 +180,7 @@ async function replaceLostCommitWithWinner(
     if (row.isOwn) requeueRolledBackChanges(deps, transaction, row, group)
     requeueUnorderedAdditions(deps, transaction, row, origin)
   }
-  for (const outboxRow of lost) await resendAfterRollback(deps, transaction, origin, outboxRow)
+  for (const outboxRow of lost) await resendAfterRollback(deps, transaction, outboxRow)
 }
 
 /** Returns the group, if the commit that the sequencer was asked about is still its first unconfirmed one. */
@@ -267,12 +267,10 @@ function requeueRolledBackChanges(
  * Resends a message whose envelope was encrypted on the losing branch. It goes only to that envelope's recipient,
  * because the group may have other members than it seemed to have when the message was written. A device that has the
  * message already recognizes its id.
- * @param origin The group before both commits.
  */
 async function resendAfterRollback(
   deps: MessengerDeps,
   transaction: Transaction,
-  origin: GroupRow,
   outboxRow: OutboxRow,
 ): Promise<void> {
   const { text: key, recipient } = outboxRow
@@ -281,9 +279,8 @@ async function resendAfterRollback(
   if (text === undefined || recipient === deps.name) return
   if (group && isDeliverableTo(transaction, group, recipient))
     return encryptAndQueueMessage(deps, transaction, group, text, [recipient])
-  // A posted envelope is tracked to its end. An undone invitation is usually repeated, and `resendToRejoined` then needs the row.
-  const wasInvited = group !== undefined && memberDevicesOf(origin, recipient).length === 0
-  if (wasInvited || outboxRow.stage !== 'waiting') return transaction.put('outbox', outboxRow)
+  // A posted envelope is tracked to its end. If an undone invitation is repeated, `resendToRejoined` finds it there.
+  if (outboxRow.stage !== 'waiting') return transaction.put('outbox', outboxRow)
   const reason = explain(
     group ? { code: 'recipient-left', name: recipient } : { code: 'own-leave' },
   )
