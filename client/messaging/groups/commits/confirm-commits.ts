@@ -39,6 +39,7 @@ import type { Transaction } from '../../store/transactions.js'
 import { isOnlyUnlisted } from '../departures.js'
 import { deviceKeysByName } from '../new-group.js'
 import { receiveCommitCopy } from '../resync/commit-copies.js'
+import { mailboxArrivalOf } from '../resync/missed-removals.js'
 import { isReadingLogAfterAbsence } from '../resync/resync-state.js'
 import { markStateStale } from '../resync/stale-groups.js'
 import { retryWaitingMessages } from './after-commit.js'
@@ -138,7 +139,14 @@ async function handleSequencerAnswer(
   if (received?.kind === 'commit' && isAbandonedByMover(row, group, received))
     return confirmAndApplyCommit(deps, transaction, row)
   if (received?.kind === 'commit')
-    return replaceLostCommitWithWinner(deps, transaction, row, group, received)
+    return replaceLostCommitWithWinner(
+      deps,
+      transaction,
+      row,
+      group,
+      received,
+      mailboxArrivalOf(transaction, winner),
+    )
   transaction.remove('unconfirmedCommits', row.key)
   // The winning commit belongs to another branch. A member on that branch can add this device again.
   markStateStale(deps, transaction, row.key)
@@ -166,6 +174,7 @@ async function replaceLostCommitWithWinner(
   row: UnprovenCommitRow,
   group: GroupRow,
   received: ReceivedCommit,
+  arrivedAtMs: number | undefined,
 ): Promise<void> {
   const lost = row.isHeld ? [] : envelopesQueuedSinceCommit(transaction, row)
   for (const outboxRow of lost) transaction.remove('outbox', outboxRow.key)
@@ -175,7 +184,7 @@ async function replaceLostCommitWithWinner(
     transaction.emitAfterCommit({ kind: 'warning', code: 'change-undone', sentence, conversation })
   }
   const origin = { ...rowForState(group, decodeGroup(deps.engine, row.before)), epoch: row.epoch }
-  await applyCommit(deps, transaction, group, received, { origin })
+  await applyCommit(deps, transaction, group, received, { origin, arrivedAtMs })
   if (transaction.find('groups', row.key) !== undefined) {
     if (row.isOwn) requeueRolledBackChanges(deps, transaction, row, group)
     requeueUnorderedAdditions(deps, transaction, row, origin)

@@ -39,7 +39,11 @@ import { deviceRemovalReasonOf } from '../departures.js'
 import { removeMlsGroupRows } from '../group-removal.js'
 import { repeatLeaveNote } from '../leave-notes.js'
 import { applyOwnRemoval } from '../own-removal.js'
-import { isExpiredCommit, recordRemovalsOfCommit } from '../resync/missed-removals.js'
+import {
+  isExpiredCommit,
+  mailboxArrivalOf,
+  recordRemovalsOfCommit,
+} from '../resync/missed-removals.js'
 import { isUnconfirmedAfterAbsence } from '../resync/resync-state.js'
 import { markStateStale, postponeResync, resyncIfRestored } from '../resync/stale-groups.js'
 import { sendMissedRoles } from '../roles/role-effects.js'
@@ -54,7 +58,7 @@ interface CommitContext {
   /** The group that the commit was made for, if we have since applied another commit that it undoes. */
   readonly origin?: GroupRow
   /** When the commit reached our mailbox. The default is now, for a commit from the sequencer. */
-  readonly arrivedAtMs?: number
+  readonly arrivedAtMs?: number | undefined
   /** True if the commit is from the log. The mailboxes were read before, so no Welcome of that commit is on its way. */
   readonly isFromLog?: boolean
 }
@@ -248,8 +252,11 @@ export async function handleCommitConflict(
       giveUpChange(deps, transaction, change, sentence)
     } else transaction.put('pendingChanges', { ...change, attempts, dueAtMs: retryAtMs(deps, 0) })
   }
-  if (received?.kind === 'commit')
-    return applyCommit(deps, transaction, row, received, { message: winner })
+  if (received?.kind === 'commit') {
+    // Dated now, a removal would not cover what the removed member has sent since, and what waits behind the commit.
+    const arrivedAtMs = mailboxArrivalOf(transaction, winner)
+    return applyCommit(deps, transaction, row, received, { message: winner, arrivedAtMs })
+  }
   // The winner is either our own commit, whose resulting state we have lost, or belongs to another branch. In both
   // cases a member must add this device again.
   markStateStale(deps, transaction, row.key)

@@ -48,16 +48,24 @@ export function isExpiredCommit({ timeMs, timings }: MessengerDeps, madeAtMs = I
   return timeMs() - madeAtMs > timings.waitingMs
 }
 
+/** Returns when a commit from the sequencer reached our mailbox, if that copy is still waiting to be read. */
+export function mailboxArrivalOf(
+  reading: RowReader,
+  commit: Uint8Array | undefined,
+): number | undefined {
+  const copies = reading
+    .list('waiting')
+    .filter(({ message }) => commit && equalBytes(message, commit))
+  return copies.map(({ arrivedAtMs }) => arrivedAtMs).sort((a, b) => a - b)[0]
+}
+
 /** Whether a commit without a time is known to be recent: it is in a mailbox too, and is none of those that members resend. */
 export function isCommitInMailbox(
   reading: RowReader,
   commit: Uint8Array | undefined,
   { summary: { added, removed } }: ReceivedCommit,
 ): boolean {
-  return (
-    added.length + removed.length > 0 &&
-    reading.list('waiting').some(({ message }) => commit && equalBytes(message, commit))
-  )
+  return added.length + removed.length > 0 && mailboxArrivalOf(reading, commit) !== undefined
 }
 
 /**
