@@ -14,6 +14,7 @@ import type { GroupRow } from '../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { hasKey, memberDevicesOf, memberNamesOf } from './group-states.js'
 import {
+  hasUncommittedRemoval,
   isMemberWithoutDevice,
   possibleMembersWithoutDevice,
   recipientNamesWithOwn,
@@ -251,10 +252,11 @@ export function earlierRemovalAtMs(
 
 /** Whether a message for a name can still be delivered in a group, now or when the name has a device there again. */
 export function isDeliverableTo(reading: RowReader, group: GroupRow, name: string): boolean {
-  return (
-    readerNamesOf(reading, group).includes(name) ||
-    possibleMembersWithoutDevice(group).includes(name)
-  )
+  const isReader =
+    memberDevicesOf(group, name).length > 0 &&
+    !hasUncommittedRemoval(group, name) &&
+    !hasLeftWithoutCommit(reading, group, name)
+  return isReader || possibleMembersWithoutDevice(group).includes(name)
 }
 
 /** Whether a device was lost at an unknown time, so that even its early messages may be a thief's. */
