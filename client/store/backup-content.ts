@@ -11,6 +11,7 @@ import type { ContactRow, StoredProfile } from '../messaging/store/rows/contact-
 import type { ConversationRow } from '../messaging/store/rows/conversation-rows.js'
 import type { HistoryRow } from '../messaging/store/rows/history-rows.js'
 import { type Deletions, isDeletionId } from '../messaging/store/seen-records.js'
+import type { InheritedStream } from '../messaging/streams/inherited-streams.js'
 import type { SealedBackup } from './backup-format.js'
 import { joinBytes } from './byte-source.js'
 import { decodeBytesJson, encodeBytesJson } from './bytes-json.js'
@@ -18,6 +19,7 @@ import { HomeError } from './errors.js'
 import { JsonReader } from './json-reader.js'
 import type { NymchatContact, NymchatText } from './nymchat-store.js'
 import { parseHistoryRow, parseMessageLifetime } from './parse-history-row.js'
+import { parseInheritedStreams } from './parse-inherited-streams.js'
 
 export interface OwnerKey {
   readonly name: string
@@ -59,6 +61,8 @@ export interface AccountBackup {
   readonly conversations: readonly ConversationInfo[]
   /** The messages that an edit or a resend must not bring back. Backups of older versions list none. */
   readonly deletions: Deletions
+  /** What the name has written and some reader has not acknowledged. Backups of older versions list none. */
+  readonly streams: readonly InheritedStream[]
 }
 
 /**
@@ -288,6 +292,7 @@ function parseBackupHeader(content: JsonReader): BackupHeader {
       deletions: account.has('deletions')
         ? parseDeletions(account.nestedReader('deletions'))
         : { forMe: [], other: [] },
+      streams: parseInheritedStreams(account),
     })),
     nymchat:
       content.readIfPresent('nymchat', (one) => one.list('nymchat', parseNymchatAccount)) ?? [],

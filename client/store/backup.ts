@@ -1,5 +1,6 @@
 /** Collects the content of a backup from a home. */
 
+import { bytesToHex } from '../../proto/basics/bytes.js'
 import { encodeCertifiedManifest } from '../../proto/members/manifest.js'
 import { encodePresence } from '../../proto/members/presence.js'
 import { encodeCertificate } from '../../proto/names/certificate.js'
@@ -13,6 +14,10 @@ import type { MessageStore } from '../messaging/store/message-store.js'
 import { iteratePartitionDescending } from '../messaging/store/row-pages.js'
 import type { SeenRow } from '../messaging/store/rows/history-rows.js'
 import { deletionsIn } from '../messaging/store/seen-records.js'
+import {
+  collectUnacknowledged,
+  type InheritedStream,
+} from '../messaging/streams/inherited-streams.js'
 import type {
   AccountBackup,
   BackupHeader,
@@ -95,14 +100,17 @@ async function openMessageStores(
 }
 
 /**
- * Collects the contacts, conversations, profiles and deletions of a name. Rows of later devices override those of earlier ones.
+ * Collects the contacts, conversations, profiles, deletions and streams of a name. Rows of later devices override those of earlier ones.
  */
 async function buildAccountBackup(home: PortableHome, name: string): Promise<AccountBackup> {
   const contacts = new Map<string, AccountBackup['contacts'][number]>()
   const conversations = new Map<string, AccountBackup['conversations'][number]>()
   const profiles = new Map<string, ProfileBackup>()
   const seen: (readonly SeenRow[])[] = []
+  const streams = new Map<string, InheritedStream>()
   for (const rows of await openMessageStores(home, name)) {
+    for (const one of await collectUnacknowledged(rows, name))
+      streams.set(`${one.conversation}/${bytesToHex(one.device)}`, one)
     seen.push(await rows.all('seen'))
     for (const row of await rows.all('contacts')) {
       const { key, pinnedKey, ownerKey, sequence, devices, firstSeenMs, isBlocked, blockedAtMs } =
@@ -149,6 +157,7 @@ async function buildAccountBackup(home: PortableHome, name: string): Promise<Acc
     conversations: [...conversations.values()],
     profiles: [...profiles.values()],
     deletions: deletionsIn(seen.flat()),
+    streams: [...streams.values()].filter(({ conversation }) => conversations.has(conversation)),
   }
 }
 

@@ -23,16 +23,21 @@ export class JsonReader {
     return this.#requireValidMember(name, 'text', (value) => typeof value === 'string')
   }
 
-  requireInteger(name: string): number {
-    return this.#requireValidMember(name, 'whole number', (value) => Number.isSafeInteger(value))
+  requireInteger(name: string, min = -Infinity, max = Infinity): number {
+    const value = this.#requireValidMember<number>(name, 'whole number', Number.isSafeInteger)
+    if (value < min || value > max) throw new RangeError(`${this.#path}.${name} is out of range.`)
+    return value
   }
 
   requireBoolean(name: string): boolean {
     return this.#requireValidMember(name, 'truth value', (value) => typeof value === 'boolean')
   }
 
-  bytes(name: string): Uint8Array {
-    return this.#requireValidMember(name, 'bytes', isBytes)
+  bytes(name: string, length?: number): Uint8Array {
+    const value = this.#requireValidMember<Uint8Array>(name, 'bytes', isBytes)
+    if (value.length !== (length ?? value.length))
+      throw new RangeError(`${this.#path}.${name} does not have ${length} bytes.`)
+    return value
   }
 
   requireOneOf<Word extends string>(name: string, words: readonly Word[]): Word {

@@ -18,6 +18,8 @@ import type { RowChange } from '../messaging/store/message-store.js'
 import type { ConversationRow } from '../messaging/store/rows/conversation-rows.js'
 import type { Delivery, HistoryRow } from '../messaging/store/rows/history-rows.js'
 import { rowsOfDeletions } from '../messaging/store/seen-records.js'
+import { type InheritedStream, inheritStream } from '../messaging/streams/inherited-streams.js'
+import { emptyStreamsRow } from '../messaging/streams/streams.js'
 import type {
   AccountBackup,
   BackupHeader,
@@ -187,7 +189,7 @@ const lostWithDevice: Delivery = {
 
 async function restoreAccount(
   home: PortableHome,
-  { name, contacts, conversations, profiles = [], deletions }: AccountBackup,
+  { name, contacts, conversations, profiles = [], deletions, streams }: AccountBackup,
   device: Uint8Array,
 ): Promise<void> {
   const rows = await home.messages(name, device)
@@ -210,8 +212,21 @@ async function restoreAccount(
     }),
     ...profiles.flatMap(profileRowChangesOf),
     ...rowsOfDeletions(deletions).map((put): RowChange => ({ table: 'seen', put })),
+    ...streamRowChangesOf(name, streams),
   ]
   await rows.commit(changes)
+}
+
+function streamRowChangesOf(name: string, all: readonly InheritedStream[]): RowChange[] {
+  return [...new Set(all.map(({ conversation }) => conversation))].flatMap((key) => {
+    const ends = all.filter(({ conversation }) => conversation === key)
+    const inherited = ends.map((end) => inheritStream(name, end))
+    const streams = inherited.map(({ stream }) => stream)
+    return [
+      { table: 'streams', put: { ...emptyStreamsRow, key, streams } },
+      ...inherited.flatMap(({ rows }) => rows.map((put): RowChange => ({ table: 'journal', put }))),
+    ]
+  })
 }
 
 function profileRowChangesOf({ name: key, picture, ...facts }: ProfileBackup): RowChange[] {

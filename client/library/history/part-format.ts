@@ -13,14 +13,17 @@ import type {
 import { messageKeyOf } from '../../messaging/runtime/messenger-deps.js'
 import { positionInPartition } from '../../messaging/store/positions.js'
 import type { HistoryRow } from '../../messaging/store/rows/history-rows.js'
+import type { InheritedStream } from '../../messaging/streams/inherited-streams.js'
 import { parseConversationInfo } from '../../store/backup-content.js'
 import { decodeBytesJson, encodeBytesJson } from '../../store/bytes-json.js'
 import { JsonReader } from '../../store/json-reader.js'
 import { parseHistoryRow } from '../../store/parse-history-row.js'
+import { parseInheritedStreams } from '../../store/parse-inherited-streams.js'
 
 export interface PartHeader {
   readonly conversations: readonly TransferredConversation[]
   readonly contacts: readonly TransferredContact[]
+  readonly streams?: readonly InheritedStream[]
 }
 
 /** The maximum size of a decompressed part. No honest client produces a larger one. */
@@ -62,6 +65,7 @@ export async function decompressAndDecodePart(
     return {
       conversations: header.list('conversations', readOldConversation),
       contacts: header.list('contacts', parseTransferredContact),
+      streams: parseInheritedStreams(header),
       messages: lines.flatMap((line) => decodeMessageLine(line) ?? []),
     }
   } catch (cause) {

@@ -40,6 +40,8 @@ import type { ContactRow } from '../store/rows/contact-rows.js'
 import type { ConversationRow } from '../store/rows/conversation-rows.js'
 import type { Delivery, HistoryRow } from '../store/rows/history-rows.js'
 import type { Transaction } from '../store/transactions.js'
+import { type InheritedStream, inheritStream } from '../streams/inherited-streams.js'
+import { findByDevice, putStream, streamsRowOf } from '../streams/streams.js'
 import { mergeMarks } from './marks.js'
 import { applyOwnDeviceDecision, markRequestAccepted } from './requests-and-blocking.js'
 
@@ -59,6 +61,8 @@ export interface TransferredHistory {
   readonly contacts: readonly TransferredContact[]
   /** The messages, which may belong to any conversations. */
   readonly messages: readonly HistoryRow[]
+  /** In the last part, what the user has written and some reader has not acknowledged. */
+  readonly streams?: readonly InheritedStream[]
   /** True for the last part of a transfer. Groups that have not added this device yet are then shown too. */
   readonly isLast: boolean
 }
@@ -74,7 +78,7 @@ const conversationsPerBatch = 10
  */
 export async function importHistoryPart(
   deps: MessengerDeps,
-  { conversations, contacts, messages, isLast }: TransferredHistory,
+  { conversations, contacts, messages, streams = [], isLast }: TransferredHistory,
 ): Promise<void> {
   const { transactions } = deps
   await transactions.step(async (transaction) => {
@@ -104,6 +108,25 @@ export async function importHistoryPart(
       }
     })
   }
+  for (const stream of streams)
+    await transactions.step((transaction) => importStream(deps, transaction, stream))
+}
+
+async function importStream(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  inherited: InheritedStream,
+): Promise<void> {
+  const { conversation: key, device } = inherited
+  const { standing, isDeleted } = transaction.find('conversations', key) ?? {}
+  const known = findByDevice(streamsRowOf(transaction, key).streams, device)
+  const isOtherOwn =
+    (known?.name ?? deps.name) === deps.name && !equalBytes(device, deps.engine.deviceKey)
+  if (standing === undefined || isDeleted || !isOtherOwn) return
+  const { stream, rows } = inheritStream(deps.name, inherited, known)
+  putStream(deps, transaction, key, stream)
+  for (const row of rows)
+    if ((await transaction.get('journal', row.key)) === undefined) transaction.put('journal', row)
 }
 
 async function importConversation(

@@ -72,6 +72,8 @@ export interface GapAnswerContent {
   readonly awaited?: string[]
   /** True if the sender is an admin, and no other admin has vouched for its settings since it has joined. */
   readonly isUnvouched?: true | undefined
+  /** In the last answer to a request, since when the sender has had every envelope of the conversation. */
+  readonly completeSinceMs?: number
 }
 
 /** Asks the user's other devices which of these messages were read there. */
@@ -97,6 +99,7 @@ export function gapAnswerToWire({
   departed = [],
   awaited = [],
   isUnvouched,
+  completeSinceMs,
 }: GapAnswerContent): wire.GapAnswer.$Properties {
   return {
     parts: parts.map((part) => ({
@@ -109,6 +112,7 @@ export function gapAnswerToWire({
     departed,
     awaited,
     ...(isUnvouched && { isUnvouched }),
+    ...(completeSinceMs && { completeSinceMs }),
   }
 }
 
@@ -132,6 +136,7 @@ export function gapAnswerFromWire(answer: wire.GapAnswer.$Properties): GapAnswer
   const awaited = (answer.awaited ?? []).map((name) => expectNormalName(name))
   if (Math.max(departed.length, awaited.length) > answerDepartedMax)
     throw malformedError('Gap answer: too many names.')
+  const completeSinceMs = expectTimestampMs(answer.completeSinceMs, 'Complete since')
   return {
     kind: 'gap-answer',
     parts,
@@ -141,6 +146,7 @@ export function gapAnswerFromWire(answer: wire.GapAnswer.$Properties): GapAnswer
     ...(departed.length > 0 && { departed }),
     ...(awaited.length > 0 && { awaited }),
     ...(answer.isUnvouched && { isUnvouched: true }),
+    ...(completeSinceMs > 0 && { completeSinceMs }),
   }
 }
 

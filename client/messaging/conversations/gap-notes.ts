@@ -1,16 +1,16 @@
 /** Writes the notes that mark missing messages in a conversation. One note stands for a whole gap. */
 
-import { bytesToHex, concatBytes, equalBytes } from '../../../proto/basics/bytes.js'
+import { concatBytes, equalBytes } from '../../../proto/basics/bytes.js'
 import { dayMs } from '../../../proto/basics/days.js'
 import { messageIdBytes } from '../../../proto/limits.js'
 import { sha256 } from '../../../proto/signatures/sha256.js'
 import type { NumberRange, StreamPosition } from '../content/content-extensions.js'
 import { hasKey } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
-import { isKnownUnregistered, type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
+import { type MessengerDeps, messageKeyOf } from '../runtime/messenger-deps.js'
 import { gapNoteDelayMs } from '../runtime/timings.js'
-import type { OwnLoss, Reader, Stream } from '../store/rows/stream-rows.js'
-import type { RowReader, Transaction } from '../store/transactions.js'
+import type { OwnLoss, Stream } from '../store/rows/stream-rows.js'
+import type { Transaction } from '../store/transactions.js'
 import { probeAfterSignOfLoss, scheduleRequest } from '../streams/gap-requests.js'
 import { readJournal } from '../streams/journal.js'
 import { doTagsAgree } from '../streams/number-ranges.js'
@@ -23,6 +23,12 @@ import {
   streamsRowOf,
   updateStreamsRow,
 } from '../streams/streams.js'
+import {
+  isStillListed,
+  overdueReadersOf,
+  recordUnheardDevices,
+  unheardWithoutNote,
+} from '../streams/unheard-devices.js'
 import { addSystemMessage } from './history.js'
 import { positionFromTimestamps } from './message-positions.js'
 import { removeMessages } from './message-removal.js'
@@ -53,14 +59,25 @@ export async function reviewGaps(
     !unreadable.suppliers?.some(hasMoreToSupply)
   // A gap may stay for ever. Once it has its own note, the other notes do not wait for it.
   if (isMissing ? !isAnswered || note === undefined : !isNoted && !isAnswered) return
-  const obsolete = new Set(isAnswered ? unreadable.notes : [])
-  if (note !== undefined && isMissing) obsolete.delete(note)
-  else if (note !== undefined && !unreadable?.notes.includes(note)) obsolete.add(note)
   updateStreamsRow(transaction, key, {
     ...(!isMissing && { note: undefined, noteDueAtMs: undefined }),
     ...(isAnswered && { unreadable: undefined }),
   })
-  const rows = await Promise.all([...obsolete].map((one) => transaction.get('history', one)))
+  await removeUnusedNotes(deps, transaction, key, [note ?? [], unreadable?.notes ?? []].flat())
+}
+
+/** Removes those of some notes that no longer stand for any gap. */
+export async function removeUnusedNotes(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  notes: readonly string[],
+): Promise<void> {
+  if (notes.length === 0) return
+  const { note, unreadable, unheard = [] } = streamsRowOf(transaction, key)
+  const used = [note, ...(unreadable?.notes ?? []), ...unheard.map((one) => one.note)]
+  const unused = new Set(notes.filter((one) => !used.includes(one)))
+  const rows = await Promise.all([...unused].map((one) => transaction.get('history', one)))
   await removeMessages(
     deps,
     transaction,
@@ -68,10 +85,22 @@ export async function reviewGaps(
   )
 }
 
-/** Returns false for a removed device, and for that of a retired name. Such a device can stay in a group, but never answers. */
-function isStillListed(deps: MessengerDeps, reading: RowReader, { name, device }: Reader): boolean {
-  const removals = reading.find('contacts', name)?.earliestRemovalMs
-  return !isKnownUnregistered(deps, name) && removals?.[bytesToHex(device)] === undefined
+/** Marks the start of our absence, if a device that may have written during it does not answer. */
+export async function noteUnheardDevices(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+): Promise<void> {
+  const overdue = overdueReadersOf(deps, transaction, streamsRowOf(transaction, key))
+  const readers = overdue.flatMap(({ reader, atMs }) => (atMs <= deps.timeMs() ? reader : []))
+  recordUnheardDevices(deps, transaction, key, readers)
+  const row = streamsRowOf(transaction, key)
+  const unnoted = unheardWithoutNote(transaction, row)
+  if (unnoted[0] === undefined) return
+  const note = row.note ?? (await findOrAddNote(deps, transaction, key, unnoted[0].sinceMs)).key
+  updateStreamsRow(transaction, key, {
+    unheard: row.unheard?.map((one) => (unnoted.includes(one) ? { ...one, note } : one)),
+  })
 }
 
 /** Shows the one note that stands for all gaps in the streams of a conversation. */

@@ -31,7 +31,7 @@ import {
 import type { OwnDeviceContent } from '../content/own-device-content.js'
 import type { SyncContent } from '../content/sync-content.js'
 import { conversationOf } from '../conversations/conversation-view.js'
-import { noteIfNumberWasReused, reviewGaps } from '../conversations/gap-notes.js'
+import { noteIfNumberWasReused, removeUnusedNotes, reviewGaps } from '../conversations/gap-notes.js'
 import { recordAnnouncedRemoval } from '../groups/announced-removals.js'
 import { retryWaitingMessages } from '../groups/commits/after-commit.js'
 import { releaseLeafUpdate } from '../groups/commits/leaf-updates.js'
@@ -78,6 +78,7 @@ import { recordArrival, recordHead } from '../streams/gaps.js'
 import { targetOf } from '../streams/journal.js'
 import { hasRejoinedSince, recordReportedEpoch, updateReaders } from '../streams/readers.js'
 import { hasJustReturned, streamsRowOf } from '../streams/streams.js'
+import { recordHeard } from '../streams/unheard-devices.js'
 import { handleReport, informLaterDevices } from '../sync/reports.js'
 import { recordMemberActive } from './active-members.js'
 import type { Verdict } from './authority.js'
@@ -200,6 +201,11 @@ export async function handleApplicationMessage(
       arrivedAtMs,
     })
     recordReportedEpoch(transaction, key, sender, received.epoch)
+  }
+  if (outcome === 'accepted' && (position || report)) {
+    const witnessSinceMs = content.kind === 'gap-answer' ? content.completeSinceMs : undefined
+    const notes = recordHeard(deps, transaction, key, context, witnessSinceMs)
+    await removeUnusedNotes(deps, transaction, key, notes)
   }
   await reviewGaps(deps, transaction, key)
 }

@@ -447,3 +447,6 @@ export const firstReadsWaitMs = 20_000
 
 /** How long another of our devices must have been silent in a conversation before we check that its last content has arrived. */
 export const strandedCheckMs = 12 * 3_600_000
+
+/** How long a returning device waits for a member's silent device, while another one of that name answers, before it shows a note. */
+export const silentDeviceMs = 2 * 86_400_000

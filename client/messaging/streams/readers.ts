@@ -26,6 +26,7 @@ import {
   supportingDevicesOf,
   updateStreamsRow,
 } from './streams.js'
+import { recordUnheardDevices, settledIfJoinedLater } from './unheard-devices.js'
 
 /**
  * Makes the readers match the devices of the group in which the conversation is written. A further device of a member gets
@@ -58,7 +59,8 @@ export function updateReaders(
     const isFounding = group.epoch === 1 && !row.key.startsWith('@')
     const joined = !known && (row.readers.length > 0 || isFounding) && { joinedEpoch: group.epoch }
     const fromIndex = findByDevice(row.formerReaders ?? [], device)?.fromIndex ?? row.nextIndex
-    return { name, device, isSupported, fromIndex, ...listed, ...joined }
+    const settled = settledIfJoinedLater(deps, transaction, row)
+    return { name, device, isSupported, fromIndex, ...listed, ...joined, ...settled }
   })
   // A name that has lost all its devices here continues in a new MLS group. What its new devices get depends on the former ones.
   if (groupForSendingReceipts(transaction, row.key) === undefined)
@@ -96,11 +98,14 @@ export function updateReaders(
     streams,
     readers,
     formerReaders: undefined,
+    ...(row.readers.length === 0 && { joinedAtMs: deps.timeMs() }),
     // Our own new device gets its answer before a note would be due.
     ...(added.some(({ name }) => name !== deps.name) && {
       first: ownStreamOf(deps, row).highest + 1,
     }),
   })
+  const gone = row.readers.filter((reader) => !readers.includes(reader))
+  recordUnheardDevices(deps, transaction, row.key, gone)
   scheduleUnaskedAnswers(
     deps,
     transaction,

@@ -8,13 +8,21 @@ import { hasKey } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { groupPictures } from '../store/group-records.js'
-import type { JournalRow, Stream, StreamsRow } from '../store/rows/stream-rows.js'
+import type { JournalRow, Reader, Stream, StreamsRow } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { missingRanges, understated, withoutRanges } from './number-ranges.js'
 
+export const emptyStreamsRow: Omit<StreamsRow, 'key'> = {
+  streams: [],
+  readers: [],
+  requests: [],
+  answers: [],
+  nextIndex: 0,
+  first: 1,
+}
+
 export function streamsRowOf(reading: RowReader, key: string): StreamsRow {
-  const empty = { streams: [], readers: [], requests: [], answers: [], nextIndex: 0, first: 1 }
-  return reading.find('streams', key) ?? { key, ...empty }
+  return reading.find('streams', key) ?? { key, ...emptyStreamsRow }
 }
 
 export function updateStreamsRow(
@@ -67,6 +75,16 @@ export function hasGap({ received, highest }: Stream, from = 1): boolean {
 /** Whether numbers are missing that were certainly meant for this device. */
 export function hasExpectedGap(stream: Stream): boolean {
   return stream.expectedFrom !== undefined && hasGap(stream, stream.expectedFrom)
+}
+
+/** Whether a device was in the conversation, or listed by a member, when a content was sent. */
+export function wasReader(
+  { device, fromIndex, listedAtMs = Infinity }: Pick<Reader, 'device' | 'fromIndex' | 'listedAtMs'>,
+  { inheritedReaders = [] }: Stream,
+  { index, atMs, place = 0 }: JournalRow,
+): boolean {
+  if (index < 0) return place >= (findByDevice(inheritedReaders, device)?.first ?? Infinity)
+  return index >= fromIndex || atMs >= listedAtMs
 }
 
 export function ownStreamOf({ name, engine }: MessengerDeps, row: StreamsRow): Stream {

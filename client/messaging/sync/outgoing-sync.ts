@@ -8,7 +8,7 @@ import { suspensionOf } from '../contacts/suspended-names.js'
 import type { Content } from '../content/content.js'
 import { encodeContent } from '../content/content.js'
 import { answerDepartedMax } from '../content/sync-content.js'
-import { showGapNote } from '../conversations/gap-notes.js'
+import { noteUnheardDevices, showGapNote } from '../conversations/gap-notes.js'
 import { dueAfterFetch } from '../groups/resync/fetch-progress.js'
 import { isStateCurrent, resyncStateOf } from '../groups/resync/resync-state.js'
 import { sharedSettingsOf } from '../groups/shared-settings.js'
@@ -58,6 +58,11 @@ import {
   updateStreamsRow,
   withoutDevice,
 } from '../streams/streams.js'
+import {
+  completeSinceMs,
+  overdueReadersOf,
+  unheardWithoutNote,
+} from '../streams/unheard-devices.js'
 import { numbersUnderWay, progressAfter, withReceived } from './expected-progress.js'
 import { groupsSharedWith } from './shared-groups.js'
 import { privateSettingsOf } from './snapshot.js'
@@ -91,7 +96,7 @@ export function runSync(deps: MessengerDeps, key: string): Promise<void> {
 function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task[] {
   const { key, requests, answers, missedMembers = [], noteDueAtMs, strandedCheckAtMs } = row
   if (row.absence && isFormerMember(reading, key)) return closedGroupTasksOf(deps, reading, key)
-  const tasks: Task[] = []
+  const tasks = unheardTasksOf(deps, reading, row)
   if (strandedCheckAtMs !== undefined) {
     const dueAtMs = dueAfterFetch(deps, clampDueTime(deps, strandedCheckAtMs, strandedCheckMs))
     tasks.push({
@@ -155,6 +160,20 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
     )
   }
   return tasks
+}
+
+/** Schedules the note for devices that do not answer. Our other devices first get some minutes to answer for them. */
+function unheardTasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task[] {
+  const { key, absence } = row
+  if (absence === undefined) return []
+  const times = overdueReadersOf(deps, reading, row).map(({ atMs }) => atMs)
+  if (unheardWithoutNote(reading, row).length > 0) times.push(absence.untilMs)
+  if (times.length === 0) return []
+  const conversation = reading.find('conversations', key)
+  if (conversation?.standing !== 'open' || conversation.isDeleted) return []
+  if (isBlockedIn(reading, conversation, key.slice(1))) return []
+  const dueAtMs = Math.min(...times) + deps.timings.catchUpMs - deps.timeMs() + deps.clock.nowMs()
+  return [{ dueAtMs, run: (transaction) => noteUnheardDevices(deps, transaction, key) }]
 }
 
 /**
@@ -320,6 +339,7 @@ async function sendAnswer(
         departed,
         awaited: (hasRoom && group.awaited?.slice(0, answerDepartedMax - departed.length)) || [],
         ...(isUnvouched && { isUnvouched }),
+        ...(streams && !hasMore && { completeSinceMs: completeSinceMs(transaction, row) }),
         report: reportFor(deps, row, reader.name),
       },
     ],

@@ -24,7 +24,13 @@ import type { JournalRow, Reader, Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { readJournal, rebuildContent, rebuildReaction } from '../streams/journal.js'
 import { containsRange, missingRanges } from '../streams/number-ranges.js'
-import { findByDevice, ownStreamOf, streamsRowOf, withoutDevice } from '../streams/streams.js'
+import {
+  findByDevice,
+  ownStreamOf,
+  streamsRowOf,
+  wasReader,
+  withoutDevice,
+} from '../streams/streams.js'
 import { findUnknownRange } from './reports.js'
 
 /** An upper bound of the bytes that an entry or a part needs apart from its content and recipients. */
@@ -116,8 +122,8 @@ async function ownPart(
     }
     for (const row of rows) {
       const isExcluded = isTooOld(selection, own, row) && !(await awaitsReceipt(selection, row))
-      if (isExcluded || !wasReader(reader, row)) {
-        rest = { ...rest, tag: row.tag, isLost: wasReader(reader, row) }
+      if (isExcluded || !wasReader(reader, own, row)) {
+        rest = { ...rest, tag: row.tag, isLost: wasReader(reader, own, row) }
         break
       }
       const entry = await entryOf(selection, own, row, await findTarget(selection, row))
@@ -152,7 +158,7 @@ async function addEarlierUpdates(
     // A message is its own target, so this also leaves out all that is no update.
     const changesShown =
       id && target && target.what !== 'reaction' && !missing.has(bytesToHex(target.id))
-    if (!changesShown || isTooOld(selection, own, row) || !wasReader(reader, row)) continue
+    if (!changesShown || isTooOld(selection, own, row) || !wasReader(reader, own, row)) continue
     const entry = await entryOf(selection, own, row, await findTarget(selection, row))
     if (entry.content === undefined || bytesOf(entry) > earlyUpdateBytesMax) continue
     selection.count += 1
@@ -178,7 +184,7 @@ async function forwardedPart(
   for (const gap of missingRanges(progress?.received ?? [], 1, stream.highest).reverse()) {
     for (const row of await readNextRows(selection, stream, gap)) {
       if (row.index >= beforeIndex) continue
-      if (!wasReader(selection.reader, row) || (!isOwn && isTooOld(selection, stream, row)))
+      if (!wasReader(selection.reader, stream, row) || (!isOwn && isTooOld(selection, stream, row)))
         continue
       // A setting is left to its author's name, whose snapshot the other device accepts even if ours may not change it.
       if (row.target === undefined && stream.name !== selection.deps.name) continue
@@ -238,7 +244,9 @@ async function changesEarlierMessage(
   if (original?.place === undefined) return false
   // We may have fetched the message after the commit. Its author has then declared the number empty.
   const number = { first: original.place, last: original.place }
-  return !wasReader(selection.reader, original) || containsRange(progress?.unshown ?? [], number)
+  return (
+    !wasReader(selection.reader, stream, original) || containsRange(progress?.unshown ?? [], number)
+  )
 }
 
 async function readNextRows(
@@ -273,14 +281,6 @@ async function awaitsReceipt(
     delivery.state !== 'failed' &&
     delivery.state !== 'expired'
   )
-}
-
-/** Whether a device was in the conversation, or listed by a member, when a content was sent. */
-function wasReader(
-  { fromIndex, listedAtMs = Number.POSITIVE_INFINITY }: Reader,
-  row: JournalRow,
-): boolean {
-  return row.index >= fromIndex || row.atMs >= listedAtMs
 }
 
 function bytesOf({ content, confirmedBy = [], unconfirmedBy = [] }: StreamEntry): number {

@@ -70,17 +70,26 @@ export async function backUp(device: Device): Promise<() => Promise<void>> {
 export async function backUpWithPositions(device: Device) {
   const restore = await backUp(device)
   return async ({ hasGap } = { hasGap: true }): Promise<void> => {
-    let mailbox: MailboxOptions | undefined
-    device.options = {
-      openMailbox(options) {
-        mailbox = options
-        return device.world.office.openMailbox(options)
-      },
-    }
-    await restore()
-    await device.world.clock.pass(minute)
-    await mailbox?.positions?.save(new Uint8Array(32), 10, { hasGap })
+    await openAfterGap(device, restore, hasGap)
   }
+}
+
+/** Opens a device, whose home node then reports that it has dropped envelopes. */
+export async function openAfterGap(
+  device: Device,
+  open: () => Promise<unknown> = () => device.open(),
+  hasGap = true,
+): Promise<void> {
+  let mailbox: MailboxOptions | undefined
+  device.options = {
+    openMailbox(options) {
+      mailbox = options
+      return device.world.office.openMailbox(options)
+    },
+  }
+  await open()
+  await device.world.clock.pass(minute)
+  await mailbox?.positions?.save(new Uint8Array(32), 10, { hasGap })
 }
 
 export async function countGapNotes({ messenger }: Device, key: string): Promise<number> {

@@ -1,39 +1,17 @@
 /** Tests how a device imports the history that another device of its name has packed for it. */
 import t from 'tap'
-import { packNextHistoryPart } from '../../../client/library/history/pack-part.js'
 import {
   decompressAndDecodePart,
   encodeAndCompressPart,
   encodeMessageLine,
 } from '../../../client/library/history/part-format.js'
-import type { TransferredHistory } from '../../../client/messaging/account/import-history.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { matches } from '../../support/matches.js'
-import { further, listed } from './further-devices.js'
+import { bring, further, listed, packed } from './further-devices.js'
 import { createWorld, Device, openUser, register } from './people.js'
 
 const hourMs = 3_600_000
 const bytes = (length: number) => new Uint8Array(length).fill(7)
-
-/**
- * Packs and decodes all parts of a device's history, including the last one with the messages that arrived meanwhile.
- */
-async function packed({ memory, name, world }: Device): Promise<readonly TransferredHistory[]> {
-  const parts: TransferredHistory[] = []
-  let rounds = { before: Number.MAX_SAFE_INTEGER, until: 0 }
-  for (let number = 1; ; number++) {
-    const begunAt = world.clock.nowMs() * 1_000
-    const part = await packNextHistoryPart(memory, name, number, { ...rounds, begunAt })
-    const { isLast } = part
-    parts.push({ ...(await decompressAndDecodePart(part.content)), isLast })
-    if (isLast) return parts
-    rounds = part.next
-  }
-}
-
-async function bring(from: Device, to: Device): Promise<void> {
-  for (const part of await packed(from)) await to.messenger.transfers.add(part)
-}
 
 t.test('a message in transit arrives although a new device has replaced its sender', async (t) => {
   const place = createWorld(909)

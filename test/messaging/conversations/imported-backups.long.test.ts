@@ -1,9 +1,6 @@
 /** Tests that a device which is restored from an exported backup keeps the user's deletions and blocks, and passes them on. */
 import t, { type Test } from 'tap'
-import { createInMemoryStorage } from '../../../client/library/homes/storage-location.js'
-import { streamBackupPartsOf } from '../../../client/store/backup.js'
-import { decodeBackup, encodeBackup } from '../../../client/store/backup-content.js'
-import { restoreHomeFromBackup } from '../../../client/store/restore.js'
+import { importBackup } from './further-devices.js'
 import { createSettledGroup, hour } from './gaps.js'
 import { Device, register } from './people.js'
 import { closeAll } from './three-members.js'
@@ -28,13 +25,7 @@ async function createChats(t: Test) {
   /** Exports the phone, and replaces it with a device that imports the backup. */
   async function replacePhone(others: readonly Device[] = []): Promise<Device> {
     await closeAll([phone, laptop])
-    const source = { ...createInMemoryStorage(), messages: async () => phone.memory }
-    await source.keys.create({ name: 'carol', purpose: 'device' })
-    const file = encodeBackup(streamBackupPartsOf(source, clock.nowMs()))
-    const restored = new Device(world, 'carol')
-    const target = { ...createInMemoryStorage(), messages: async () => restored.memory }
-    await restoreHomeFromBackup(target, decodeBackup('2', file, 'The backup'))
-    return addDevice(restored, others)
+    return addDevice(await importBackup(phone), others)
   }
 
   const addSecondDevice = (first: Device) => addDevice(new Device(world, 'carol'), [first])

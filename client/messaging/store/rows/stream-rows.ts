@@ -14,6 +14,8 @@ export interface Stream extends StreamProgress {
   readonly expectedFrom?: number | undefined
   /** For a stream of our name, the number up to which each device (hex) has acknowledged it. */
   readonly acknowledged?: Readonly<Record<string, number>>
+  /** For a stream that a backup or a history transfer has brought, the first of those numbers that each device may request. */
+  readonly inheritedReaders?: readonly { readonly device: Uint8Array; readonly first: number }[]
 }
 
 /** Another device in the conversation, and the contents that it may request. */
@@ -34,6 +36,18 @@ export interface Reader {
   readonly paidAtMs?: number
   /** When we last told the device that we have left. */
   readonly answeredAtMs?: number
+  /** When we last stopped waiting for the device's last number after an absence. */
+  readonly settledAtMs?: number
+}
+
+/** A device that may have written during our absence, and will probably never tell us. */
+export interface UnheardDevice {
+  readonly name: string
+  readonly device: Uint8Array
+  /** When that absence began. */
+  readonly sinceMs: number
+  /** The key of the note, once it is shown. */
+  readonly note?: string
 }
 
 export type FormerReader = Pick<Reader, 'device' | 'fromIndex' | 'answeredAtMs'> &
@@ -132,6 +146,9 @@ export interface StreamsRow extends Row {
         readonly suppliers?: readonly Uint8Array[]
       }
     | undefined
+  readonly unheard?: readonly UnheardDevice[] | undefined
+  /** When this device first shared the conversation with another, or came back to it. */
+  readonly joinedAtMs?: number
   readonly ownLoss?: OwnLoss | undefined
   /** When an unreadable message last made this device ask all members. */
   readonly probedAtMs?: number
@@ -148,7 +165,7 @@ export interface StreamsRow extends Row {
 export interface JournalRow extends Row {
   readonly tag: number
   readonly previousTag: number
-  /** The order in which this device has recorded the contents of the conversation. */
+  /** The order in which this device has recorded the contents of the conversation. It is -1 for an inherited row. */
   readonly index: number
   /** When the content was sent or arrived, by the nodes' clocks. */
   readonly atMs: number

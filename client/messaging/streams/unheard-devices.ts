@@ -1,0 +1,180 @@
+/**
+ * No number reveals the last contents of a stream. So after an absence, each device of a conversation has to state its last number,
+ * or a device that was there has to answer for it. This file tracks the devices for which neither has happened.
+ */
+
+import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
+import { dayMs } from '../../../proto/basics/days.js'
+import { absentSinceMs, isBackAfterAbsence } from '../membership/own-absence.js'
+import type { Member } from '../mls/group.js'
+import { isKnownUnregistered, type MessengerDeps } from '../runtime/messenger-deps.js'
+import { silentDeviceMs } from '../runtime/timings.js'
+import type { Reader, StreamsRow, UnheardDevice } from '../store/rows/stream-rows.js'
+import type { RowReader, Transaction } from '../store/transactions.js'
+import { findByDevice, hasJustReturned, streamsRowOf, updateStreamsRow } from './streams.js'
+
+const unheardDevicesMax = 32
+
+interface Absence {
+  readonly sinceMs: number
+  /** A time before all that this device has read since its return. An absence is recorded only after that reading. */
+  readonly endMs: number
+  /** The devices that have a note from an earlier absence, and have been silent since. They get no second one. */
+  readonly noted: readonly UnheardDevice[]
+}
+
+function lastAbsenceOf(
+  deps: MessengerDeps,
+  reading: RowReader,
+  row: StreamsRow,
+): Absence | undefined {
+  const absence = isBackAfterAbsence(deps, reading)
+    ? { sinceMs: absentSinceMs(deps, reading), untilMs: deps.timeMs() }
+    : row.absence
+  if (absence === undefined || absence.sinceMs === Infinity) return undefined
+  const { sinceMs, untilMs } = absence
+  const noted = (row.unheard ?? []).filter(({ note }) => note)
+  return { sinceMs, endMs: Math.max(sinceMs, untilMs - dayMs), noted }
+}
+
+/** The start of an absence is first estimated, so it may differ from the recorded one. */
+function isOfAbsence(one: UnheardDevice, { sinceMs }: Pick<Absence, 'sinceMs'>): boolean {
+  return one.sinceMs > sinceMs - dayMs
+}
+
+/** Returns false for a removed device, and for that of a retired name. Such a device can stay in a group, but never answers. */
+export function isStillListed(
+  deps: MessengerDeps,
+  reading: RowReader,
+  { name, device }: Reader,
+): boolean {
+  const removals = reading.find('contacts', name)?.earliestRemovalMs
+  return !isKnownUnregistered(deps, name) && removals?.[bytesToHex(device)] === undefined
+}
+
+/** Whether a reader may have written during an absence, and we still wait for its last number. An older client has none. */
+function isAwaited(
+  deps: MessengerDeps,
+  reading: RowReader,
+  reader: Reader,
+  absence: Absence,
+): boolean {
+  const { name, device, isSupported, settledAtMs = 0 } = reader
+  if (!isSupported || settledAtMs >= absence.endMs || findByDevice(absence.noted, device))
+    return false
+  const { unlistedAtMs = {}, retiredAtMs = Infinity } = reading.find('contacts', name) ?? {}
+  const goneAtMs = unlistedAtMs[bytesToHex(device)] ?? retiredAtMs
+  return goneAtMs >= absence.sinceMs || isStillListed(deps, reading, reader)
+}
+
+function withSettled(
+  { timeMs }: MessengerDeps,
+  readers: readonly Reader[],
+  settled: readonly Reader[],
+  { endMs }: Absence,
+): Reader[] {
+  const settledAtMs = Math.max(timeMs(), endMs)
+  return readers.map((one) => (settled.includes(one) ? { ...one, settledAtMs } : one))
+}
+
+/** Returns the fields of a new reader. One that joins long after our absence cannot have written during it. */
+export function settledIfJoinedLater(
+  deps: MessengerDeps,
+  reading: RowReader,
+  row: StreamsRow,
+): Pick<Reader, 'settledAtMs'> {
+  const isLater = row.absence && !hasJustReturned(deps, row) && !isBackAfterAbsence(deps, reading)
+  return isLater ? { settledAtMs: deps.timeMs() } : {}
+}
+
+/** Stops waiting for the last numbers of these readers, and records those that have not stated them since our absence. */
+export function recordUnheardDevices(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  readers: readonly Reader[],
+): void {
+  const row = streamsRowOf(transaction, key)
+  const absence = lastAbsenceOf(deps, transaction, row)
+  const awaited = readers.filter((one) => absence && isAwaited(deps, transaction, one, absence))
+  if (absence === undefined || awaited.length === 0) return
+  const earlier = (row.unheard ?? []).filter((one) => one.note || isOfAbsence(one, absence))
+  const added = awaited.map(({ name, device }) => ({ name, device, sinceMs: absence.sinceMs }))
+  updateStreamsRow(transaction, key, {
+    readers: withSettled(deps, row.readers, awaited, absence),
+    unheard: [...earlier, ...added].slice(-unheardDevicesMax),
+  })
+}
+
+/**
+ * Returns the awaited readers that will probably never answer, and when to stop waiting for each, by the nodes' clocks. A user who
+ * is merely away gets no note. But a device that stays silent while its name is online may have been wiped without being removed.
+ */
+export function overdueReadersOf(
+  deps: MessengerDeps,
+  reading: RowReader,
+  row: StreamsRow,
+): { reader: Reader; atMs: number }[] {
+  const { readers, absence: { untilMs } = {} } = row
+  const absence = untilMs === undefined ? undefined : lastAbsenceOf(deps, reading, row)
+  if (untilMs === undefined || absence === undefined) return []
+  const hasAnswered = (name: string): boolean =>
+    readers.some((one) => one.name === name && (one.settledAtMs ?? 0) >= absence.endMs)
+  return readers.flatMap((reader) => {
+    if (!isAwaited(deps, reading, reader, absence)) return []
+    if (!isStillListed(deps, reading, reader)) return { reader, atMs: untilMs }
+    return hasAnswered(reader.name) ? { reader, atMs: untilMs + silentDeviceMs } : []
+  })
+}
+
+/** Returns the unheard devices that need a note and have none. None does unless a mailbox has had a gap. */
+export function unheardWithoutNote(
+  reading: RowReader,
+  { unheard, absence }: StreamsRow,
+): UnheardDevice[] {
+  if (unheard === undefined || absence === undefined) return []
+  const hasGap = reading
+    .list('homeNodes')
+    .some(({ gapWarnedAtMs = 0 }) => gapWarnedAtMs > absence.sinceMs - dayMs)
+  return unheard.filter((one) => hasGap && one.note === undefined && isOfAbsence(one, absence))
+}
+
+/** Returns since when this device has had every envelope of a conversation. */
+export function completeSinceMs(reading: RowReader, { joinedAtMs = 1 }: StreamsRow): number {
+  const gaps = reading
+    .list('homeNodes')
+    .flatMap(({ returnedAtMs = 0, resyncedAtMs = 0 }) => [returnedAtMs, resyncedAtMs])
+  return Math.ceil(Math.max(joinedAtMs, ...gaps))
+}
+
+/**
+ * Records that a device has stated its last number.
+ * @param witnessSinceMs The `completeSinceMs` of a last answer. For a later absence, that answer covers the other devices of its
+ * sender's name too, and all devices if that name is ours.
+ * @returns The notes that have stood for the covered devices.
+ */
+export function recordHeard(
+  deps: MessengerDeps,
+  transaction: Transaction,
+  key: string,
+  { sender, arrivedAtMs }: { readonly sender: Member; readonly arrivedAtMs: number },
+  witnessSinceMs = Infinity,
+): string[] {
+  const row = streamsRowOf(transaction, key)
+  const absence = lastAbsenceOf(deps, transaction, row)
+  // An envelope that a node has kept for longer than others can be older than those that we have lost.
+  if (absence === undefined || deps.timeMs() - arrivedAtMs > deps.timings.awayMs) return []
+  const isCovered = ({ name, device, sinceMs }: UnheardDevice): boolean =>
+    equalBytes(device, sender.deviceKey) ||
+    (witnessSinceMs <= sinceMs && [deps.name, name].includes(sender.name))
+  const settled = row.readers.filter(
+    (one) => (one.settledAtMs ?? 0) < absence.endMs && isCovered({ ...one, ...absence }),
+  )
+  const covered = (row.unheard ?? []).filter(isCovered)
+  if (settled.length + covered.length === 0) return []
+  updateStreamsRow(transaction, key, {
+    readers: withSettled(deps, row.readers, settled, absence),
+    unheard: row.unheard?.filter((one) => !covered.includes(one)),
+  })
+  return covered.flatMap(({ note }) => note ?? [])
+}
