@@ -2,6 +2,7 @@
 import t from 'tap'
 import { DeviceView } from '../../tools/year/promises/device-view.js'
 import { HistoryChecks } from '../../tools/year/promises/history-checks.js'
+import { MailboxLosses } from '../../tools/year/promises/mailbox-losses.js'
 import { OnlineTimes, running } from '../../tools/year/promises/online-times.js'
 import { turnMs } from '../../tools/year/promises/rules.js'
 import { Verdicts } from '../../tools/year/promises/verdicts.js'
@@ -20,6 +21,7 @@ function createGap(forgotten: readonly string[], deletedBy = '', laterGroup = 'a
       return time.elapsedMs
     },
     online,
+    losses: new MailboxLosses(online),
     devices: [alice, bob],
     lostUpdates: new Set(),
     simulation: {
@@ -147,4 +149,52 @@ for (const isReleased of [true, false])
     views.bob.gapNotes.set('note', 'ab')
     findingsAfter(1)
     t.strictSame(findingsAfter(6), isReleased ? [] : ['too many notes'])
+  })
+
+for (const [story, isOwned, droppedAtMs, findings] of [
+  ['has expired, and its writer is lost', false, 0, ['gap without a note']],
+  ['has expired, and its writer can answer', true, 0, []],
+  ['still waits in the mailbox', false, Infinity, []],
+])
+  t.test(`the last message of a stream ${story}`, async (t) => {
+    const { facts, views, findingsAfter } = createGap([])
+    views.bob.copies.clear()
+    facts.simulation.ledger.hasLeftSince = () => false
+    Object.assign(facts, {
+      isOwned: () => isOwned,
+      arrivalsOf: () => [{ droppedAtMs }],
+      isRequestOn: () => false,
+    })
+    findingsAfter(1)
+    t.strictSame(findingsAfter(30), [])
+    t.strictSame(findingsAfter(34), findings)
+  })
+
+for (const [story, lossesMs, notes, isAliceOnline, findings] of [
+  ['a loss after which a former device never answered', [0], 1, false, []],
+  ['no loss', [], 1, false, ['too many notes']],
+  ['one loss, for two notes', [0], 2, false, ['too many notes']],
+  ['a loss after which the device had days to answer', [0], 1, true, ['too many notes']],
+])
+  t.test(`lasting notes with ${story}`, async (t) => {
+    const { facts, views, findingsAfter, online } = createGap([])
+    const [alice, bob] = facts.devices
+    alice.signer = { publicKey: Uint8Array.of(1) }
+    Object.assign(facts.simulation, { retired: new Set(), people: [] })
+    Object.assign(facts, {
+      allDevices: [alice, bob],
+      ownLosses: [],
+      devicesOf: (name) => (name === 'bob' ? [bob] : []),
+      membersOf: () => ['bob'],
+      chatOn: () => ({ key: 'ab', members: [] }),
+      isRequestOn: () => false,
+    })
+    online.record('alice', 0, { isOnline: isAliceOnline })
+    const group = { conversation: 'ab', members: [{ deviceKey: alice.signer.publicKey }] }
+    facts.losses.recordEpoch('bob', undefined, group, 0)
+    for (const atMs of lossesMs) facts.losses.recordLoss('bob', atMs)
+    views.bob.copies.set('first', {})
+    for (let i = 0; i < notes; i++) views.bob.gapNotes.set(`note ${i}`, 'ab')
+    findingsAfter(100)
+    t.strictSame(findingsAfter(106), findings)
   })

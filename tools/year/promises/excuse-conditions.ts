@@ -8,13 +8,39 @@ import type { DeviceView } from './device-view.js'
 import { type Arrival, type Facts, isDirect, keyOf } from './facts.js'
 import { rejoinMs, showMs, turnMs } from './rules.js'
 
+function formerDevicesOf(facts: Facts, chat: string): Device[] {
+  return facts.allDevices.filter(
+    (one) => !facts.isOwned(one) || !(isDirect(chat) || facts.membersOf(chat).includes(one.name)),
+  )
+}
+
+/** Returns how often a reader has lost envelopes, and a device of the chat could no longer say whether it had written any. */
+export function countUnansweredLosses(facts: Facts, reader: Device, chat: string): number {
+  const formerIds = new Map(formerDevicesOf(facts, chat).map((one) => [keyOf(one), one.id]))
+  const isOfChat = (conversation: string): boolean => facts.originOf(conversation) === chat
+  return facts.losses.countUnanswered(reader.id, isOfChat, formerIds, facts.nowMs)
+}
+
+/** Returns whether a message has expired in a reader's mailbox, and no device is left that could supply it or reveal the gap. */
+export function isLostWithItsWriter(
+  facts: Facts,
+  message: TrackedMessage & { readonly writer: Device },
+  reader: Device,
+): boolean {
+  const arrivals = facts.arrivalsOf(message.text, reader)
+  if (arrivals.length === 0 || arrivals.some(({ droppedAtMs }) => droppedAtMs === Infinity))
+    return false
+  const hasLeft = !isDirect(message.conversation) && hasWriterLeft(facts, message)
+  if (!hasLeft && facts.isOwned(message.writer)) return false
+  const suppliers = [reader.name, ...(hasLeft ? [] : [message.from])]
+  return !suppliers
+    .flatMap((name) => facts.devicesOf(name))
+    .some((one) => facts.viewOf(one).copies.has(message.text))
+}
+
 /** Returns whether a reader lacks numbers of a device that is lost or out of the group. Settings and a thief's contents are not in the ledger. */
 export function lacksNumbersOfFormerDevice(facts: Facts, reader: Device, chat: string): boolean {
-  const former = facts.allDevices
-    .filter(
-      (one) => !facts.isOwned(one) || !(isDirect(chat) || facts.membersOf(chat).includes(one.name)),
-    )
-    .map(keyOf)
+  const former = formerDevicesOf(facts, chat).map(keyOf)
   const streams = facts.viewOf(reader).streams.get(facts.chatOn(reader, chat)?.key ?? '') ?? []
   return streams.some((one) => former.includes(bytesToHex(one.device)) && hasExpectedGap(one))
 }

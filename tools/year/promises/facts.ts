@@ -15,6 +15,7 @@ import type { TrackedMessage } from '../ledger.js'
 import type { MessageUpdates } from '../message-updates.js'
 import { dayMs, minuteMs } from '../simulated-time.js'
 import { DeviceView } from './device-view.js'
+import { MailboxLosses } from './mailbox-losses.js'
 import type { MailboxWatch, QueueChange } from './mailbox-watch.js'
 import { OnlineTimes } from './online-times.js'
 import type { Excuse } from './rules.js'
@@ -80,6 +81,7 @@ const repairHeadOf = ({ id }: Device, conversation: string): string =>
 
 export class Facts {
   readonly online = new OnlineTimes()
+  readonly losses = new MailboxLosses(this.online)
   /** The time at which a node last refused an envelope for a name whose mailbox was full. */
   readonly fullAtMs = new Map<string, number>()
   /** The time at which a full mailbox last dropped an envelope without a message, such as a commit, by device key. */
@@ -265,6 +267,12 @@ export class Facts {
 
   recordSaved(device: Device, changes: readonly RowChange[]): void {
     const view = this.viewOf(device)
+    for (const change of changes) {
+      if (change.table !== 'groups' || !('put' in change)) continue
+      const before = view.groups.get(change.put.key)
+      if (before?.epoch !== change.put.epoch)
+        this.losses.recordEpoch(device.id, before, change.put, this.nowMs)
+    }
     view.apply(changes, this.nowMs)
     for (const change of changes) {
       if (change.table === 'journal' && 'put' in change) {
@@ -310,6 +318,7 @@ export class Facts {
   /** Replaces the view of a device with the rows of its restored folder. */
   recordRestore(device: Device, rows: readonly RowChange[], savedAtMs: number): void {
     const before = this.viewOf(device)
+    this.losses.recordLoss(device.id, this.nowMs)
     this.#views.delete(device)
     const after = this.viewOf(device)
     after.apply(rows, this.nowMs)
@@ -397,6 +406,9 @@ export class Facts {
   #recordQueueChange({ node, envelope, deviceKey, change, expiresAtMs }: QueueChange): void {
     const content = this.#envelopes.get(envelope)
     if (change === 'evicted' && content === undefined) this.evictedAtMs.set(deviceKey, this.nowMs)
+    const isLost = change === 'evicted' || (change === 'removed' && expiresAtMs <= Date.now())
+    const loser = isLost && this.devices.find((device) => keyOf(device) === deviceKey)
+    if (loser) this.losses.recordLoss(loser.id, this.nowMs)
     if (!content?.keys.includes(deviceKey)) return
     const key = `${content.head} ${deviceKey}`
     const arrivals = this.#arrivals.get(key) ?? []

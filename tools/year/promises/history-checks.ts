@@ -3,11 +3,14 @@
 import type { Message } from '../../../client/messaging/events.js'
 import { bytesToHex } from '../../../proto/basics/bytes.js'
 import type { Device } from '../device.js'
+import { dayMs } from '../simulated-time.js'
 import type { WrittenMessage } from './delivery-checks.js'
 import type { DeviceView } from './device-view.js'
 import {
+  countUnansweredLosses,
   hasDisappearedFor,
   hasWriterLeft,
+  isLostWithItsWriter,
   lacksNumbersOfFormerDevice,
   waitsForAbandonedMember,
 } from './excuse-conditions.js'
@@ -30,6 +33,8 @@ interface Gaps {
    * or her later message is in a successor of the group, which has its own numbers.
    */
   hidden?: WrittenMessage | undefined
+  /** A missing message at the end of a stream whose writer will never answer. Only the reader's absence hints at it. */
+  last?: WrittenMessage | undefined
 }
 
 /** The time since which a chat of a device has had too few or too many notes, and the parties that can correct that. */
@@ -138,6 +143,7 @@ export class HistoryChecks {
         else missing = message
       }
     }
+    if (isInGap && missing && isLostWithItsWriter(facts, missing, device)) gaps.last ??= missing
   }
 
   /** Whether an edit from the author's other device has replaced a missed message. It has no number of the writer's stream. */
@@ -210,7 +216,7 @@ export class HistoryChecks {
   #checkNotes(
     device: Device,
     chat: string,
-    { count, noticeable, hidden }: Gaps,
+    { count, noticeable, hidden, last }: Gaps,
     before: ReadonlyMap<string, WrongCount>,
   ): void {
     const { facts, verdicts } = this
@@ -237,6 +243,9 @@ export class HistoryChecks {
         facts.online.afterTurns(turns, wrongSinceMs('hidden', turns), turnMs),
       )
     }
+    // The reader learns that the writer is gone from a commit, or from its next lookup.
+    const isDayOverdue = (): boolean =>
+      verdicts.isOverdue(facts.online.afterTogether([device.id], wrongSinceMs('last', []), dayMs))
     const reportMissingNote = (message: WrittenMessage): void =>
       verdicts.report(2, 'gap without a note', scope, `${describeMessage(message)} on ${device.id}`)
     const noted = [...facts.viewOf(device).gapNotes.values()]
@@ -245,6 +254,9 @@ export class HistoryChecks {
       reportMissingNote(noticeable)
     else if (notes === 0 && hidden !== undefined && isAnswerOverdue(hidden))
       reportMissingNote(hidden)
+    else if (notes === 0 && last !== undefined && facts.isRequestOn(device, chat))
+      verdicts.excuse('not accepted', `note ${scope}`)
+    else if (notes === 0 && last !== undefined && isDayOverdue()) reportMissingNote(last)
     if (notes <= count) return
     const losses = facts.ownLosses.filter((one) => facts.chatKeyFor(device, one) === chat)
     if (notes <= count + losses.length) {
@@ -254,10 +266,12 @@ export class HistoryChecks {
     // A note may stand for a missed edit or reaction, so every device of the chat gets the time to supply that.
     const names = [device.name, ...(facts.chatOn(device, chat)?.members ?? [])]
     const devices = names.flatMap((name) => facts.devicesOf(name))
+    const excess = notes - count - losses.length - countUnansweredLosses(facts, device, chat)
     const mayBePermanent =
-      notes === count + losses.length + 1 &&
-      (lacksNumbersOfFormerDevice(facts, device, chat) ||
-        waitsForAbandonedMember(facts, device, chat))
+      excess <= 0 ||
+      (excess === 1 &&
+        (lacksNumbersOfFormerDevice(facts, device, chat) ||
+          waitsForAbandonedMember(facts, device, chat)))
     const excuse = mayBePermanent ? 'device gone' : this.#excuseForNote(device, chat, names)
     if (excuse !== undefined) verdicts.excuse(excuse, `note ${scope}`)
     if (excuse !== undefined || !isOverdue('many', devices, 4 * turnMs)) return

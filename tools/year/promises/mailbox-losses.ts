@@ -1,0 +1,56 @@
+/** Records when each device has lost envelopes, and which other devices it has shared a chat with since. This module does no I/O. */
+
+import type { GroupRow } from '../../../client/messaging/store/rows/group-rows.js'
+import { bytesToHex } from '../../../proto/basics/bytes.js'
+import { dayMs } from '../simulated-time.js'
+import type { OnlineTimes } from './online-times.js'
+
+export class MailboxLosses {
+  /** The first loss of each absence or restore, by device id. */
+  readonly #losses = new Map<string, number[]>()
+  /** Until when each device has had each other one (hex) in a group, by device id and conversation. */
+  readonly #leaves = new Map<string, Map<string, Map<string, number>>>()
+
+  constructor(private readonly online: OnlineTimes) {}
+
+  recordLoss(id: string, atMs: number): void {
+    const earlier = this.#losses.get(id) ?? []
+    const lastMs = earlier.at(-1)
+    const isSameAbsence = lastMs !== undefined && this.#returnMs(id, lastMs) >= atMs
+    if (!isSameAbsence) this.#losses.set(id, [...earlier, atMs])
+  }
+
+  recordEpoch(id: string, before: GroupRow | undefined, after: GroupRow, atMs: number): void {
+    const chats = this.#leaves.get(id) ?? new Map<string, Map<string, number>>()
+    const leaves = chats.get(after.conversation) ?? new Map<string, number>()
+    this.#leaves.set(id, chats.set(after.conversation, leaves))
+    for (const { deviceKey } of before?.members ?? []) leaves.set(bytesToHex(deviceKey), atMs)
+    for (const { deviceKey } of after.members) leaves.set(bytesToHex(deviceKey), Infinity)
+  }
+
+  /**
+   * Returns the number of losses after which a device of a chat was gone before it had the time to say what it had written.
+   * @param formerIds The ids of the devices that are lost or out of the chat, by their keys (hex).
+   */
+  countUnanswered(
+    id: string,
+    isOfChat: (conversation: string) => boolean,
+    formerIds: ReadonlyMap<string, string>,
+    nowMs: number,
+  ): number {
+    const leaves = [...(this.#leaves.get(id) ?? [])].flatMap(([conversation, all]) =>
+      isOfChat(conversation) ? [...all] : [],
+    )
+    return (this.#losses.get(id) ?? []).filter((atMs) =>
+      leaves.some(([key, untilMs]) => {
+        const former = formerIds.get(key)
+        if (former === undefined || untilMs < atMs) return false
+        return this.online.afterTogether([id, former], atMs, 2 * dayMs) > Math.min(untilMs, nowMs)
+      }),
+    ).length
+  }
+
+  #returnMs(id: string, sinceMs: number): number {
+    return this.online.afterTogether([id], sinceMs, 1)
+  }
+}
