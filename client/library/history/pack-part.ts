@@ -12,10 +12,7 @@ import type {
   HistoryRow,
   TransferRounds,
 } from '../../messaging/store/rows/history-rows.js'
-import {
-  collectUnacknowledged,
-  type InheritedStream,
-} from '../../messaging/streams/inherited-streams.js'
+import { collectUnacknowledged } from '../../messaging/streams/inherited-streams.js'
 import { historyFirstPartBytes, historyPartBytesMax } from '../limits.js'
 import { iterateMessagesNewestFirst } from './newest-first.js'
 import { encodeAndCompressPart, encodeMessageLine } from './part-format.js'
@@ -81,7 +78,7 @@ export async function packNextHistoryPart(
     contacts: (await contactsToTransfer(memory)).filter(({ key, isBlocked }) => {
       return senders.has(key) || includedConversations.has(`@${key}`) || (isLast && isBlocked)
     }),
-    ...(isLast && { streams: await streamsToTransfer(memory, name, keys, begunAt) }),
+    ...(isLast && { streams: await collectUnacknowledged(memory, name) }),
   }
   const secondUntil = Math.max(1, begunAt - secondRoundSpan)
   const secondRound = { before: Number.MAX_SAFE_INTEGER, until: secondUntil }
@@ -137,18 +134,6 @@ async function conversationsToTransfer(
         ...storedMarksOf(row),
       }
     })
-}
-
-/** Returns only the contents from before the transfer began, because a number without its message would count as deleted. */
-async function streamsToTransfer(
-  memory: Reader,
-  name: string,
-  conversations: readonly string[],
-  begunAt: number,
-): Promise<InheritedStream[]> {
-  return (await collectUnacknowledged(memory, name))
-    .filter(({ conversation }) => conversations.includes(conversation))
-    .map((one) => ({ ...one, rows: one.rows.filter(({ atMs }) => atMs * 1_000 <= begunAt) }))
 }
 
 async function contactsToTransfer(memory: Reader): Promise<readonly TransferredContact[]> {

@@ -97,7 +97,7 @@ export async function noteUnheardDevices(
   const row = streamsRowOf(transaction, key)
   const unnoted = unheardWithoutNote(transaction, row)
   if (unnoted[0] === undefined) return
-  const note = row.note ?? (await findOrAddNote(deps, transaction, key, unnoted[0].sinceMs)).key
+  const { key: note } = await findOrAddNote(deps, transaction, key, unnoted[0].sinceMs)
   updateStreamsRow(transaction, key, {
     unheard: row.unheard?.map((one) => (unnoted.includes(one) ? { ...one, note } : one)),
   })

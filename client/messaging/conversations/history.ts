@@ -191,7 +191,8 @@ export function addSystemMessage(
 ): void {
   const { conversation, note, sender, names, text = '' } = newNote
   if (isDeletedGroup(transaction, conversation)) return
-  const atMs = newNote.atMs ?? deps.timeMs()
+  // A backup accepts only whole milliseconds.
+  const atMs = Math.floor(newNote.atMs ?? deps.timeMs())
   const id = newNote.id ?? deps.random(messageIdBytes)
   const row: HistoryRow = {
     key: messageKeyOf(conversation, sender, id),

@@ -79,7 +79,14 @@ export function handleGapRequest(
   const { conversation: key } = group
   const row = streamsRowOf(transaction, key)
   const isRepeat = findByDevice(row.answers, sender.deviceKey)
-  scheduleAnswer(deps, transaction, group, sender, report ?? { streams: [] }, arrivedAtMs)
+  scheduleAnswer(
+    deps,
+    transaction,
+    group,
+    sender,
+    { streams: [], ...report, isRequested: true },
+    arrivedAtMs,
+  )
   // The sender is back, and our own requests may have been lost or have ended meanwhile.
   const owesAnswer =
     row.requests.some(({ name, isProbe }) => name === sender.name && isProbe) ||

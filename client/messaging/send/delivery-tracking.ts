@@ -12,6 +12,7 @@ import { recordDeliveryReport } from '../conversations/history.js'
 import { awaitsLateReceipt } from '../legacy/late-receipts.js'
 import { resendToSilentOlderClient } from '../legacy/resend-in-successor.js'
 import { isLargeGroup } from '../membership/group-states.js'
+import { possibleMembersWithoutDevice } from '../membership/membership.js'
 import { outboxQueuedChecksMax } from '../runtime/limits.js'
 import {
   hasOutboxExpired,
@@ -274,13 +275,17 @@ async function handleFetched(
 ): Promise<void> {
   if (row.text === undefined) return transaction.remove('outbox', row.key)
   const reason = explain({ code: 'node-confirmed-recipient-pending', name: row.recipient })
-  const { members, awaited = [] } = transaction.find('groups', row.group) ?? {}
+  const group = transaction.find('groups', row.group)
   const text = await transaction.get('history', row.text)
   const isOfGroup = text !== undefined && !text.conversation.startsWith('@')
-  if (members === undefined && isOfGroup) return settleAfterLeaving(transaction, row, text)
+  if (group === undefined && isOfGroup) return settleAfterLeaving(transaction, row, text)
   // A name that is out of the group may never have joined it, and then has no keys for the message.
-  const isOut = members !== undefined && !members.some(({ name }) => name === row.recipient)
-  if (isOut && !awaited.includes(row.recipient) && (await wasFetched(transaction, row)))
+  const isOut = group !== undefined && !group.members.some(({ name }) => name === row.recipient)
+  if (
+    isOut &&
+    !possibleMembersWithoutDevice(group).includes(row.recipient) &&
+    (await wasFetched(transaction, row))
+  )
     return failAsUnreadable(transaction, row)
   // While our name is suspended, recipients fetch our messages only to hide them.
   const isHidden = suspensionOf(deps, deps.name) !== undefined

@@ -26,7 +26,7 @@ import {
   supportingDevicesOf,
   updateStreamsRow,
 } from './streams.js'
-import { recordUnheardDevices, settledIfJoinedLater } from './unheard-devices.js'
+import { recordUnheardDevices } from './unheard-devices.js'
 
 /**
  * Makes the readers match the devices of the group in which the conversation is written. A further device of a member gets
@@ -59,7 +59,7 @@ export function updateReaders(
     const isFounding = group.epoch === 1 && !row.key.startsWith('@')
     const joined = !known && (row.readers.length > 0 || isFounding) && { joinedEpoch: group.epoch }
     const fromIndex = findByDevice(row.formerReaders ?? [], device)?.fromIndex ?? row.nextIndex
-    const settled = settledIfJoinedLater(deps, transaction, row)
+    const settled = row.readers.length > 0 && { settledAtMs: deps.timeMs() }
     return { name, device, isSupported, fromIndex, ...listed, ...joined, ...settled }
   })
   // A name that has lost all its devices here continues in a new MLS group. What its new devices get depends on the former ones.

@@ -5,13 +5,14 @@
 
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { dayMs } from '../../../proto/basics/days.js'
+import { hasKey } from '../membership/group-states.js'
 import { absentSinceMs, isBackAfterAbsence } from '../membership/own-absence.js'
 import type { Member } from '../mls/group.js'
 import { isKnownUnregistered, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { silentDeviceMs } from '../runtime/timings.js'
 import type { Reader, StreamsRow, UnheardDevice } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
-import { findByDevice, hasJustReturned, streamsRowOf, updateStreamsRow } from './streams.js'
+import { findByDevice, streamsRowOf, updateStreamsRow } from './streams.js'
 
 const unheardDevicesMax = 32
 
@@ -77,14 +78,20 @@ function withSettled(
   return readers.map((one) => (settled.includes(one) ? { ...one, settledAtMs } : one))
 }
 
-/** Returns the fields of a new reader. One that joins long after our absence cannot have written during it. */
-export function settledIfJoinedLater(
-  deps: MessengerDeps,
-  reading: RowReader,
-  row: StreamsRow,
-): Pick<Reader, 'settledAtMs'> {
-  const isLater = row.absence && !hasJustReturned(deps, row) && !isBackAfterAbsence(deps, reading)
-  return isLater ? { settledAtMs: deps.timeMs() } : {}
+/** Waits for the last numbers of devices that have joined by a commit that we have missed, because their messages may have expired too. */
+export function awaitLateDevices(
+  transaction: Transaction,
+  key: string,
+  added: readonly Pick<Member, 'deviceKey'>[],
+): void {
+  const { readers } = streamsRowOf(transaction, key)
+  const keys = added.map(({ deviceKey }) => deviceKey)
+  if (!readers.some(({ device }) => hasKey(keys, device))) return
+  updateStreamsRow(transaction, key, {
+    readers: readers.map((one) =>
+      hasKey(keys, one.device) ? { ...one, settledAtMs: undefined } : one,
+    ),
+  })
 }
 
 /** Stops waiting for the last numbers of these readers, and records those that have not stated them since our absence. */
@@ -139,12 +146,17 @@ export function unheardWithoutNote(
   return unheard.filter((one) => hasGap && one.note === undefined && isOfAbsence(one, absence))
 }
 
-/** Returns since when this device has had every envelope of a conversation. */
-export function completeSinceMs(reading: RowReader, { joinedAtMs = 1 }: StreamsRow): number {
+/** Returns the field of an answer that says since when this device has had every envelope, unless it doubts that now. */
+export function completenessOf(
+  deps: MessengerDeps,
+  reading: RowReader,
+  { joinedAtMs = 1, unreadable }: StreamsRow,
+): { completeSinceMs?: number } {
+  if (unreadable || isBackAfterAbsence(deps, reading)) return {}
   const gaps = reading
     .list('homeNodes')
     .flatMap(({ returnedAtMs = 0, resyncedAtMs = 0 }) => [returnedAtMs, resyncedAtMs])
-  return Math.ceil(Math.max(joinedAtMs, ...gaps))
+  return { completeSinceMs: Math.ceil(Math.max(joinedAtMs, ...gaps)) }
 }
 
 /**

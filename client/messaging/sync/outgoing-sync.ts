@@ -16,6 +16,7 @@ import { repeatLastCommitIfReplaced } from '../legacy/missed-leaf-updates.js'
 import { askOutsideReplacedGroup } from '../legacy/missed-successors.js'
 import { activeGroupOf, groupForSyncing, hasKey } from '../membership/group-states.js'
 import { isFormerMember } from '../membership/membership.js'
+import { isBackAfterAbsence } from '../membership/own-absence.js'
 import { isUnvouchedAdmin } from '../membership/relayed-settings.js'
 import { departedNamesOf, readerNamesOf } from '../membership/removed-senders.js'
 import {
@@ -58,11 +59,7 @@ import {
   updateStreamsRow,
   withoutDevice,
 } from '../streams/streams.js'
-import {
-  completeSinceMs,
-  overdueReadersOf,
-  unheardWithoutNote,
-} from '../streams/unheard-devices.js'
+import { completenessOf, overdueReadersOf, unheardWithoutNote } from '../streams/unheard-devices.js'
 import { numbersUnderWay, progressAfter, withReceived } from './expected-progress.js'
 import { groupsSharedWith } from './shared-groups.js'
 import { privateSettingsOf } from './snapshot.js'
@@ -165,7 +162,7 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
 /** Schedules the note for devices that do not answer. Our other devices first get some minutes to answer for them. */
 function unheardTasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task[] {
   const { key, absence } = row
-  if (absence === undefined) return []
+  if (absence === undefined || isBackAfterAbsence(deps, reading)) return []
   const times = overdueReadersOf(deps, reading, row).map(({ atMs }) => atMs)
   if (unheardWithoutNote(reading, row).length > 0) times.push(absence.untilMs)
   if (times.length === 0) return []
@@ -276,6 +273,7 @@ async function sendAnswer(
   {
     device,
     streams,
+    isRequested,
     askedIn = group.key,
     askedAtMs = deps.timeMs(),
     reportedAtMs = askedAtMs,
@@ -339,7 +337,7 @@ async function sendAnswer(
         departed,
         awaited: (hasRoom && group.awaited?.slice(0, answerDepartedMax - departed.length)) || [],
         ...(isUnvouched && { isUnvouched }),
-        ...(streams && !hasMore && { completeSinceMs: completeSinceMs(transaction, row) }),
+        ...(isRequested && !hasMore && completenessOf(deps, transaction, row)),
         report: reportFor(deps, row, reader.name),
       },
     ],
@@ -366,6 +364,7 @@ async function sendAnswer(
       reportedAtMs,
       dueAtMs: nowMs,
       streams: expected,
+      isRequested,
       pictureSetAtMs: pictureTimeOf(transaction, row.key),
     })
   }

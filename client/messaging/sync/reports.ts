@@ -14,7 +14,7 @@ import { messageKeyOf } from '../runtime/messenger-deps.js'
 import { confirmDelivery } from '../send/confirm-delivery.js'
 import { groupsForOwnDevices, otherOwnDevices } from '../send/sync-own-devices.js'
 import type { GroupRow } from '../store/rows/group-rows.js'
-import type { Stream } from '../store/rows/stream-rows.js'
+import type { PendingAnswer, Stream } from '../store/rows/stream-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { probeAfterSignOfLoss, syncDelayMs } from '../streams/gap-requests.js'
 import { recordHead } from '../streams/gaps.js'
@@ -65,8 +65,9 @@ export async function handleReport(
   const row = streamsRowOf(transaction, key)
   const own = ownStreamOf(deps, row)
   for (const stream of [own, ...withoutDevice(row.streams, own.device)]) {
-    const progress = stream.name === deps.name && findByDevice(streams, stream.device)
-    if (!progress) continue
+    const reported = stream.name === deps.name && findByDevice(streams, stream.device)
+    if (!reported) continue
+    const progress = stream.inheritedReaders ? withoutLaterNumbers(reported, stream) : reported
     const unknown = await findUnknownRange(transaction, key, stream, progress)
     if (unknown === undefined) {
       await acknowledge(deps, transaction, key, sender, stream, progress)
@@ -93,6 +94,14 @@ export async function handleReport(
           scheduleSnapshot(deps, transaction, group, { name, deviceKey: device })
     }
   }
+}
+
+/** Cuts a report off at the end of an inherited stream, whose device may have written more after the backup. */
+function withoutLaterNumbers(progress: StreamProgress, { highest }: Stream): StreamProgress {
+  const received = progress.received
+    .filter(({ first }) => first <= highest)
+    .map((range) => (range.last > highest ? { ...range, last: highest, tag: 0 } : range))
+  return { ...progress, received }
 }
 
 /** Whether a direct message was fetched and not confirmed. A user who has not accepted the chat sends receipts, but no answers. */
@@ -173,21 +182,34 @@ export function scheduleAnswer(
   transaction: Transaction,
   { key: askedIn, conversation: key }: GroupRow,
   { name, deviceKey: device }: Pick<Member, 'name' | 'deviceKey'>,
-  { streams: reported, pictureSetAtMs = 0 }: StreamReport,
+  {
+    streams: reported,
+    pictureSetAtMs = 0,
+    isRequested,
+  }: StreamReport & Pick<PendingAnswer, 'isRequested'>,
   arrivedAtMs = deps.timeMs(),
 ): void {
   const { readers, answers } = streamsRowOf(transaction, key)
   const reader = findByDevice(readers, device)
   if (!reader?.isSupported) return
+  const pending = findByDevice(answers, device)
   const dueAtMs =
-    findByDevice(answers, device)?.dueAtMs ??
-    Math.max(deps.clock.nowMs(), reader.paidAtMs ?? 0) + syncDelayMs(deps, name)
-  const askedAtMs = Math.min(arrivedAtMs, findByDevice(answers, device)?.askedAtMs ?? arrivedAtMs)
+    pending?.dueAtMs ?? Math.max(deps.clock.nowMs(), reader.paidAtMs ?? 0) + syncDelayMs(deps, name)
+  const askedAtMs = Math.min(arrivedAtMs, pending?.askedAtMs ?? arrivedAtMs)
   const streams = name === deps.name ? reported : reported.slice(-devicesMax)
   updateStreamsRow(transaction, key, {
     answers: [
       ...withoutDevice(answers, device),
-      { device, dueAtMs, streams, askedIn, askedAtMs, reportedAtMs: arrivedAtMs, pictureSetAtMs },
+      {
+        device,
+        dueAtMs,
+        streams,
+        askedIn,
+        askedAtMs,
+        reportedAtMs: arrivedAtMs,
+        pictureSetAtMs,
+        isRequested: isRequested ?? pending?.isRequested,
+      },
     ],
   })
 }

@@ -189,6 +189,9 @@ async function forwardedPart(
       // A setting is left to its author's name, whose snapshot the other device accepts even if ours may not change it.
       if (row.target === undefined && stream.name !== selection.deps.name) continue
       const message = await findTarget(selection, row)
+      // A message that did not come with its number may still exist, so it must not count as deleted.
+      if (row.index < 0 && !message && row.target?.what === 'version' && !row.target.editedAtMs)
+        continue
       // The message would arrive without its mark.
       if (message?.isAfterRemoval || (message?.isDoubtful && !isOwn)) continue
       const early = message ? undefined : await findEarlyReactions(selection, row)

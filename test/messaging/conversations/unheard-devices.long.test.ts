@@ -1,5 +1,6 @@
 /** Tests what a device shows if it has lost envelopes during an absence, and the device that wrote them does not answer. */
 import t, { type Test } from 'tap'
+import { findByDevice, hasGap } from '../../../client/messaging/streams/streams.js'
 import { bring, importBackup } from './further-devices.js'
 import { countGapNotes, day, hour, openAfterGap } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
@@ -213,4 +214,97 @@ t.test('a new device supplies nothing from before a member joined', async (t) =>
   t.strictSame(await dave.texts(key), ['For dave'])
   const early = (await dave.memory.all('seen')).filter(({ reactions }) => reactions)
   t.strictSame(early, [], 'nor a reaction')
+})
+
+t.test('a device that joins after the return causes no note', async (t) => {
+  const { clock, bob, key, addDevice, keepOnly, leave, comeBack, shown } = await startAbsence(t)
+  await leave()
+  await comeBack()
+  await clock.pass(3 * day)
+  const tablet = await addDevice('bob', bob)
+  await tablet.messenger.close()
+  await bob.messenger.syncDevices()
+  await clock.pass(day)
+  keepOnly(bob)
+  await clock.pass(day)
+  for (const chat of [key, '@bob']) t.strictSame(await shown(chat), repaired)
+})
+
+t.test('a note marks the absence if a member has come and gone during it', async (t) => {
+  const { world, clock, alice, key, leave, comeBack, shown } = await startAbsence(t)
+  await leave()
+  const dave = await openUser(world, 'dave')
+  closeAtEnd(t, dave)
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(hour)
+  await dave.messenger.acceptRequest(key)
+  await dave.messenger.sendGroup(key, 'Missed too')
+  await clock.pass(hour)
+  await dave.messenger.leave(key)
+  await comeBack()
+  t.strictSame(await shown(key), { texts: ['Missed'], notes: 1 })
+})
+
+t.test('a snapshot of an own device does not answer for an author', async (t) => {
+  const { clock, bob, phone, key, leave, comeBack, shown } = await startAbsence(t, 'open')
+  await leave()
+  await bob.messenger.leave(key)
+  await clock.pass(15 * day)
+  await phone.messenger.close()
+  const row = await phone.memory.get('streams', key)
+  const { device } = row.readers.find(({ name }) => name === 'carol')
+  const answers = [{ device, dueAtMs: 0, streams: row.streams }]
+  await phone.memory.commit([{ table: 'streams', put: { ...row, answers } }])
+  await phone.open()
+  await clock.pass(hour)
+  await phone.messenger.close()
+  await comeBack(day)
+  t.strictSame(await shown(key), marked)
+})
+
+t.test('a backup accepts the note, although nodes report fractions of a millisecond', async (t) => {
+  const { bob, laptop, key, leave, comeBack, shown } = await startAbsence(t)
+  await leave()
+  for (const row of await laptop.memory.all('homes')) {
+    const put = { ...row, readAtMs: row.readAtMs + 0.5, readAtOwnMs: row.readAtMs + 0.5 }
+    await laptop.memory.commit([{ table: 'homes', put }])
+  }
+  await bob.messenger.leave(key)
+  await comeBack()
+  t.strictSame(await shown(key), marked)
+  await t.resolves(importBackup(laptop))
+})
+
+t.test('a number that comes without its message leaves a gap', async (t) => {
+  const { clock, bob, laptop, key, keepOnly, leave, comeBack } = await startAbsence(t)
+  await leave()
+  await clock.pass(15 * day)
+  const missed = (await bob.messenger.history(key)).find(({ text }) => text === 'Missed')
+  const next = await importBackup(bob)
+  closeAtEnd(t, next)
+  await next.memory.commit([{ table: 'history', remove: missed.key }])
+  await bob.messenger.close()
+  keepOnly(next)
+  await next.open()
+  await comeBack(30 * day)
+  const { streams } = await laptop.memory.get('streams', key)
+  t.ok(hasGap(findByDevice(streams, bob.signer.publicKey)))
+})
+
+t.test('a receipt counts although the old device has written more after the backup', async (t) => {
+  const { clock, bob, laptop, key, keepOnly, leave } = await startAbsence(t)
+  await leave()
+  const next = await importBackup(bob)
+  closeAtEnd(t, next)
+  await laptop.open()
+  await bob.messenger.sendGroup(key, 'After the backup')
+  await clock.pass(30 * day)
+  await bob.messenger.close()
+  keepOnly(next)
+  await next.open()
+  await clock.pass(day)
+  await next.messenger.sendGroup(key, 'From the new device')
+  await clock.pass(hour)
+  const sent = (await next.messenger.history(key)).find(({ text }) => text === 'Missed')
+  t.equal(sent?.deliveries?.carol?.isConfirmed, true)
 })

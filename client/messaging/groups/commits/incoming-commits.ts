@@ -35,6 +35,7 @@ import type { GroupRow, PendingCommitRow } from '../../store/rows/group-rows.js'
 import type { RowReader, Transaction } from '../../store/transactions.js'
 import { scheduleRequest } from '../../streams/gap-requests.js'
 import { streamsRowOf } from '../../streams/streams.js'
+import { awaitLateDevices } from '../../streams/unheard-devices.js'
 import { deviceRemovalReasonOf } from '../departures.js'
 import { removeMlsGroupRows } from '../group-removal.js'
 import { repeatLeaveNote } from '../leave-notes.js'
@@ -169,9 +170,11 @@ export async function applyCommit(
   // Our earlier requests did not go to the new members. Their messages may have expired, and they know the present settings.
   const { untilMs: returnedAtMs = 0 } = streamsRowOf(transaction, after.conversation).absence ?? {}
   const isOld = arrivedAtMs < Math.max(returnedAtMs, deps.timeMs() - deps.timings.awayMs)
-  if (isFromLog || isRepeat || isOld)
-    for (const { name } of received.added)
-      scheduleRequest(deps, transaction, after.conversation, name, { isProbe: true })
+  const late = isFromLog || isRepeat || isOld ? received.added : []
+  for (const { name } of late)
+    scheduleRequest(deps, transaction, after.conversation, name, { isProbe: true })
+  if (isMissed && (received.madeAtMs ?? 0) <= returnedAtMs)
+    awaitLateDevices(transaction, after.conversation, late)
   await repeatLeaveNote(deps, transaction, after.key, arrivedAtMs)
 }
 

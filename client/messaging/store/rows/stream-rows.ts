@@ -36,8 +36,8 @@ export interface Reader {
   readonly paidAtMs?: number
   /** When we last told the device that we have left. */
   readonly answeredAtMs?: number
-  /** When we last stopped waiting for the device's last number after an absence. */
-  readonly settledAtMs?: number
+  /** The time until which we need not ask whether the device has written anything that has expired in our mailbox. */
+  readonly settledAtMs?: number | undefined
 }
 
 /** A device that may have written during our absence, and will probably never tell us. */
@@ -70,6 +70,8 @@ export interface PendingAnswer {
   readonly dueAtMs: number
   /** The streams as the device has reported them. It is absent for a new device, which has not asked. */
   readonly streams?: readonly StreamProgress[]
+  /** True if `streams` are from a gap request, so that the answers leave nothing out. */
+  readonly isRequested?: boolean | undefined
   /** The MLS group of the request. The device may not know a later one of a direct conversation. */
   readonly askedIn?: string
   /** When the first unanswered request reached our mailbox. */
