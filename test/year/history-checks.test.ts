@@ -151,14 +151,17 @@ for (const isReleased of [true, false])
     t.strictSame(findingsAfter(6), isReleased ? [] : ['too many notes'])
   })
 
-for (const [story, isOwned, droppedAtMs, findings] of [
+for (const [story, isOwned, droppedAtMs, findings, wasKnown = true] of [
   ['has expired, and its writer is lost', false, 0, ['gap without a note']],
   ['has expired, and its writer can answer', true, 0, []],
+  ['has expired, and the reader has never known its writer', false, 0, [], false],
   ['still waits in the mailbox', false, Infinity, []],
 ])
   t.test(`the last message of a stream ${story}`, async (t) => {
     const { facts, views, findingsAfter } = createGap([])
     views.bob.copies.clear()
+    const members = wasKnown ? [{ deviceKey: new Uint8Array() }] : []
+    facts.losses.recordEpoch('bob', undefined, { conversation: 'ab', members }, 0)
     facts.simulation.ledger.hasLeftSince = () => false
     Object.assign(facts, {
       isOwned: () => isOwned,

@@ -24,6 +24,7 @@ import {
   updateStreamsRow,
 } from '../streams/streams.js'
 import {
+  isOfAbsence,
   isStillListed,
   overdueReadersOf,
   recordUnheardDevices,
@@ -97,7 +98,10 @@ export async function noteUnheardDevices(
   const row = streamsRowOf(transaction, key)
   const unnoted = unheardWithoutNote(transaction, row)
   if (unnoted[0] === undefined) return
-  const { key: note } = await findOrAddNote(deps, transaction, key, unnoted[0].sinceMs)
+  const { sinceMs } = unnoted[0]
+  const note =
+    row.unheard?.find((one) => one.note && isOfAbsence(one, { sinceMs }))?.note ??
+    (await findOrAddNote(deps, transaction, key, sinceMs)).key
   updateStreamsRow(transaction, key, {
     unheard: row.unheard?.map((one) => (unnoted.includes(one) ? { ...one, note } : one)),
   })

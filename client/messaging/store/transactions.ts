@@ -168,7 +168,7 @@ export class TransactionRunner implements RowReader {
     const transaction = new RunningTransaction(this, this.#store, () => ++this.#lastNumber)
     const result = await work(transaction)
     if (transaction.changes.length > 0) await this.#commit(transaction.changes)
-    for (const event of transaction.events) this.#emit(event)
+    for (const event of withoutOvertakenStates(transaction.events)) this.#emit(event)
     if (transaction.changes.length > 0) this.#onStep()
     return result
   }
@@ -309,4 +309,12 @@ export function isDiskFullError(error: unknown): boolean {
 function storeFailedError(cause: unknown): ClientError {
   const message = 'Saving messages failed, and the last ones may be lost. Restart Rookery.'
   return new ClientError('memory', message, {}, { cause })
+}
+
+/** Drops the delivery states that the same step has changed again, because they were never saved. */
+function withoutOvertakenStates(events: readonly MessengerEvent[]): MessengerEvent[] {
+  const latest = new Map<string, MessengerEvent>()
+  for (const event of events)
+    if (event.kind === 'state-change') latest.set(event.message.key, event)
+  return events.filter((one) => one.kind !== 'state-change' || latest.get(one.message.key) === one)
 }

@@ -39,7 +39,7 @@ function lastAbsenceOf(
 }
 
 /** The start of an absence is first estimated, so it may differ from the recorded one. */
-function isOfAbsence(one: UnheardDevice, { sinceMs }: Pick<Absence, 'sinceMs'>): boolean {
+export function isOfAbsence(one: UnheardDevice, { sinceMs }: Pick<Absence, 'sinceMs'>): boolean {
   return one.sinceMs > sinceMs - dayMs
 }
 

@@ -308,3 +308,15 @@ t.test('a receipt counts although the old device has written more after the back
   const sent = (await next.messenger.history(key)).find(({ text }) => text === 'Missed')
   t.equal(sent?.deliveries?.carol?.isConfirmed, true)
 })
+
+t.test('devices that are given up on different days share the note of their absence', async (t) => {
+  const { clock, office, alice, bob, key, leave, comeBack, shown } = await startAbsence(t)
+  await leave()
+  await bob.messenger.leave(key)
+  await clock.pass(hour)
+  await alice.messenger.close()
+  await comeBack()
+  office.retire('alice')
+  await clock.pass(3 * day)
+  t.strictSame(await shown(key), marked)
+})

@@ -143,7 +143,11 @@ export class HistoryChecks {
         else missing = message
       }
     }
-    if (isInGap && missing && isLostWithItsWriter(facts, missing, device)) gaps.last ??= missing
+    if (!isInGap || !missing || !isLostWithItsWriter(facts, missing, device)) return
+    // A reader refuses the invitation of a device that is no longer listed, and so never learns which chat it was for.
+    const key = isDirect(chat) ? chat : missing.conversation
+    if (facts.losses.hasSharedChat(device.id, key, keyOf(missing.writer))) gaps.last ??= missing
+    else this.verdicts.excuse('device gone', `note ${missing.text} ${device.id}`)
   }
 
   /** Whether an edit from the author's other device has replaced a missed message. It has no number of the writer's stream. */

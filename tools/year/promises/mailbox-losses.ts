@@ -28,6 +28,11 @@ export class MailboxLosses {
     for (const { deviceKey } of after.members) leaves.set(bytesToHex(deviceKey), Infinity)
   }
 
+  /** Whether a device has ever had another one (hex) in a group of a conversation. */
+  hasSharedChat(id: string, conversation: string, key: string): boolean {
+    return this.#leaves.get(id)?.get(conversation)?.has(key) === true
+  }
+
   /**
    * Returns the number of losses after which a device of a chat was gone before it had the time to say what it had written.
    * @param formerIds The ids of the devices that are lost or out of the chat, by their keys (hex).
