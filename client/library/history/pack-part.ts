@@ -78,7 +78,11 @@ export async function packNextHistoryPart(
     contacts: (await contactsToTransfer(memory)).filter(({ key, isBlocked }) => {
       return senders.has(key) || includedConversations.has(`@${key}`) || (isLast && isBlocked)
     }),
-    ...(isLast && { streams: await collectUnacknowledged(memory, name) }),
+    ...(isLast && {
+      streams: (await collectUnacknowledged(memory, name)).filter((one) =>
+        keys.includes(one.conversation),
+      ),
+    }),
   }
   const secondUntil = Math.max(1, begunAt - secondRoundSpan)
   const secondRound = { before: Number.MAX_SAFE_INTEGER, until: secondUntil }

@@ -1,6 +1,7 @@
 /** Schedules gap requests. `../sync/outgoing-sync.ts` sends them. */
 
 import { equalBytes } from '../../../proto/basics/bytes.js'
+import { dayMs } from '../../../proto/basics/days.js'
 import { hasKey, memberDevicesOf } from '../membership/group-states.js'
 import type { Member } from '../mls/group.js'
 import { probeRepeatsMax } from '../runtime/limits.js'
@@ -113,9 +114,18 @@ export function probeConversationAfterAbsence(
   sinceMs: number,
 ): void {
   const { requests, absence } = streamsRowOf(transaction, key)
-  const earlierMs = requests.length > 0 && absence ? absence.sinceMs : sinceMs
+  const earlier = requests.length > 0 ? absence : undefined
+  // A gap that is found just after a return belongs to the same absence.
+  const isSeparate = earlier === undefined || sinceMs > earlier.untilMs + dayMs
   updateStreamsRow(transaction, key, {
-    absence: { sinceMs: Math.min(sinceMs, earlierMs), untilMs: deps.timeMs() },
+    absence: {
+      sinceMs: Math.min(sinceMs, earlier?.sinceMs ?? sinceMs),
+      latestSinceMs: Math.min(
+        sinceMs,
+        isSeparate ? sinceMs : (earlier.latestSinceMs ?? earlier.sinceMs),
+      ),
+      untilMs: deps.timeMs(),
+    },
   })
   probeAllMembers(deps, transaction, key)
 }

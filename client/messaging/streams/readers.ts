@@ -59,8 +59,15 @@ export function updateReaders(
     const isFounding = group.epoch === 1 && !row.key.startsWith('@')
     const joined = !known && (row.readers.length > 0 || isFounding) && { joinedEpoch: group.epoch }
     const fromIndex = findByDevice(row.formerReaders ?? [], device)?.fromIndex ?? row.nextIndex
-    const settled = row.readers.length > 0 && { settledAtMs: deps.timeMs() }
-    return { name, device, isSupported, fromIndex, ...listed, ...joined, ...settled }
+    return {
+      name,
+      device,
+      isSupported,
+      fromIndex,
+      settledAtMs: deps.timeMs(),
+      ...listed,
+      ...joined,
+    }
   })
   // A name that has lost all its devices here continues in a new MLS group. What its new devices get depends on the former ones.
   if (groupForSendingReceipts(transaction, row.key) === undefined)

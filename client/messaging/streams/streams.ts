@@ -164,7 +164,7 @@ export function endStreams(
 ): void {
   const conversation = transaction.find('conversations', key)
   const row = streamsRowOf(transaction, key)
-  const { absence, nextIndex, readers, deletedBeforeIndex } = row
+  const { absence, unheard, nextIndex, readers, deletedBeforeIndex } = row
   const streams = row.streams.map(({ expectedFrom: _, ...stream }) => stream)
   const own = ownDevice && findByDevice(streams, ownDevice)
   const hasHistory = conversation !== undefined && !conversation.isDeleted
@@ -177,7 +177,7 @@ export function endStreams(
     fromIndex,
   }))
   if (hasHistory) {
-    const kept = { streams, absence, nextIndex, formerReaders, deletedBeforeIndex }
+    const kept = { streams, absence, unheard, nextIndex, formerReaders, deletedBeforeIndex }
     updateStreamsRow(transaction, key, kept)
   } else if (own) {
     const behind = (key.startsWith('@') ? [] : (row.formerReaders ?? readers))

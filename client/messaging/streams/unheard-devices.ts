@@ -29,13 +29,13 @@ function lastAbsenceOf(
   reading: RowReader,
   row: StreamsRow,
 ): Absence | undefined {
-  const absence = isBackAfterAbsence(deps, reading)
-    ? { sinceMs: absentSinceMs(deps, reading), untilMs: deps.timeMs() }
-    : row.absence
-  if (absence === undefined || absence.sinceMs === Infinity) return undefined
-  const { sinceMs, untilMs } = absence
+  const { sinceMs = Infinity, latestSinceMs = sinceMs, untilMs = 0 } = row.absence ?? {}
+  const [fromMs, toMs] = isBackAfterAbsence(deps, reading)
+    ? [absentSinceMs(deps, reading), deps.timeMs()]
+    : [latestSinceMs, untilMs]
+  if (fromMs === Infinity) return undefined
   const noted = (row.unheard ?? []).filter(({ note }) => note)
-  return { sinceMs, endMs: Math.max(sinceMs, untilMs - dayMs), noted }
+  return { sinceMs: fromMs, endMs: Math.max(fromMs, toMs - dayMs), noted }
 }
 
 /** The start of an absence is first estimated, so it may differ from the recorded one. */
@@ -63,8 +63,8 @@ function isAwaited(
   const { name, device, isSupported, settledAtMs = 0 } = reader
   if (!isSupported || settledAtMs >= absence.endMs || findByDevice(absence.noted, device))
     return false
-  const { unlistedAtMs = {}, retiredAtMs = Infinity } = reading.find('contacts', name) ?? {}
-  const goneAtMs = unlistedAtMs[bytesToHex(device)] ?? retiredAtMs
+  const { unlistedAtMs, retiredAtMs = Infinity } = reading.find('contacts', name) ?? {}
+  const goneAtMs = unlistedAtMs?.[bytesToHex(device)] ?? retiredAtMs
   return goneAtMs >= absence.sinceMs || isStillListed(deps, reading, reader)
 }
 
@@ -125,12 +125,12 @@ export function overdueReadersOf(
   const { readers, absence: { untilMs } = {} } = row
   const absence = untilMs === undefined ? undefined : lastAbsenceOf(deps, reading, row)
   if (untilMs === undefined || absence === undefined) return []
-  const hasAnswered = (name: string): boolean =>
+  const hasSettledDevice = (name: string): boolean =>
     readers.some((one) => one.name === name && (one.settledAtMs ?? 0) >= absence.endMs)
   return readers.flatMap((reader) => {
     if (!isAwaited(deps, reading, reader, absence)) return []
     if (!isStillListed(deps, reading, reader)) return { reader, atMs: untilMs }
-    return hasAnswered(reader.name) ? { reader, atMs: untilMs + silentDeviceMs } : []
+    return hasSettledDevice(reader.name) ? { reader, atMs: untilMs + silentDeviceMs } : []
   })
 }
 
@@ -140,10 +140,11 @@ export function unheardWithoutNote(
   { unheard, absence }: StreamsRow,
 ): UnheardDevice[] {
   if (unheard === undefined || absence === undefined) return []
+  const sinceMs = absence.latestSinceMs ?? absence.sinceMs
   const hasGap = reading
     .list('homeNodes')
-    .some(({ gapWarnedAtMs = 0 }) => gapWarnedAtMs > absence.sinceMs - dayMs)
-  return unheard.filter((one) => hasGap && one.note === undefined && isOfAbsence(one, absence))
+    .some(({ gapWarnedAtMs = 0 }) => gapWarnedAtMs > sinceMs - dayMs)
+  return unheard.filter((one) => hasGap && one.note === undefined && isOfAbsence(one, { sinceMs }))
 }
 
 /** Returns the field of an answer that says since when this device has had every envelope, unless it doubts that now. */

@@ -162,12 +162,16 @@ function tasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task
 /** Schedules the note for devices that do not answer. Our other devices first get some minutes to answer for them. */
 function unheardTasksOf(deps: MessengerDeps, reading: RowReader, row: StreamsRow): Task[] {
   const { key, absence } = row
-  if (absence === undefined || isBackAfterAbsence(deps, reading)) return []
+  if (absence === undefined) return []
   const times = overdueReadersOf(deps, reading, row).map(({ atMs }) => atMs)
   if (unheardWithoutNote(reading, row).length > 0) times.push(absence.untilMs)
-  if (times.length === 0) return []
+  if (times.length === 0 || isBackAfterAbsence(deps, reading)) return []
   const conversation = reading.find('conversations', key)
   if (conversation?.standing !== 'open' || conversation.isDeleted) return []
+  const { deletedUntilMs = 0, successor = '' } = conversation
+  // Nobody has written in a group that was replaced before the absence.
+  const { joinedAtMs: replacedAtMs = Infinity } = streamsRowOf(reading, successor)
+  if (deletedUntilMs >= absence.untilMs || replacedAtMs < absence.sinceMs) return []
   if (isBlockedIn(reading, conversation, key.slice(1))) return []
   const dueAtMs = Math.min(...times) + deps.timings.catchUpMs - deps.timeMs() + deps.clock.nowMs()
   return [{ dueAtMs, run: (transaction) => noteUnheardDevices(deps, transaction, key) }]

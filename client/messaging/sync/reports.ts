@@ -67,7 +67,8 @@ export async function handleReport(
   for (const stream of [own, ...withoutDevice(row.streams, own.device)]) {
     const reported = stream.name === deps.name && findByDevice(streams, stream.device)
     if (!reported) continue
-    const progress = stream.inheritedReaders ? withoutLaterNumbers(reported, stream) : reported
+    const isEnded = stream.inheritedReaders && !findByDevice(row.readers, stream.device)
+    const progress = isEnded ? withoutLaterNumbers(reported, stream) : reported
     const unknown = await findUnknownRange(transaction, key, stream, progress)
     if (unknown === undefined) {
       await acknowledge(deps, transaction, key, sender, stream, progress)
@@ -96,7 +97,7 @@ export async function handleReport(
   }
 }
 
-/** Cuts a report off at the end of an inherited stream, whose device may have written more after the backup. */
+/** Cuts a report off at the end of an inherited stream, whose former device may have written more after the backup. */
 function withoutLaterNumbers(progress: StreamProgress, { highest }: Stream): StreamProgress {
   const received = progress.received
     .filter(({ first }) => first <= highest)

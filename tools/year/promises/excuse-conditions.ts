@@ -16,7 +16,11 @@ function formerDevicesOf(facts: Facts, chat: string): Device[] {
 
 /** Returns how often a reader has lost envelopes, and a device of the chat could no longer say whether it had written any. */
 export function countUnansweredLosses(facts: Facts, reader: Device, chat: string): number {
-  const formerIds = new Map(formerDevicesOf(facts, chat).map((one) => [keyOf(one), one.id]))
+  const formerIds = new Map(
+    formerDevicesOf(facts, chat)
+      .filter(({ isReleased }) => !isReleased)
+      .map((one) => [keyOf(one), one.id]),
+  )
   const isOfChat = (conversation: string): boolean => facts.originOf(conversation) === chat
   return facts.losses.countUnanswered(reader.id, isOfChat, formerIds, facts.nowMs)
 }

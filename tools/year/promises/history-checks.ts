@@ -270,7 +270,9 @@ export class HistoryChecks {
     // A note may stand for a missed edit or reaction, so every device of the chat gets the time to supply that.
     const names = [device.name, ...(facts.chatOn(device, chat)?.members ?? [])]
     const devices = names.flatMap((name) => facts.devicesOf(name))
-    const excess = notes - count - losses.length - countUnansweredLosses(facts, device, chat)
+    // `count` already has the loss that has cost the device a last message.
+    const unanswered = Math.max(0, countUnansweredLosses(facts, device, chat) - (last ? 1 : 0))
+    const excess = notes - count - losses.length - unanswered
     const mayBePermanent =
       excess <= 0 ||
       (excess === 1 &&

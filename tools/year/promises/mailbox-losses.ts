@@ -5,11 +5,16 @@ import { bytesToHex } from '../../../proto/basics/bytes.js'
 import { dayMs } from '../simulated-time.js'
 import type { OnlineTimes } from './online-times.js'
 
+interface Period {
+  readonly fromMs: number
+  readonly untilMs: number
+}
+
 export class MailboxLosses {
   /** The first loss of each absence or restore, by device id. */
   readonly #losses = new Map<string, number[]>()
-  /** Until when each device has had each other one (hex) in a group, by device id and conversation. */
-  readonly #leaves = new Map<string, Map<string, Map<string, number>>>()
+  /** When each device has had each other one (hex) in a group, by device id and conversation. */
+  readonly #leaves = new Map<string, Map<string, Map<string, Period>>>()
 
   constructor(private readonly online: OnlineTimes) {}
 
@@ -21,11 +26,15 @@ export class MailboxLosses {
   }
 
   recordEpoch(id: string, before: GroupRow | undefined, after: GroupRow, atMs: number): void {
-    const chats = this.#leaves.get(id) ?? new Map<string, Map<string, number>>()
-    const leaves = chats.get(after.conversation) ?? new Map<string, number>()
+    const chats = this.#leaves.get(id) ?? new Map<string, Map<string, Period>>()
+    const leaves = chats.get(after.conversation) ?? new Map<string, Period>()
     this.#leaves.set(id, chats.set(after.conversation, leaves))
-    for (const { deviceKey } of before?.members ?? []) leaves.set(bytesToHex(deviceKey), atMs)
-    for (const { deviceKey } of after.members) leaves.set(bytesToHex(deviceKey), Infinity)
+    const record = (members: GroupRow['members'], untilMs: number): void => {
+      for (const key of members.map(({ deviceKey }) => bytesToHex(deviceKey)))
+        leaves.set(key, { fromMs: leaves.get(key)?.fromMs ?? atMs, untilMs })
+    }
+    record(before?.members ?? [], atMs)
+    record(after.members, Infinity)
   }
 
   /** Whether a device has ever had another one (hex) in a group of a conversation. */
@@ -47,9 +56,11 @@ export class MailboxLosses {
       isOfChat(conversation) ? [...all] : [],
     )
     return (this.#losses.get(id) ?? []).filter((atMs) =>
-      leaves.some(([key, untilMs]) => {
+      leaves.some(([key, { fromMs, untilMs }]) => {
         const former = formerIds.get(key)
         if (former === undefined || untilMs < atMs) return false
+        // The reader may need days to learn who has joined during its absence.
+        if (fromMs > this.#returnMs(id, atMs) + 12 * dayMs) return false
         return this.online.afterTogether([id, former], atMs, 2 * dayMs) > Math.min(untilMs, nowMs)
       }),
     ).length

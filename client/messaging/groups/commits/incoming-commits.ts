@@ -173,7 +173,7 @@ export async function applyCommit(
   const late = isFromLog || isRepeat || isOld ? received.added : []
   for (const { name } of late)
     scheduleRequest(deps, transaction, after.conversation, name, { isProbe: true })
-  if (isMissed && (received.madeAtMs ?? 0) <= returnedAtMs)
+  if (isMissed && (received.madeAtMs ?? deps.timeMs() - deps.timings.awayMs) <= returnedAtMs)
     awaitLateDevices(transaction, after.conversation, late)
   await repeatLeaveNote(deps, transaction, after.key, arrivedAtMs)
 }

@@ -6,6 +6,7 @@ import type { MessengerDeps } from '../../runtime/messenger-deps.js'
 import type { GroupRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { probeConversationAfterAbsence } from '../../streams/gap-requests.js'
+import { awaitLateDevices } from '../../streams/unheard-devices.js'
 import { startResync } from './stale-groups.js'
 
 /** Catches up with a group that this device has just joined, if the Welcome is old. */
@@ -23,4 +24,5 @@ export function resyncIfWelcomeIsOld(
   const isAfterAbsence = hasRecentlyReturned(deps, transaction)
   startResync(deps, transaction, group.key, deps.timeMs(), isAfterAbsence ? { isAfterAbsence } : {})
   probeConversationAfterAbsence(deps, transaction, group.conversation, storedAtMs)
+  awaitLateDevices(transaction, group.conversation, group.members)
 }

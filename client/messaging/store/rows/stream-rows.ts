@@ -157,7 +157,14 @@ export interface StreamsRow extends Row {
   /** The value of `probedAtMs` before that. */
   readonly probedEarlierAtMs?: number
   /** The last time during which envelopes for this device may have expired, by the nodes' clocks. */
-  readonly absence?: { readonly sinceMs: number; readonly untilMs: number } | undefined
+  readonly absence?:
+    | {
+        readonly sinceMs: number
+        readonly untilMs: number
+        /** The start of the latest absence. `sinceMs` can be that of an earlier one with unanswered requests. */
+        readonly latestSinceMs?: number
+      }
+    | undefined
 }
 
 /**
