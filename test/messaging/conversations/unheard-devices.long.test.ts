@@ -49,7 +49,13 @@ async function startAbsence(t: Test, phone: 'open' | 'away' | 'removed' = 'remov
     texts: (await device.texts(chat)).filter((text) => /Regretted|Missed/.test(text)),
     notes: await countGapNotes(device, chat),
   })
-  return { ...walks, keepOnly, leave, comeBack, shown }
+  const deleteNotes = async (chat: string) => {
+    const notes = (await laptop.messenger.history(chat)).filter(
+      ({ note }) => note === 'messages-lost',
+    )
+    await laptop.messenger.deleteForMe(notes.map((one) => one.key))
+  }
+  return { ...walks, keepOnly, leave, comeBack, shown, deleteNotes }
 }
 
 const marked = { texts: ['Regretted'], notes: 1 }
@@ -83,15 +89,14 @@ t.test('a note marks the absence if the author has recovered her name', async (t
 })
 
 t.test('a retired author causes one note, and none after a later absence', async (t) => {
-  const { clock, office, bob, laptop, key, leave, comeBack, shown } = await startAbsence(t)
+  const { clock, office, bob, laptop, key, leave, comeBack, shown, deleteNotes } =
+    await startAbsence(t)
   await leave()
   await bob.messenger.close()
   office.retire('bob')
   await comeBack()
   for (const chat of [key, '@bob']) t.strictSame(await shown(chat), marked)
-  const isNote = ({ note }) => note === 'messages-lost'
-  const notes = (await laptop.messenger.history('@bob')).filter(isNote)
-  await laptop.messenger.deleteForMe(notes.map((one) => one.key))
+  await deleteNotes('@bob')
   await clock.pass(3 * day)
   await laptop.messenger.close()
   await comeBack()
@@ -309,17 +314,23 @@ t.test('a receipt counts although the old device has written more after the back
   t.equal(sent?.deliveries?.carol?.isConfirmed, true)
 })
 
-t.test('devices that are given up on different days share the note of their absence', async (t) => {
-  const { clock, office, alice, bob, key, leave, comeBack, shown } = await startAbsence(t)
-  await leave()
-  await bob.messenger.leave(key)
-  await clock.pass(hour)
-  await alice.messenger.close()
-  await comeBack()
-  office.retire('alice')
-  await clock.pass(3 * day)
-  t.strictSame(await shown(key), marked)
-})
+t.test(
+  'devices that are given up on different days share one note, even a deleted one',
+  async (t) => {
+    const { clock, office, alice, bob, key, leave, comeBack, shown, deleteNotes } =
+      await startAbsence(t)
+    await leave()
+    await bob.messenger.leave(key)
+    await clock.pass(hour)
+    await alice.messenger.close()
+    await comeBack()
+    t.strictSame(await shown(key), marked)
+    await deleteNotes(key)
+    office.retire('alice')
+    await clock.pass(3 * day)
+    t.equal((await shown(key)).notes, 0)
+  },
+)
 
 t.test('a new invitation does not revive an earlier absence', async (t) => {
   const { clock, alice, bob, laptop, key, addDevice, leave, comeBack, shown } =
