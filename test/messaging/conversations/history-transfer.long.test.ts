@@ -1,5 +1,6 @@
 /** Tests how a device imports the history that another device of its name has packed for it. */
 import t from 'tap'
+import { packNextHistoryPart } from '../../../client/library/history/pack-part.js'
 import {
   decompressAndDecodePart,
   encodeAndCompressPart,
