@@ -3,7 +3,7 @@
 import t, { type Test } from 'tap'
 import { ClientError } from '../../../client/core/errors.js'
 import { envelopesPerGroupMax } from '../../../client/messaging/runtime/limits.js'
-import { day, hour, minute } from './gaps.js'
+import { day, hour, minute, whileLosing } from './gaps.js'
 import { type Device, openedWith, register } from './people.js'
 import { recover } from './recover.js'
 import { createWalks } from './walks.js'
@@ -93,5 +93,27 @@ for (const list of ['awaited', 'doubted'] as const) {
     await alice.messenger.accept('bob')
     await clock.pass(day)
     t.strictSame(await fresh.texts(key), ['Last'])
+  })
+}
+
+for (const list of ['awaited', 'doubted', 'none'] as const) {
+  t.test(`a fetched message fails only for a former member (list: ${list})`, async (t) => {
+    const { clock, bob, phone, key } = await createWalks(t)
+    await whileLosing(bob, () => phone.messenger.sendGroup(key, 'Last'))
+    for (const { messenger } of [bob, phone]) await messenger.close()
+    const row = (await phone.memory.all('outbox')).find(
+      (one) => one.recipient === 'bob' && one.text,
+    )
+    t.equal(row.stage, 'fetched')
+    const group = await phone.memory.get('groups', key)
+    const members = group.members.filter(({ name }) => name !== 'bob')
+    await phone.memory.commit([
+      { table: 'groups', put: { ...group, members, ...(list !== 'none' && { [list]: ['bob'] }) } },
+      { table: 'outbox', put: { ...row, stage: 'taken', dueAtMs: 0 } },
+    ])
+    await phone.open()
+    await clock.pass(minute)
+    const { state } = await deliveryOfLast(phone, key, 'bob')
+    t.equal(state, list === 'none' ? 'failed' : 'delivered')
   })
 }
