@@ -7,6 +7,7 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { dayMs } from '../../../proto/basics/days.js'
 import { hasKey } from '../membership/group-states.js'
 import { absentSinceMs, isBackAfterAbsence } from '../membership/own-absence.js'
+import { departedNamesOf } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import { isKnownUnregistered, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { silentDeviceMs } from '../runtime/timings.js'
@@ -127,9 +128,13 @@ export function overdueReadersOf(
   if (untilMs === undefined || absence === undefined) return []
   const hasSettledDevice = (name: string): boolean =>
     readers.some((one) => one.name === name && (one.settledAtMs ?? 0) >= absence.endMs)
-  return readers.flatMap((reader) => {
-    if (!isAwaited(deps, reading, reader, absence)) return []
-    if (!isStillListed(deps, reading, reader)) return { reader, atMs: untilMs }
+  const awaited = readers.filter((reader) => isAwaited(deps, reading, reader, absence))
+  // A member who has left stays a reader until an admin's commit, and is not asked.
+  const group = awaited.length > 0 ? reading.find('groups', row.key) : undefined
+  const departed = group ? departedNamesOf(reading, group) : []
+  return awaited.flatMap((reader) => {
+    if (departed.includes(reader.name) || !isStillListed(deps, reading, reader))
+      return { reader, atMs: untilMs }
     return hasSettledDevice(reader.name) ? { reader, atMs: untilMs + silentDeviceMs } : []
   })
 }

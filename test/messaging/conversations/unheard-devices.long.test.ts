@@ -410,3 +410,12 @@ t.test('a second absence gets its own note, although a request is still unanswer
   await comeBack()
   t.equal((await shown(key)).notes, 1)
 })
+
+t.test('the note does not wait for an admin to remove an author who has left', async (t) => {
+  const { alice, bob, key, leave, comeBack, shown } = await startAbsence(t)
+  await leave()
+  await alice.messenger.close()
+  await bob.messenger.leave(key)
+  await comeBack()
+  t.strictSame(await shown(key), marked)
+})
