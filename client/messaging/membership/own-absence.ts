@@ -27,10 +27,15 @@ export function absentSinceMs(deps: MessengerDeps, reading: RowReader): number {
 /** Returns the time before which this device may have missed messages, because it was not listed, was away, or was restored. */
 export function mayHaveMissedBeforeMs(deps: MessengerDeps, reading: RowReader): number {
   if (isBackAfterAbsence(deps, reading)) return deps.timeMs()
+  return Math.max(reading.find('contacts', deps.name)?.firstSeenMs ?? 0, lastReturnAtMs(reading))
+}
+
+/** Returns when this device last came back from a long absence or a restore, or 0 if it never has. */
+export function lastReturnAtMs(reading: RowReader): number {
   const times = reading
     .list('homeNodes')
     .flatMap(({ returnedAtMs = 0, resyncedAtMs = 0 }) => [returnedAtMs, resyncedAtMs])
-  return Math.max(reading.find('contacts', deps.name)?.firstSeenMs ?? 0, ...times)
+  return Math.max(0, ...times)
 }
 
 /** Whether a gap in a mailbox has suggested, around this time, that the device was restored from a copy. */

@@ -6,7 +6,7 @@
 import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { dayMs } from '../../../proto/basics/days.js'
 import { hasKey } from '../membership/group-states.js'
-import { absentSinceMs, isBackAfterAbsence } from '../membership/own-absence.js'
+import { absentSinceMs, isBackAfterAbsence, lastReturnAtMs } from '../membership/own-absence.js'
 import { departedNamesOf } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import { isKnownUnregistered, type MessengerDeps } from '../runtime/messenger-deps.js'
@@ -54,6 +54,10 @@ export function isStillListed(
   return !isKnownUnregistered(deps, name) && removals?.[bytesToHex(device)] === undefined
 }
 
+function isSettled({ settledAtMs = 0 }: Reader, { endMs }: Absence): boolean {
+  return settledAtMs >= endMs
+}
+
 /** Whether a reader may have written during an absence, and we still wait for its last number. An older client has none. */
 function isAwaited(
   deps: MessengerDeps,
@@ -61,8 +65,8 @@ function isAwaited(
   reader: Reader,
   absence: Absence,
 ): boolean {
-  const { name, device, isSupported, settledAtMs = 0 } = reader
-  if (!isSupported || settledAtMs >= absence.endMs || findByDevice(absence.noted, device))
+  const { name, device, isSupported } = reader
+  if (!isSupported || isSettled(reader, absence) || findByDevice(absence.noted, device))
     return false
   const { unlistedAtMs, retiredAtMs = Infinity } = reading.find('contacts', name) ?? {}
   const goneAtMs = unlistedAtMs?.[bytesToHex(device)] ?? retiredAtMs
@@ -127,7 +131,7 @@ export function overdueReadersOf(
   const absence = untilMs === undefined ? undefined : lastAbsenceOf(deps, reading, row)
   if (untilMs === undefined || absence === undefined) return []
   const hasSettledDevice = (name: string): boolean =>
-    readers.some((one) => one.name === name && (one.settledAtMs ?? 0) >= absence.endMs)
+    readers.some((one) => one.name === name && isSettled(one, absence))
   const awaited = readers.filter((reader) => isAwaited(deps, reading, reader, absence))
   // A member who has left stays a reader until an admin's commit, and is not asked.
   const group = awaited.length > 0 ? reading.find('groups', row.key) : undefined
@@ -159,10 +163,7 @@ export function completenessOf(
   { joinedAtMs = 1, unreadable }: StreamsRow,
 ): { completeSinceMs?: number } {
   if (unreadable || isBackAfterAbsence(deps, reading)) return {}
-  const gaps = reading
-    .list('homeNodes')
-    .flatMap(({ returnedAtMs = 0, resyncedAtMs = 0 }) => [returnedAtMs, resyncedAtMs])
-  return { completeSinceMs: Math.ceil(Math.max(joinedAtMs, ...gaps)) }
+  return { completeSinceMs: Math.ceil(Math.max(joinedAtMs, lastReturnAtMs(reading))) }
 }
 
 /**
@@ -186,7 +187,7 @@ export function recordHeard(
     equalBytes(device, sender.deviceKey) ||
     (witnessSinceMs <= sinceMs && [deps.name, name].includes(sender.name))
   const settled = row.readers.filter(
-    (one) => (one.settledAtMs ?? 0) < absence.endMs && isCovered({ ...one, ...absence }),
+    (one) => !isSettled(one, absence) && isCovered({ ...one, ...absence }),
   )
   const covered = (row.unheard ?? []).filter(isCovered)
   if (settled.length + covered.length === 0) return []
