@@ -131,6 +131,13 @@ export function hasCapability(group: MlsGroupHandle, leafIndex: number, type: nu
   return node?.nodeType === 'leaf' && node.leaf.capabilities.extensions.includes(type)
 }
 
+/** Whether a leaf is still that of its key package, although its client replaces it soon after joining. */
+export function awaitsFirstUpdate(group: MlsGroupHandle, leafIndex: number): boolean {
+  const node = requireUnspentState(group).ratchetTree[leafIndex * 2]
+  const isOriginal = node?.nodeType === 'leaf' && node.leaf.leafNodeSource === 'key_package'
+  return isOriginal && hasCapability(group, leafIndex, upkeepType)
+}
+
 export function describeGroup(group: MlsGroupHandle): GroupDescription {
   const state = requireUnspentState(group)
   const members = membersOf(state.ratchetTree)

@@ -9,14 +9,14 @@ import { describeReason } from '../../../proto/reasons.js'
 import { hasKeyChanged } from '../contacts/contacts.js'
 import { hasReceipt } from '../conversations/delivery-states.js'
 import { mayLackWelcome } from '../membership/device-upkeep.js'
-import { hasKey, loadMlsState, memberDevicesOf } from '../membership/group-states.js'
+import { hasKey, loadMlsState, memberDevicesOf, peekMlsState } from '../membership/group-states.js'
 import {
   joinedUnreplacedGroups,
   ownTurnIndex,
   queueGroupChange,
 } from '../membership/pending-changes.js'
 import { hasPermission } from '../membership/permissions.js'
-import type { Member } from '../mls/group.js'
+import { awaitsFirstUpdate, type Member } from '../mls/group.js'
 import { supportsMessageStates } from '../mls/leaf-capabilities.js'
 import type { MessengerDeps } from '../runtime/messenger-deps.js'
 import { addedDevices, removedDevices } from '../store/group-records.js'
@@ -126,22 +126,23 @@ export async function reinviteSilentMember(
  * before `reinviteSilentMember`.
  */
 export async function mayHaveMissedWelcome(
-  { timeMs, timings }: MessengerDeps,
+  deps: MessengerDeps,
   transaction: Transaction,
   { group: key, recipient, timesAgain }: OutboxRow,
 ): Promise<boolean> {
   const group = transaction.find('groups', key)
   if (group === undefined || group.conversation.startsWith('@') || timesAgain) return false
-  const devices = memberDevicesOf(group, recipient)
-  if (devices.length === 0 || !devices.every((device) => mayLackWelcome(group, device)))
+  const leaves = group.members.filter(({ name }) => name === recipient)
+  const state = await peekMlsState(deps, transaction, key)
+  if (leaves.length === 0 || !leaves.every(({ leafIndex }) => awaitsFirstUpdate(state, leafIndex)))
     return false
   // A recent Welcome was fetched along with the message. Devices that we did not see added are counted from our own start.
   const [oldest] = (await transaction.readNewestHistory(group.conversation)).slice(-1)
-  const addedAtMs = (device: Uint8Array): number =>
-    addedDevices.find(transaction, key, bytesToHex(device))?.atMs ?? oldest?.arrivedAtMs ?? 0
-  const lastAddedMs = Math.max(...devices.map(addedAtMs))
+  const addedAtMs = ({ deviceKey }: LeafRow): number =>
+    addedDevices.find(transaction, key, bytesToHex(deviceKey))?.atMs ?? oldest?.arrivedAtMs ?? 0
+  const lastAddedMs = Math.max(...leaves.map(addedAtMs))
   if (
-    timeMs() - lastAddedMs < timings.awayMs &&
+    deps.timeMs() - lastAddedMs < deps.timings.awayMs &&
     !mayHaveLostInviter(transaction, group, lastAddedMs)
   )
     return false

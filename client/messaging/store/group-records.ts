@@ -152,7 +152,7 @@ export const formerRoles: GroupRecords<{
   })[]
 }> = recordsOfKind('former-roles')
 
-/** When the commit arrived that has added a device which has not updated its leaf since. The id is its key (hex). */
+/** When the commit arrived that has added a device which may not have updated its leaf since. The id is its key (hex). */
 export const addedDevices: GroupRecords = recordsOfKind('added')
 
 /** When a leave note arrived that this device could not verify, or a member's report of one. The id is the leaver's name. */

@@ -1,6 +1,11 @@
-/** Tests that a member who comes online late does not make a waiting device wait for an admin again. */
-import t from 'tap'
-import { backUpWithPositions, day, hour, minute } from './gaps.js'
+/** Tests that a device which waits to be added does not wait twice for an admin, or for days for a silent member. */
+import t, { type Test } from 'tap'
+import { openMessenger } from '../../../client/messaging/messenger.js'
+import { backUpWithPositions, countGapNotes, day, hour, minute, whileLosing } from './gaps.js'
+import { closeAtEnd } from './hostile.js'
+import { createMixedGroup } from './mixed-group.js'
+import type { Device } from './people.js'
+import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { updateLeaf } from './three-members.js'
 import { createWalks } from './walks.js'
 
@@ -37,4 +42,102 @@ t.test('a device that has asked a day ago is added again without a slot', async 
   await phone.open()
   await clock.pass(3 * hour)
   await expectAllRead('After', phone, bob)
+})
+
+const kinds = ['direct chat', 'direct chat with 0.3.0', 'group'] as const
+
+/** Lets dave write to carol while her laptop is closed. Then all three devices are away, and the sequencer loses its log. */
+async function createAbsence(t: Test, kind: (typeof kinds)[number]) {
+  const walks = await createWalks(t)
+  const { world, clock, office, phone, laptop } = walks
+  const program = kind.endsWith('0.3.0') ? await loadReleasedMessenger('cc07c4f') : openMessenger
+  const [dave] = await openReleasedDevices(world, 'dave', program)
+  closeAtEnd(t, dave)
+  const loseLog = office.backUpSlots()
+  let key = '@dave'
+  const write = (device: Device, text: string) =>
+    kind === 'group'
+      ? device.messenger.sendGroup(key, text)
+      : device.messenger.send(device === dave ? 'carol' : 'dave', text)
+  await whileLosing(laptop, async () => {
+    if (kind === 'group')
+      key = await dave.messenger.createGroup('Two', ['carol'], { hasAdmins: true })
+    await write(dave, 'Hello')
+    await clock.pass(hour)
+    await phone.messenger.acceptRequest(key)
+    await clock.pass(2 * hour)
+    await phone.messenger.close()
+  })
+  await laptop.messenger.close()
+  const passWeeks = async () => {
+    await dave.messenger.close()
+    await clock.pass(20 * day)
+    loseLog()
+  }
+  return { ...walks, dave, key, write, passWeeks }
+}
+
+for (const kind of kinds) {
+  t.test(`a device without a state waits for hours in a silent ${kind}, not days`, async (t) => {
+    const { clock, phone, laptop, key, passWeeks } = await createAbsence(t, kind)
+    await passWeeks()
+    await phone.open()
+    await laptop.open()
+    await clock.pass(5 * hour)
+    t.equal(laptop.messenger.conversation(key), undefined, 'dave gets time to answer')
+    await clock.pass(3 * hour)
+    t.strictSame(await laptop.texts(key), ['Hello'])
+  })
+
+  t.test(`a new device waits for hours in a silent ${kind}, not days`, async (t) => {
+    const { clock, phone, laptop, key, passWeeks, addDevice } = await createAbsence(t, kind)
+    await passWeeks()
+    await phone.open()
+    const tablet = await addDevice('carol', phone, laptop)
+    await clock.pass(8 * hour)
+    t.ok(tablet.messenger.conversation(key))
+  })
+
+  t.test(`a ${kind} heals if that addition was made to an outdated state`, async (t) => {
+    const { clock, dave, phone, laptop, key, write, passWeeks } = await createAbsence(t, kind)
+    await updateLeaf(dave)
+    await clock.pass(hour)
+    await write(dave, 'Missed')
+    await clock.pass(hour)
+    await passWeeks()
+    await phone.open()
+    await laptop.open()
+    await clock.pass(8 * hour)
+    await laptop.messenger.acceptRequest(key)
+    await write(laptop, 'On the fork')
+    await clock.pass(hour)
+    await dave.open()
+    await write(dave, 'Back')
+    await clock.pass(day)
+    for (const device of [phone, laptop, dave]) {
+      const chat = device === dave && key === '@dave' ? '@carol' : key
+      const texts = await device.texts(chat)
+      // A client of 0.3.0 does not repeat a message that has expired.
+      const lost = kind.endsWith('0.3.0') && device !== dave ? ['Missed'] : []
+      t.strictSame(
+        [...texts, ...lost].sort(),
+        ['Back', 'Hello', 'Missed', 'On the fork'],
+        device.name,
+      )
+      if (device !== laptop) t.equal(await countGapNotes(device, chat), lost.length)
+    }
+  })
+}
+
+t.test('a member repeats an expired invitation of 0.3.0 within hours of the return', async (t) => {
+  const { clock, alice, bob, dave, key } = await createMixedGroup(t, 6673)
+  await dave.messenger.close()
+  await alice.messenger.invite(key, ['dave'])
+  await clock.pass(hour)
+  await alice.messenger.close()
+  await clock.pass(15 * day)
+  await dave.open()
+  await bob.messenger.sendGroup(key, 'Are you there?')
+  await clock.pass(4 * hour)
+  t.strictSame(await dave.texts(key), ['Are you there?'])
 })

@@ -11,8 +11,7 @@ import { offerResentMessagesAgain } from '../../legacy/resend-in-successor.js'
 import { resendToNewDevices } from '../../legacy/resend-to-new-devices.js'
 import { namePredecessorsTo, nameSuccessorTo } from '../../legacy/successor-receipts.js'
 import { shareSettingsAfterGainingRight } from '../../legacy/unprovable-settings.js'
-import { mayLackWelcome } from '../../membership/device-upkeep.js'
-import { loadMlsState, memberNamesOf } from '../../membership/group-states.js'
+import { hasKey, loadMlsState, memberNamesOf } from '../../membership/group-states.js'
 import { dropRequestedRenewal } from '../../membership/pending-changes.js'
 import { hasPermission, isAdmin } from '../../membership/permissions.js'
 import {
@@ -173,8 +172,9 @@ function recordAddedDevices(
   for (const { deviceKey } of added)
     addedDevices.put(transaction, key, { atMs }, bytesToHex(deviceKey))
   for (const { name } of added) unprovenDepartures.remove(transaction, key, name)
+  const original = after.upkeep?.neverUpdated ?? after.members.map(({ deviceKey }) => deviceKey)
   for (const { group, id } of addedDevices.list(transaction))
-    if (group === key && !mayLackWelcome(after, hexToBytes(id)))
+    if (group === key && !hasKey(original, hexToBytes(id)))
       addedDevices.remove(transaction, key, id)
 }
 

@@ -306,9 +306,11 @@ async function advanceResync(
   const backoffMs = jitteredBackoffMs(attempts, timings.catchUpMs, timings.checkMaxMs, deps.random)
   // A start time in the future came from a wrong clock.
   const sinceMs = Math.min(resync.sinceMs, timeMs())
-  // More members' answers count after a day (`isResyncUnanswered`), so one request goes just then.
-  const untilDayMs = sinceMs + timings.doubtMs / 2 + overtakingMs - timeMs()
-  const delayMs = untilDayMs > overtakingMs ? Math.min(backoffMs, untilDayMs) : backoffMs
+  // One attempt follows each limit: that for a waiting device, and the day after which more answers count (`isResyncUnanswered`).
+  const untilLimitsMs = [waitingDeviceDoubtMs, timings.doubtMs / 2]
+    .map((limitMs) => sinceMs + limitMs + overtakingMs - timeMs())
+    .filter((untilMs) => untilMs > overtakingMs)
+  const delayMs = Math.min(backoffMs, ...untilLimitsMs)
   const next: ResyncRow = { ...resync, sinceMs, attempts, dueAtMs: clock.nowMs() + delayMs }
   transaction.put('resyncs', next)
   switch (resyncStateOf(transaction, key)) {
@@ -363,9 +365,10 @@ async function awaitMemberAnswer(
   // The new device of a recovered name is queued only once its membership is confirmed.
   const isDeviceWaiting =
     group.doubted?.some((name) => isKeptByCommits(group, name)) ||
-    pendingChangesOf(transaction, key).some((one) => one.want === 'add' && one.deviceKey)
+    pendingChangesOf(transaction, key).some((one) => one.want !== 'remove' && one.deviceKey)
+  // A fork is repaired by a move, or by recreating a direct conversation.
   const timeoutMs =
-    isDeviceWaiting && canMove(group)
+    isDeviceWaiting && (canMove(group) || group.conversation.startsWith('@'))
       ? Math.min(waitingDeviceDoubtMs, deps.timings.doubtMs)
       : deps.timings.doubtMs
   const hasNobodyToAsk = group.members.length === 1 && isNotesToSelf(transaction, key, deps.name)
