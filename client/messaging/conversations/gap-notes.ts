@@ -25,7 +25,7 @@ import {
 } from '../streams/streams.js'
 import {
   isOfAbsence,
-  isStillListed,
+  mayAnswer,
   overdueReadersOf,
   recordUnheardDevices,
   unheardWithoutNote,
@@ -48,15 +48,15 @@ export async function reviewGaps(
   const isMissing = streams.some(hasExpectedGap)
   if (isMissing && !isNoted)
     updateStreamsRow(transaction, key, { noteDueAtMs: deps.clock.nowMs() + gapNoteDelayMs })
-  const mayAnswer = (device: Uint8Array): boolean => {
+  const isAwaited = (device: Uint8Array): boolean => {
     const reader = findByDevice(readers, device)
-    return reader !== undefined && isStillListed(deps, transaction, reader)
+    return reader !== undefined && mayAnswer(deps, transaction, key, reader)
   }
   const hasMoreToSupply = (device: Uint8Array): boolean =>
-    mayAnswer(device) && hasGapOfUnknownStart(streams, findByDevice(readers, device)?.name)
+    isAwaited(device) && hasGapOfUnknownStart(streams, findByDevice(readers, device)?.name)
   const isAnswered =
     unreadable !== undefined &&
-    !unreadable.devices.some(mayAnswer) &&
+    !unreadable.devices.some(isAwaited) &&
     !unreadable.suppliers?.some(hasMoreToSupply)
   // A gap may stay for ever. Once it has its own note, the other notes do not wait for it.
   if (isMissing ? !isAnswered || note === undefined : !isNoted && !isAnswered) return
@@ -149,7 +149,7 @@ export async function noteUnreadableMessage(
   if (kind === undefined) return false
   const { readers, unreadable } = streamsRowOf(transaction, conversation)
   // The note lasts until all listed devices have answered. Without any, a former member could leave one for ever.
-  if (kind === 'group' && !readers.some((one) => isStillListed(deps, transaction, one)))
+  if (kind === 'group' && !readers.some((one) => mayAnswer(deps, transaction, conversation, one)))
     return false
   const authors = readers.filter(
     ({ device, reportedEpoch = 0 }) =>

@@ -133,8 +133,10 @@ export async function handleApplicationMessage(
   const outcome = await checkAndApplyContent(deps, transaction, received, context, content)
   if (typeof content === 'string') return
   if (isLeaveNote) recordLeaveNote(transaction, incoming.message)
-  if (isFirstLeaveNote && hasLeftWithoutCommit(transaction, group, sender.name))
+  if (isFirstLeaveNote && hasLeftWithoutCommit(transaction, group, sender.name)) {
     await forwardLeaveNote(deps, transaction, group, received, incoming)
+    await reviewGaps(deps, transaction, key)
+  }
   if (
     isLeaveNote &&
     outcome !== 'accepted' &&

@@ -7,10 +7,10 @@ import { bytesToHex, equalBytes } from '../../../proto/basics/bytes.js'
 import { dayMs } from '../../../proto/basics/days.js'
 import { hasKey } from '../membership/group-states.js'
 import { absentSinceMs, isBackAfterAbsence, lastReturnAtMs } from '../membership/own-absence.js'
-import { departedNamesOf } from '../membership/removed-senders.js'
 import type { Member } from '../mls/group.js'
 import { isKnownUnregistered, type MessengerDeps } from '../runtime/messenger-deps.js'
 import { silentDeviceMs } from '../runtime/timings.js'
+import { removedDevices } from '../store/group-records.js'
 import type { Reader, StreamsRow, UnheardDevice } from '../store/rows/stream-rows.js'
 import type { RowReader, Transaction } from '../store/transactions.js'
 import { findByDevice, streamsRowOf, updateStreamsRow } from './streams.js'
@@ -44,14 +44,19 @@ export function isOfAbsence(one: UnheardDevice, { sinceMs }: Pick<Absence, 'sinc
   return one.sinceMs > sinceMs - dayMs
 }
 
-/** Returns false for a removed device, and for that of a retired name. Such a device can stay in a group, but never answers. */
-export function isStillListed(
+/** Returns false for a device that is unlisted, or whose name has retired or left. It stays a reader until a commit removes it. */
+export function mayAnswer(
   deps: MessengerDeps,
   reading: RowReader,
+  key: string,
   { name, device }: Reader,
 ): boolean {
-  const removals = reading.find('contacts', name)?.earliestRemovalMs
-  return !isKnownUnregistered(deps, name) && removals?.[bytesToHex(device)] === undefined
+  const id = bytesToHex(device)
+  return (
+    !isKnownUnregistered(deps, name) &&
+    reading.find('contacts', name)?.earliestRemovalMs?.[id] === undefined &&
+    removedDevices.find(reading, key, id) === undefined
+  )
 }
 
 function isSettled({ settledAtMs = 0 }: Reader, { endMs }: Absence): boolean {
@@ -62,6 +67,7 @@ function isSettled({ settledAtMs = 0 }: Reader, { endMs }: Absence): boolean {
 function isAwaited(
   deps: MessengerDeps,
   reading: RowReader,
+  key: string,
   reader: Reader,
   absence: Absence,
 ): boolean {
@@ -69,8 +75,10 @@ function isAwaited(
   if (!isSupported || isSettled(reader, absence) || findByDevice(absence.noted, device))
     return false
   const { unlistedAtMs, retiredAtMs = Infinity } = reading.find('contacts', name) ?? {}
-  const goneAtMs = unlistedAtMs?.[bytesToHex(device)] ?? retiredAtMs
-  return goneAtMs >= absence.sinceMs || isStillListed(deps, reading, reader)
+  const id = bytesToHex(device)
+  const leftAtMs = removedDevices.find(reading, key, id)?.atMs || Infinity
+  const goneAtMs = Math.min(unlistedAtMs?.[id] ?? retiredAtMs, leftAtMs)
+  return goneAtMs >= absence.sinceMs || mayAnswer(deps, reading, key, reader)
 }
 
 function withSettled(
@@ -108,7 +116,9 @@ export function recordUnheardDevices(
 ): void {
   const row = streamsRowOf(transaction, key)
   const absence = lastAbsenceOf(deps, transaction, row)
-  const awaited = readers.filter((one) => absence && isAwaited(deps, transaction, one, absence))
+  const awaited = readers.filter(
+    (one) => absence && isAwaited(deps, transaction, key, one, absence),
+  )
   if (absence === undefined || awaited.length === 0) return
   const earlier = (row.unheard ?? []).filter((one) => one.note || isOfAbsence(one, absence))
   const added = awaited.map(({ name, device }) => ({ name, device, sinceMs: absence.sinceMs }))
@@ -127,18 +137,14 @@ export function overdueReadersOf(
   reading: RowReader,
   row: StreamsRow,
 ): { reader: Reader; atMs: number }[] {
-  const { readers, absence: { untilMs } = {} } = row
+  const { key, readers, absence: { untilMs } = {} } = row
   const absence = untilMs === undefined ? undefined : lastAbsenceOf(deps, reading, row)
   if (untilMs === undefined || absence === undefined) return []
   const hasSettledDevice = (name: string): boolean =>
     readers.some((one) => one.name === name && isSettled(one, absence))
-  const awaited = readers.filter((reader) => isAwaited(deps, reading, reader, absence))
-  // A member who has left stays a reader until an admin's commit, and is not asked.
-  const group = awaited.length > 0 ? reading.find('groups', row.key) : undefined
-  const departed = group ? departedNamesOf(reading, group) : []
+  const awaited = readers.filter((reader) => isAwaited(deps, reading, key, reader, absence))
   return awaited.flatMap((reader) => {
-    if (departed.includes(reader.name) || !isStillListed(deps, reading, reader))
-      return { reader, atMs: untilMs }
+    if (!mayAnswer(deps, reading, key, reader)) return { reader, atMs: untilMs }
     return hasSettledDevice(reader.name) ? { reader, atMs: untilMs + silentDeviceMs } : []
   })
 }

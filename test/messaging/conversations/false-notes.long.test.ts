@@ -30,19 +30,25 @@ t.test('a returning device sends its overdue receipt in the current epoch', asyn
   t.equal(message?.deliveries?.bob?.isConfirmed, true)
 })
 
-t.test('a note goes with the removal of the last device that has not answered', async (t) => {
-  const { world, clock, alice, bob, phone, key } = await leaveBobBehind(t)
-  const fetch = await openBeforeFetching(bob)
-  await bob.messenger.sendGroup(key, 'I am back')
-  await clock.pass(minute)
-  fetch()
-  await clock.pass(5 * day)
-  t.equal(await countGapNotes(alice, key), 1)
-  register(world, 'carol', [phone], 2)
-  await alice.messenger.checkContact('carol')
-  await clock.pass(hour)
-  t.equal(await countGapNotes(alice, key), 0)
-})
+for (const end of ['is unlisted', 'has left without a commit'])
+  t.test(`a note goes once the last device that has not answered ${end}`, async (t) => {
+    const { world, clock, office, alice, bob, phone, key } = await leaveBobBehind(t)
+    const fetch = await openBeforeFetching(bob)
+    await bob.messenger.sendGroup(key, 'I am back')
+    await clock.pass(minute)
+    fetch()
+    await clock.pass(5 * day)
+    t.equal(await countGapNotes(alice, key), 1)
+    if (end === 'is unlisted') {
+      register(world, 'carol', [phone], 2)
+      await alice.messenger.checkContact('carol')
+    } else {
+      office.silent.add('alice')
+      await phone.messenger.leave(key)
+    }
+    await clock.pass(hour)
+    t.equal(await countGapNotes(alice, key), 0)
+  })
 
 t.test(
   'an accepted request has a note until its earlier, withheld messages have come',

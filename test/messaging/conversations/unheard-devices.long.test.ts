@@ -419,3 +419,16 @@ t.test('the note does not wait for an admin to remove an author who has left', a
   await comeBack()
   t.strictSame(await shown(key), marked)
 })
+
+t.test(
+  'a member who left before the absence causes no note, although no admin has removed her',
+  async (t) => {
+    const { clock, alice, bob, laptop, key, comeBack, shown } = await startAbsence(t)
+    await alice.messenger.close()
+    await bob.messenger.leave(key)
+    await clock.pass(2 * day)
+    await laptop.messenger.close()
+    await comeBack()
+    t.equal((await shown(key)).notes, 0)
+  },
+)
