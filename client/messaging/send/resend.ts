@@ -20,6 +20,7 @@ import type { OutboxRow } from '../store/rows/queue-rows.js'
 import type { Transaction } from '../store/transactions.js'
 import { scheduleRequest } from '../streams/gap-requests.js'
 import { queueForLaterEncryption } from './drafts.js'
+import { behindSinceMs } from './outdated-messages.js'
 import { encryptAndQueueMessage, queueHistoryRow } from './outgoing-messages.js'
 import { isWaitingCopy } from './own-copies.js'
 import { makePostponedWorkDueNow } from './retry-now.js'
@@ -210,7 +211,7 @@ export async function failMessagesToLeaver(
 /**
  * Resends messages to devices or names that a commit has re-added, because they cannot decrypt what was sent before.
  * Only unconfirmed, recent messages are resent, so that a message for a member who stays away is not repeated for ever.
- * An envelope that is still to be posted is replaced at any age.
+ * An envelope that was not posted before the commit is replaced at any age.
  * @param before The group before the commit.
  */
 export async function resendToRejoined(
@@ -224,6 +225,7 @@ export async function resendToRejoined(
     return had.length === 0 || hasKey(had, deviceKey)
   })
   const names = new Set(back.map(({ name }) => name))
+  const behindMs = behindSinceMs(transaction, before.key, deps.timeMs())
   const rows = transaction
     .list('outbox')
     .filter(({ group, recipient, text }) => group === before.key && names.has(recipient) && text)
@@ -232,7 +234,8 @@ export async function resendToRejoined(
     const text = await transaction.get('history', row.text ?? '')
     const group = transaction.find('groups', before.key)
     if (text === undefined || group === undefined || row.recipient === deps.name) continue
-    const isOld = text.sentAtMs < deps.earliestTimeMs() - resendAgeMsMax
+    const hasHadChance = row.stage !== 'waiting' && (row.postedAtMs ?? 0) < behindMs
+    const isOld = hasHadChance && text.sentAtMs < deps.earliestTimeMs() - resendAgeMsMax
     if (row.stage === 'taken' && isRetentionEndingOrOver(deps, row)) {
       // The envelope is expiring and we may have been away, so the nodes are asked first whether it was fetched.
       transaction.put('outbox', { ...row, dueAtMs: deps.clock.nowMs() })
@@ -240,7 +243,7 @@ export async function resendToRejoined(
       transaction.remove('outbox', row.key)
       const reason = explain({ code: 'recipient-away', name: row.recipient })
       await recordUndeliverable(deps, transaction, row, { state: 'expired', ...reason })
-    } else if (!isOld || row.stage === 'waiting') {
+    } else if (!isOld) {
       const { recipient, timesAgain } = row
       await queueHistoryRow(deps, transaction, group, text, {
         names: [recipient],

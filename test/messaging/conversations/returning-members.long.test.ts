@@ -1,7 +1,17 @@
 /** Tests what a member gets when she returns to a group, after weeks offline or after leaving it. */
 import t from 'tap'
-import { countGapNotes, createSettledGroup, day, hour, minute, whileLosing } from './gaps.js'
+import {
+  backUpWithPositions,
+  countGapNotes,
+  createSettledGroup,
+  day,
+  hour,
+  minute,
+  openBeforeFetching,
+  whileLosing,
+} from './gaps.js'
 import { createWorld, Device, openDevices, openUser, register } from './people.js'
+import { updateLeaf } from './three-members.js'
 import { createWalks } from './walks.js'
 
 t.test('a gap is filled although author and reader are online in turn, weeks apart', async (t) => {
@@ -220,3 +230,28 @@ t.test('a member stays in a group that a name recreates which he has blocked', a
   for (const one of [again, other]) t.equal(bob.messenger.conversation(one), undefined)
   t.strictSame(alice.messenger.conversation(other).members, ['carol'])
 })
+
+t.test(
+  'a message that has waited in the outbox for a month reaches a member who was added again',
+  async (t) => {
+    const { clock, office, alice, bob, phone, key } = await createWalks(t)
+    office.full.add('bob')
+    await alice.messenger.sendGroup(key, 'Written long ago')
+    await clock.pass(minute)
+    await alice.messenger.close()
+    const restore = await backUpWithPositions(bob)
+    await updateLeaf(bob)
+    office.full.clear()
+    await clock.pass(hour)
+    await phone.messenger.sendGroup(key, 'Before')
+    await clock.pass(hour)
+    await restore()
+    await clock.pass(30 * day)
+    const fetch = await openBeforeFetching(alice)
+    await clock.pass(minute)
+    fetch()
+    await clock.pass(5 * minute)
+    t.ok((await bob.texts(key)).includes('Written long ago'))
+    t.notOk(JSON.stringify(alice.events).includes('"expired"'), 'it is not given up first')
+  },
+)
