@@ -205,7 +205,7 @@ export function unlistedAtMs(
 export function removedAtMs(
   reading: RowReader,
   group: GroupRow,
-  sender: Member,
+  sender: Pick<Member, 'name' | 'deviceKey'>,
 ): number | undefined {
   const recordedMs = removedDevices.find(reading, group.key, idOf(sender))?.atMs
   const announcedMs = group.removals?.find(({ name }) => name === sender.name)?.atMs

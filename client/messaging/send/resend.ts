@@ -219,13 +219,14 @@ export async function resendToRejoined(
   transaction: Transaction,
   before: GroupRow,
   added: readonly Pick<Member, 'name' | 'deviceKey'>[],
+  arrivedAtMs: number,
 ): Promise<void> {
   const back = added.filter(({ name, deviceKey }) => {
     const had = memberDevicesOf(before, name)
     return had.length === 0 || hasKey(had, deviceKey)
   })
   const names = new Set(back.map(({ name }) => name))
-  const behindMs = behindSinceMs(transaction, before.key, deps.timeMs())
+  const behindMs = behindSinceMs(transaction, before.key, arrivedAtMs)
   const rows = transaction
     .list('outbox')
     .filter(({ group, recipient, text }) => group === before.key && names.has(recipient) && text)

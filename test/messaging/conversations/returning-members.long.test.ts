@@ -231,27 +231,29 @@ t.test('a member stays in a group that a name recreates which he has blocked', a
   t.strictSame(alice.messenger.conversation(other).members, ['carol'])
 })
 
-t.test(
-  'a message that has waited in the outbox for a month reaches a member who was added again',
-  async (t) => {
-    const { clock, office, alice, bob, phone, key } = await createWalks(t)
-    office.full.add('bob')
-    await alice.messenger.sendGroup(key, 'Written long ago')
-    await clock.pass(minute)
-    await alice.messenger.close()
-    const restore = await backUpWithPositions(bob)
-    await updateLeaf(bob)
-    office.full.clear()
-    await clock.pass(hour)
-    await phone.messenger.sendGroup(key, 'Before')
-    await clock.pass(hour)
-    await restore()
-    await clock.pass(30 * day)
-    const fetch = await openBeforeFetching(alice)
-    await clock.pass(minute)
-    fetch()
-    await clock.pass(5 * minute)
-    t.ok((await bob.texts(key)).includes('Written long ago'))
-    t.notOk(JSON.stringify(alice.events).includes('"expired"'), 'it is not given up first')
-  },
-)
+for (const source of ['log', 'mailbox'])
+  t.test(
+    `an old, unsent message reaches a member whose renewal is read from the ${source}`,
+    async (t) => {
+      const { clock, office, alice, bob, phone, key } = await createWalks(t)
+      office.full.add('bob')
+      await alice.messenger.sendGroup(key, 'Written long ago')
+      await clock.pass(minute)
+      await alice.messenger.close()
+      office.full.clear()
+      await clock.pass(source === 'log' ? 0 : 27 * day)
+      const restore = await backUpWithPositions(bob)
+      await updateLeaf(bob)
+      await clock.pass(hour)
+      await phone.messenger.sendGroup(key, 'Before')
+      await clock.pass(hour)
+      await restore()
+      await clock.pass(source === 'log' ? 30 * day : 3 * day)
+      const fetch = await openBeforeFetching(alice)
+      await clock.pass(minute)
+      fetch()
+      await clock.pass(5 * minute)
+      t.ok((await bob.texts(key)).includes('Written long ago'))
+      t.notOk(JSON.stringify(alice.events).includes('"expired"'), 'it is not given up first')
+    },
+  )

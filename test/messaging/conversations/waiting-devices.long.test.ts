@@ -4,7 +4,7 @@ import { openMessenger } from '../../../client/messaging/messenger.js'
 import { backUpWithPositions, countGapNotes, day, hour, minute, whileLosing } from './gaps.js'
 import { closeAtEnd } from './hostile.js'
 import { createMixedGroup } from './mixed-group.js'
-import type { Device } from './people.js'
+import { type Device, register } from './people.js'
 import { loadReleasedMessenger, openReleasedDevices } from './released-messenger.js'
 import { updateLeaf } from './three-members.js'
 import { createWalks } from './walks.js'
@@ -69,9 +69,10 @@ async function createAbsence(t: Test, kind: (typeof kinds)[number]) {
     await phone.messenger.close()
   })
   await laptop.messenger.close()
-  const passWeeks = async () => {
+  const passWeeks = async (daveAwayMs = 20 * day) => {
+    await clock.pass(20 * day - daveAwayMs)
     await dave.messenger.close()
-    await clock.pass(20 * day)
+    await clock.pass(daveAwayMs)
     loseLog()
   }
   return { ...walks, dave, key, write, passWeeks }
@@ -98,36 +99,64 @@ for (const kind of kinds) {
     t.ok(tablet.messenger.conversation(key))
   })
 
-  t.test(`a ${kind} heals if that addition was made to an outdated state`, async (t) => {
-    const { clock, dave, phone, laptop, key, write, passWeeks } = await createAbsence(t, kind)
-    await updateLeaf(dave)
-    await clock.pass(hour)
-    await write(dave, 'Missed')
-    await clock.pass(hour)
-    await passWeeks()
-    await phone.open()
-    await laptop.open()
-    await clock.pass(8 * hour)
-    await laptop.messenger.acceptRequest(key)
-    await write(laptop, 'On the fork')
-    await clock.pass(hour)
-    await dave.open()
-    await write(dave, 'Back')
-    await clock.pass(day)
-    for (const device of [phone, laptop, dave]) {
-      const chat = device === dave && key === '@dave' ? '@carol' : key
-      const texts = await device.texts(chat)
-      // A client of 0.3.0 does not repeat a message that has expired.
-      const lost = kind.endsWith('0.3.0') && device !== dave ? ['Missed'] : []
-      t.strictSame(
-        [...texts, ...lost].sort(),
-        ['Back', 'Hello', 'Missed', 'On the fork'],
-        device.name,
-      )
-      if (device !== laptop) t.equal(await countGapNotes(device, chat), lost.length)
-    }
-  })
+  for (const [away, awayMs] of [
+    ['hours', hour],
+    ['weeks', 20 * day],
+  ] as const)
+    t.test(
+      `a ${kind} heals from that addition to an outdated state if dave was away for ${away}`,
+      async (t) => {
+        const { clock, dave, phone, laptop, key, write, passWeeks } = await createAbsence(t, kind)
+        await updateLeaf(dave)
+        await clock.pass(hour)
+        await write(dave, 'Missed')
+        await clock.pass(hour)
+        await passWeeks(awayMs)
+        await phone.open()
+        await laptop.open()
+        await clock.pass(8 * hour)
+        await laptop.messenger.acceptRequest(key)
+        await write(laptop, 'On the fork')
+        await clock.pass(hour)
+        await dave.open()
+        await write(dave, 'Back')
+        // An admin who was not long away accepts a member's Welcome to the other branch only after a day.
+        await clock.pass(kind === 'group' && away === 'hours' ? 2 * day : day)
+        for (const device of [phone, laptop, dave]) {
+          const chat = device === dave && key === '@dave' ? '@carol' : key
+          const texts = await device.texts(chat)
+          // A client of 0.3.0 does not repeat a message that has expired.
+          const lost = kind.endsWith('0.3.0') && device !== dave ? ['Missed'] : []
+          t.strictSame(
+            [...texts, ...lost].sort(),
+            ['Back', 'Hello', 'Missed', 'On the fork'],
+            device.name,
+          )
+          if (device !== laptop) t.equal(await countGapNotes(device, chat), lost.length)
+        }
+      },
+    )
 }
+
+t.test('a removed device without a state does not shorten the wait for members', async (t) => {
+  const { world, clock, office, dave, phone, laptop, key, write, passWeeks } = await createAbsence(
+    t,
+    'group',
+  )
+  await passWeeks()
+  await dave.open()
+  await write(dave, 'Makes the laptop ask')
+  await clock.pass(hour)
+  await dave.messenger.close()
+  await laptop.open()
+  await clock.pass(hour)
+  await laptop.messenger.close()
+  const { sequence, ownerKey } = office.registered('carol')
+  register(world, 'carol', [phone], sequence + 1, ownerKey)
+  await phone.open()
+  await clock.pass(12 * hour)
+  t.ok((await phone.memory.all('doubts')).some((row) => row.key === key))
+})
 
 t.test('a member repeats an expired invitation of 0.3.0 within hours of the return', async (t) => {
   const { clock, alice, bob, dave, key } = await createMixedGroup(t, 6673)

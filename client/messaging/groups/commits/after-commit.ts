@@ -141,7 +141,7 @@ export async function runStepsAfterCommit(
     )
   await shareSettingsAfterGainingRight(deps, transaction, before, after)
   probeRejoinedDevices(deps, transaction, before, added)
-  await resendToRejoined(deps, transaction, before, added)
+  await resendToRejoined(deps, transaction, before, added, commit.arrivedAtMs)
   markRejoinRequestsDone(deps, transaction, before, added, committer.name)
   dropRequestedRenewal(transaction, key, committer)
   recordAddedDevices(transaction, commit)

@@ -100,12 +100,15 @@ async function answerRejoinRequest(
   // During our own resync we cannot vouch for the state, unless both states match and the group has no third device
   // that could have committed.
   const isResyncing = !isStateCurrent(transaction, key)
-  // A device without a state needs a renewal whatever ours is. Like any change, that waits for the resync to end.
-  if (isResyncing && request.epoch > 0 && !(isSame && row.members.length === 2)) return
-  if (isResyncing && request.epoch === 0 && row.conversation === directConversationKey(name)) {
-    // A contact without a state cannot answer our own request, so both sides would wait for each other.
-    if (resyncStateOf(transaction, key) === 'asking-members') markStateStale(deps, transaction, key)
-    return
+  if (isResyncing && !(isSame && row.members.length === 2)) {
+    // A device without a state needs a renewal whatever ours is. Like any change, that waits for the resync to end.
+    if (request.epoch > 0) return
+    if (row.conversation === directConversationKey(name)) {
+      // A contact without a state cannot answer our own request, so both sides would wait for each other.
+      if (resyncStateOf(transaction, key) === 'asking-members')
+        markStateStale(deps, transaction, key)
+      return
+    }
   }
   handledRejoins.put(transaction, key, { atMs: sentAtMs }, bytesToHex(deviceKey))
   if (isSame) {

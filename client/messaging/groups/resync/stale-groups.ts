@@ -17,7 +17,6 @@ import { awaitsLeafUpdates } from '../../legacy/missed-leaf-updates.js'
 import { seemsReplaced } from '../../legacy/missed-successors.js'
 import { probeWithEmptyCommit } from '../../legacy/probes.js'
 import { loadMlsState } from '../../membership/group-states.js'
-import { isKeptByCommits } from '../../membership/kept-names.js'
 import {
   dropPendingAdditions,
   dropPendingChanges,
@@ -61,9 +60,9 @@ import { groupsLeftSince } from '../leave-notes.js'
 import { continueInNewMlsGroup } from '../recreate-group.js'
 import { resendOutdatedSettings } from '../shared-settings.js'
 import { askMembersIfStateIsCurrent, leavesSupportingRejoin } from './ask-members.js'
+import { isDeviceWaiting, isLaterStateLost } from './early-ends.js'
 import { dueAfterFetch } from './fetch-progress.js'
 import { applyReportedDepartures } from './former-members.js'
-import { isLaterStateLost } from './last-device.js'
 import { isMissingCommits, lastSkippedCommitAtMs, recordFalseAlarm } from './missed-commits.js'
 import { dropRestoredChanges } from './restored-changes.js'
 import { isStateCurrent, logVerdictOf, needsMemberHelp, resyncStateOf } from './resync-state.js'
@@ -362,13 +361,9 @@ async function awaitMemberAnswer(
   // re-adds this device.
   if (attempts <= decryptTriesMax && transaction.list('waiting').some((row) => row.group === key))
     return transaction.put('resyncs', { ...resync, dueAtMs: retryAtMs(deps, attempts) })
-  // The new device of a recovered name is queued only once its membership is confirmed.
-  const isDeviceWaiting =
-    group.doubted?.some((name) => isKeptByCommits(group, name)) ||
-    pendingChangesOf(transaction, key).some((one) => one.want !== 'remove' && one.deviceKey)
   // A fork is repaired by a move, or by recreating a direct conversation.
   const timeoutMs =
-    isDeviceWaiting && (canMove(group) || group.conversation.startsWith('@'))
+    isDeviceWaiting(transaction, group) && (canMove(group) || group.conversation.startsWith('@'))
       ? Math.min(waitingDeviceDoubtMs, deps.timings.doubtMs)
       : deps.timings.doubtMs
   const hasNobodyToAsk = group.members.length === 1 && isNotesToSelf(transaction, key, deps.name)

@@ -1,10 +1,25 @@
-/** Detects that no device is left in a group that could answer our resync. */
+/** Decides when a resync stops waiting for an answer early: a device waits for us, or none is left that could answer. */
 
 import { bytesToHex } from '../../../../proto/basics/bytes.js'
+import { isUnlistedByContact } from '../../membership/group-states.js'
+import { isKeptByCommits } from '../../membership/kept-names.js'
+import { pendingChangesOf } from '../../membership/pending-changes.js'
+import { removedAtMs } from '../../membership/removed-senders.js'
 import type { GroupRow, LeafRow } from '../../store/rows/group-rows.js'
 import type { Transaction } from '../../store/transactions.js'
 import { canMove } from '../commits/sequencer-moves.js'
 import { resyncStateOf } from './resync-state.js'
+
+/** Whether a member's new device waits to be added, or one without a state has asked for that. */
+export function isDeviceWaiting(transaction: Transaction, group: GroupRow): boolean {
+  // The new device of a recovered name is queued only once its membership is confirmed.
+  if (group.doubted?.some((name) => isKeptByCommits(group, name))) return true
+  return pendingChangesOf(transaction, group.key).some(({ want, name, deviceKey, request }) => {
+    if (deviceKey === undefined || request === undefined) return want === 'add' && deviceKey
+    const isOut = removedAtMs(transaction, group, { name, deviceKey }) !== undefined
+    return !isOut && !isUnlistedByContact(transaction, name, deviceKey)
+  })
+}
 
 /** Whether all other devices that we know in a group are unlisted or have left. Their replacements then probably wait for us to add them. */
 function isLastListedDevice(transaction: Transaction, group: GroupRow): boolean {
