@@ -96,6 +96,24 @@ t.test('a message must not be shown to a non-member', async (t) => {
   ])
 })
 
+t.test(
+  'a device that has read only the first of two removals does not know of the second',
+  async (t) => {
+    const returnNote = saved({ kind: 'note', note: 'added', sender: 'alice', names: ['carol'] })
+    const mayCarolRead = (isInvitedAgain: boolean, notes: RowChange[]) => {
+      const { rights } = afterRemoval()
+      if (isInvitedAgain) rights.recordMembersAdded('walks', ['carol'])
+      rights.revoke(rights.membershipRightOf('walks', 'carol'), removedAtMs)
+      for (const note of notes)
+        checkRowChangesAgainstRights(rights, [note], 'bob', witness('bob-1'))
+      return rights.mayRead('walks', 'carol', rights.revocationsKnownTo(witness('bob-1')))
+    }
+    t.ok(mayCarolRead(true, [removalNote, returnNote]))
+    t.notOk(mayCarolRead(true, [removalNote, returnNote, removalNote]))
+    t.notOk(mayCarolRead(false, [removalNote, returnNote]), 'nobody has invited her again')
+  },
+)
+
 t.test('a former member may only send marked messages, for 15 minutes', async (t) => {
   const accepts = (laterMs: number, row: Partial<HistoryRow>, notices = [removalNote]) => {
     const { rights, kinds } = afterRemoval()

@@ -91,6 +91,8 @@ export class RightsLedger {
   readonly #sequences = new Map<string, number>()
   readonly #everMembers = new Set<RevocableRight>()
   readonly #revocations = new Map<RevocableRight, Revocation>()
+  /** The memberships that have been revoked and then granted again. */
+  readonly #regranted = new Set<RevocableRight>()
   /**
    * The forgeries by trace. `judged` lists the devices that have been checked already, because a row is saved again
    * whenever it changes.
@@ -130,7 +132,7 @@ export class RightsLedger {
     for (const name of names) {
       const subject = this.membershipRightOf(group, name)
       this.#everMembers.add(subject)
-      this.#revocations.delete(subject)
+      if (this.#revocations.delete(subject)) this.#regranted.add(subject)
       for (const [trace, ended] of this.#genuine) if (ended === subject) this.#genuine.delete(trace)
     }
   }
@@ -192,6 +194,11 @@ export class RightsLedger {
     const revocation = this.#revocations.get(subject)
     if (revocation === undefined || revocation.arrivals.has(device)) return
     revocation.arrivals.set(device, Math.max(revocation.atMs, arrivedAtMs))
+  }
+
+  /** Records that a device has seen a member return. If she really was invited again, its notice was of her earlier removal. */
+  noticeReturn(subject: RevocableRight, device: string): void {
+    if (this.#regranted.has(subject)) this.#revocations.get(subject)?.arrivals.delete(device)
   }
 
   /** Returns the revocations that a device knows or must know: "Members stop sending … as soon as they hear of the removal." */

@@ -138,9 +138,10 @@ function recordRevocationNotices(
       rights.notice(deviceSubject(deviceKey), device)
   } else if (change.table === 'history') {
     const { note, names = [], conversation, arrivedAtMs } = change.put
-    if (note !== 'removed' && note !== 'left') return
     for (const name of names) {
-      rights.notice(rights.membershipRightOf(conversation, name), device, arrivedAtMs)
+      const subject = rights.membershipRightOf(conversation, name)
+      if (note === 'removed' || note === 'left') rights.notice(subject, device, arrivedAtMs)
+      else if (note === 'added' || note === 'joined') rights.noticeReturn(subject, device)
     }
   }
 }
