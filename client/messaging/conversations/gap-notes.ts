@@ -148,7 +148,7 @@ export async function noteUnreadableMessage(
   const { kind } = transaction.find('conversations', conversation) ?? {}
   if (kind === undefined) return false
   const { readers, unreadable } = streamsRowOf(transaction, conversation)
-  // The note lasts until all listed devices have answered. Without any, a former member could leave one for ever.
+  // The note lasts until all devices that may answer have done so. Without any, a former member could leave one for ever.
   if (kind === 'group' && !readers.some((one) => mayAnswer(deps, transaction, conversation, one)))
     return false
   const authors = readers.filter(

@@ -132,7 +132,9 @@ for (const kind of kinds) {
             ['Back', 'Hello', 'Missed', 'On the fork'],
             device.name,
           )
-          if (device !== laptop) t.equal(await countGapNotes(device, chat), lost.length)
+          const notes = await countGapNotes(device, chat)
+          if (device === laptop && lost.length > 0) t.ok(notes > 0, 'the loss is marked')
+          else t.equal(notes, lost.length)
         }
       },
     )

@@ -15,7 +15,8 @@ export function isDeviceWaiting(transaction: Transaction, group: GroupRow): bool
   // The new device of a recovered name is queued only once its membership is confirmed.
   if (group.doubted?.some((name) => isKeptByCommits(group, name))) return true
   return pendingChangesOf(transaction, group.key).some(({ want, name, deviceKey, request }) => {
-    if (deviceKey === undefined || request === undefined) return want === 'add' && deviceKey
+    if (deviceKey === undefined) return false
+    if (request === undefined) return want === 'add'
     const isOut = removedAtMs(transaction, group, { name, deviceKey }) !== undefined
     return !isOut && !isUnlistedByContact(transaction, name, deviceKey)
   })

@@ -101,7 +101,7 @@ async function answerRejoinRequest(
   // that could have committed.
   const isResyncing = !isStateCurrent(transaction, key)
   if (isResyncing && !(isSame && row.members.length === 2)) {
-    // A device without a state needs a renewal whatever ours is. Like any change, that waits for the resync to end.
+    // Only the request of a device without a state goes on, because it needs a renewal whatever our state is.
     if (request.epoch > 0) return
     if (row.conversation === directConversationKey(name)) {
       // A contact without a state cannot answer our own request, so both sides would wait for each other.
